@@ -4,7 +4,8 @@ from collections.abc import Mapping
 from typing import Any
 
 from taizhang.domain.orgs.models import Membership, Organization, Placement
-from taizhang.domain.registers.definitions import CHOICE_TYPES, FieldDefinition, FieldType, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, FieldDefinition, FieldType
 from tests.factories.orgs import DAY
 
 TRICKY: Mapping[FieldType, tuple[Any, ...]] = {

@@ -5,13 +5,14 @@ from typing import Any
 
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.registers.actions.certificates import issue_certificate
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry
+from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.definition_file import load_definition, parse_definition
 from taizhang.domain.registers.models import (
     Certificate,
+    Correction,
     Deadline,
     Entry,
     Layout,
@@ -37,6 +38,11 @@ def entry(
     values = values or {"name": "智能终端产业园", "tier": "provincial", "investment": 9_000_000_000}
     given = EntryInput(organization or street(), values, opened_on)
     return add_entry(register=of or register(), entry=given, by=SEED)
+
+
+def correction(of: Entry | None = None) -> Correction:
+    """Another amount."""
+    return change_entry(entry=of or entry(), values={"investment": 8_000_000_000}, by=SEED).corrections.get()
 
 
 def step_taken(of: Entry | None = None, step: str = "signed", on: date | None = None) -> StepTaken:

@@ -11,18 +11,18 @@ from uuid import UUID
 
 from taizhang.domain.registers.definitions import (
     DURATION,
-    NUMBERS,
     Aggregate,
-    FieldDefinition,
-    FieldType,
     LogDefinition,
     MeasureDefinition,
     RegisterDefinition,
-    StepDefinition,
 )
+from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.known import load_known
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, StepTaken
+from taizhang.domain.registers.progress import find_due_day, find_next_steps, load_working_days
+from taizhang.domain.registers.step_definitions import WEEK, StepDefinition
 from taizhang.kernel.formulas import Value
+from taizhang.kernel.workdays import Calendar
 
 Number: TypeAlias = Decimal | None
 BATCH = 2000
@@ -60,6 +60,7 @@ class EntryState:
     logs: Mapping[str, Sequence[LogRow]] = field(default_factory=dict)
     known: Mapping[str, Any] = field(default_factory=dict)  # facts about the organisation
     strict: bool = False
+    calendar: Calendar = WEEK
 
     @cached_property
     def taken(self) -> Mapping[str, StepTaken]:
@@ -83,15 +84,12 @@ class EntryState:
 
     @property
     def next_steps(self) -> list[StepDefinition]:
-        """The steps that can be taken now; without an order those whose condition holds."""
-        left = [] if self.waiting else self.definition.next_steps(frozenset(self.taken))
-        in_order = not self.definition.any_order
-        return [step for step in left if in_order or step.requires is None or step.requires.holds(self)]
+        """The steps that can be taken now."""
+        return find_next_steps(self)
 
     def due_on(self, step: StepDefinition) -> date | None:
         """Return the last day for a step, if it has one and what it follows has been done."""
-        limit = step.within
-        return limit.end(self.taken[limit.after].on) if limit and limit.after in self.taken else None
+        return find_due_day(self, step)
 
     @property
     def light(self) -> str:
@@ -222,6 +220,7 @@ def load_states(entries: Sequence[Entry], on: date, *, strict: bool = False) -> 
     for row in LogRow.objects.standing(on).filter(entry__in=keys):
         logs[row.entry_id][row.log].append(row)
     known = _load_known(entries, on)
+    calendar = load_working_days(map(_find_definition, {each.register for each in entries}))
     return [
         EntryState(
             each,
@@ -231,6 +230,7 @@ def load_states(entries: Sequence[Entry], on: date, *, strict: bool = False) -> 
             logs[each.pk],
             known.get(each.organization_id, {}),
             strict,
+            calendar,
         )
         for each in entries
     ]

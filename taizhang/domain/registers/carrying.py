@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from taizhang.domain.burden.fields import normalize_label
-from taizhang.domain.registers.definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.references import REFERENCES
 from taizhang.domain.registers.stored_forms import is_written
 from taizhang.domain.registers.values import Place, ValuesRefused, read_values

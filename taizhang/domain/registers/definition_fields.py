@@ -7,65 +7,17 @@ from dataclasses import dataclass, replace
 
 from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
-from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_decimal, read_flag, read_label
-from taizhang.domain.registers.definitions import (
-    CHOICE_TYPES,
-    DURATION,
-    OF_FORMULAS,
-    FieldDefinition,
-    FieldType,
-    LogDefinition,
-    Presence,
-    Rates,
-    StepDefinition,
-)
-from taizhang.domain.registers.known import KNOWN
+from taizhang.domain.registers.definition_parts import read_decimal, read_flag, read_label
+from taizhang.domain.registers.definition_values import read_fields
+from taizhang.domain.registers.definitions import DURATION, LogDefinition, Presence, Rates
+from taizhang.domain.registers.field_definitions import OF_FORMULAS, FieldDefinition, FieldType
+from taizhang.domain.registers.fillers import read_filler
+from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.kernel.errors import _
 from taizhang.kernel.formulas import FLAG, NUMBER, TEXT, Formula, Function, Variable
 from taizhang.kernel.periods import Kind
 
-MOST_FIELDS = 60
 EVERY = {kind.value: kind for kind in Kind if kind is not Kind.WEEK}
-
-
-def read_fields(place: Cursor) -> dict[str, FieldDefinition]:
-    """Read the fields of entries or of log rows, without their formulas."""
-    entries = list_entries(place)
-    if not 1 <= len(entries) <= MOST_FIELDS:
-        rule, remedy = _("There are {count} fields here."), _("Define 1 to {most} fields.")
-        place.problem(rule, remedy, code="fields", count=len(entries), most=MOST_FIELDS)
-    return {read_code_of(each): _read_field(each) for each in entries}
-
-
-def _read_field(place: Cursor) -> FieldDefinition:
-    place.keys("type", "label", optional=("options", "required", "required_from", "formula", "known"))
-    name = place.at("type").choice(list(FieldType))
-    kind = FieldType(name) if name in list(FieldType) else FieldType.TEXT
-    options = {each.path.rpartition(".")[2]: read_label(each, 60) for each in list_entries(place.at("options"))}
-    if (kind in CHOICE_TYPES) is not bool(options):
-        rule = _("A choice needs options; other fields have none.")
-        place.problem(rule, _("Add them, or change the type."), code="options")
-    later = place.at("required_from")
-    return FieldDefinition(
-        code=place.path.rpartition(".")[2],
-        type=kind,
-        label=read_label(place.at("label"), 60),
-        options=options,
-        required=read_flag(place.at("required")),
-        required_from=later.text(40) if later.given else "",
-        known=_read_known(place.at("known"), kind),
-    )
-
-
-def _read_known(place: Cursor, kind: FieldType) -> str:
-    """Read which fact a field shows; each has one type."""
-    if not place.given:
-        return ""
-    code = place.choice(KNOWN)
-    if code in KNOWN and kind is not KNOWN[code]:
-        rule = _("“{name}” has the type {type}.")
-        place.problem(rule, _("Change the type of the field."), code="known", name=code, type=KNOWN[code].value)
-    return code
 
 
 @dataclass(frozen=True)
@@ -138,7 +90,7 @@ def _leads_to(code: str, target: str, fields: Mapping[str, FieldDefinition], see
 
 def read_log(place: Cursor) -> LogDefinition:
     """Read a log; its formulas know the numbers of the same row."""
-    place.keys("label", "fields", optional=("every", "presence"))
+    place.keys("label", "fields", optional=("every", "presence", "filled_by", "review"))
     every, fields = place.at("every"), read_fields(place.at("fields"))
     presence = _read_presence(place.at("presence"), fields)
     if presence is not None:
@@ -150,6 +102,8 @@ def read_log(place: Cursor) -> LogDefinition:
         fields=read_formulas(place.at("fields"), fields, FormulaNames(names, {})),
         every=EVERY.get(every.choice(EVERY)) if every.given else None,
         presence=presence,
+        filled_by=read_filler(place.at("filled_by")),
+        review=read_flag(place.at("review")),
     )
 
 

@@ -11,22 +11,12 @@ from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.duties.packfile.sections import read_code, read_day
 from taizhang.domain.duties.packfile.syntax import FileRefused, Problem, ProblemLog, parse_yaml
-from taizhang.domain.registers.definition_fields import (
-    FormulaNames,
-    read_fields,
-    read_formulas,
-    read_log,
-    read_rates,
-)
+from taizhang.domain.registers.definition_fields import FormulaNames, read_formulas, read_log, read_rates
 from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
 from taizhang.domain.registers.definition_steps import complete_steps, read_steps
-from taizhang.domain.registers.definitions import (
-    Aggregate,
-    Check,
-    FieldType,
-    MeasureDefinition,
-    RegisterDefinition,
-)
+from taizhang.domain.registers.definition_values import read_fields
+from taizhang.domain.registers.definitions import Aggregate, Check, MeasureDefinition, RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.kernel.errors import _
 from taizhang.kernel.files import decode_text
 from taizhang.kernel.formulas import FLAG, NUMBER, Formula
@@ -107,7 +97,7 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
         sensitive=read_flag(root.at("sensitive")),
         key=key,
         fields=fields,
-        steps=complete_steps(root.at("steps"), steps, fields, known),
+        steps=complete_steps(root.at("steps"), steps, fields, logs, known),
         any_order=read_flag(root.at("any_order")),
         logs=logs,
         rates=rates,

@@ -2,30 +2,31 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.registers.definition_fields import FormulaNames
 from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
-from taizhang.domain.registers.definitions import (
-    NEAREST,
-    Change,
-    FieldDefinition,
-    FieldType,
-    Interval,
-    MembershipChange,
-    StepDefinition,
-)
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.fillers import read_filler
+from taizhang.domain.registers.step_definitions import NEAREST, Change, Interval, MembershipChange, StepDefinition
 from taizhang.kernel.errors import _
 from taizhang.kernel.formulas import FLAG
 
-MOST_STEPS = 40
+MOST_STEPS, MOST_UNITS = 40, 4000
+UNITS = ("months", "days", "working_days")
+STEP_KEYS = (
+    *("by", "filled_by", "evidence", "needs_papers", "within", "due", "earliest", "latest", "between"),
+    *("requires", "rests_on", "review", "if_returned", "closes", "expected", "membership"),
+)
+
+Fields = Mapping[str, FieldDefinition]
 
 
 def read_steps(place: Cursor) -> dict[str, StepDefinition]:
-    """Read the steps, but for what they say of fields and of each other."""
+    """Read the steps, but for what they say of fields and of later steps."""
     entries = list_entries(place)
     if len(entries) > MOST_STEPS:
         rule, remedy = _("There are {count} steps here."), _("Define at most {most} steps.")
@@ -36,24 +37,23 @@ def read_steps(place: Cursor) -> dict[str, StepDefinition]:
     }
 
 
-STEP_KEYS = ("by", "evidence", "within", "earliest", "requires", "review", "closes", "expected", "membership")
-
-
 def _read_step(place: Cursor, before: list[str]) -> StepDefinition:
     """Read a step; it can only wait for steps before it, so that there is no circle."""
     place.keys("label", optional=STEP_KEYS)
+    evidence, expected = place.at("evidence"), place.at("expected")
     return StepDefinition(
         code=place.path.rpartition(".")[2],
         label=read_label(place.at("label"), 60),
         by=read_label(place.at("by"), 60) if place.at("by").given else None,
-        evidence=tuple(read_label(each, 60) for each in place.at("evidence").items())
-        if place.at("evidence").given
-        else (),
+        filled_by=read_filler(place.at("filled_by")),
+        evidence=tuple(read_label(each, 60) for each in evidence.items()) if evidence.given else (),
+        needs_papers=read_flag(place.at("needs_papers")),
         within=_read_interval(place.at("within"), before),
-        earliest=_read_interval(place.at("earliest"), before),
+        earliest=_read_interval(place.at("earliest"), before, "blocks"),
+        latest=_read_interval(place.at("latest"), before),
         review=_read_review(place.at("review")),
         closes=read_flag(place.at("closes")),
-        expected=not place.at("expected").given or place.at("expected").flag(),
+        expected=expected.flag() if expected.given else not place.at("between").given,
     )
 
 
@@ -64,42 +64,80 @@ def _read_review(place: Cursor) -> str:
     return NEAREST if place.plain() is True else place.choice(REVIEWING)
 
 
-def _read_interval(place: Cursor, before: list[str]) -> Interval | None:
+def _read_interval(place: Cursor, before: list[str], *more: str) -> Interval | None:
     if not place.given:
         return None
-    place.keys("after", optional=("days", "months"))
-    days, months = (place.at(unit).whole(0, 4000) if place.at(unit).given else 0 for unit in ("days", "months"))
-    return Interval(place.at("after").choice(before), months, days)
+    place.keys("after", optional=(*UNITS, "extended_by", *more))
+    months, days, working = (place.at(unit).whole(0, MOST_UNITS) if place.at(unit).given else 0 for unit in UNITS)
+    extended_by, blocks = place.at("extended_by"), place.at("blocks")
+    extension = extended_by.text(40) if extended_by.given else ""
+    return Interval(
+        place.at("after").choice(before), months, days, working, extension, not blocks.given or blocks.flag()
+    )
 
 
 def complete_steps(
-    place: Cursor, steps: Mapping[str, StepDefinition], fields: Mapping[str, FieldDefinition], known: FormulaNames
+    place: Cursor, steps: Mapping[str, StepDefinition], fields: Fields, logs: Collection[str], known: FormulaNames
 ) -> dict[str, StepDefinition]:
-    """Read what steps say of fields and of other steps."""
-    required = {code: _read_requirement(place.at(code), step, known) for code, step in steps.items()}
-    return {code: _read_membership(place.at(code), step, fields, steps) for code, step in required.items()}
+    """Read what steps say of fields, of logs and of other steps."""
+    found = {}
+    for code, step in steps.items():
+        here = place.at(code)
+        requires, rests_on = here.at("requires"), here.at("rests_on")
+        _check_extensions(here, fields)
+        found[code] = replace(
+            _read_membership(here, step, fields, steps),
+            due=_read_choice(here.at("due"), _find_codes(fields, FieldType.DAY)),
+            between=_read_between(here.at("between"), place, steps),
+            requires=known.read(requires, FLAG) if requires.given else None,
+            rests_on=rests_on.choices([*fields, *logs]) if rests_on.given else (),
+            if_returned=_read_choice(here.at("if_returned"), [each for each in steps if steps[each].closes]),
+        )
+    return found
+
+
+def _read_choice(place: Cursor, known: Collection[str]) -> str:
+    return place.choice(known) if place.given else ""
+
+
+def _find_codes(fields: Fields, wanted: FieldType) -> list[str]:
+    return [code for code, each in fields.items() if each.type is wanted]
+
+
+def _check_extensions(place: Cursor, fields: Fields) -> None:
+    """Note a time that is extended by something else than a whole number."""
+    for key in ("within", "earliest", "latest"):
+        _read_choice(place.at(key).at("extended_by"), _find_codes(fields, FieldType.WHOLE))
+
+
+def _read_between(place: Cursor, all_steps: Cursor, steps: Collection[str]) -> tuple[str, ...]:
+    """Read from which step of the order on, and until which, a step outside it is possible."""
+    if not place.given:
+        return ()
+    in_order = [code for code in steps if not all_steps.at(code).at("between").given]
+    found = place.choices(in_order)
+    if len(found) > len(("from", "until")) or [code for code in in_order if code in found] != list(found):
+        rule = _("This names the step after which it is possible, and perhaps a later one that ends this.")
+        place.problem(rule, _("Name one or two steps, in their order."), code="between")
+    return found
 
 
 def _read_membership(
-    place: Cursor, step: StepDefinition, fields: Mapping[str, FieldDefinition], steps: Mapping[str, StepDefinition]
+    place: Cursor, step: StepDefinition, fields: Fields, steps: Mapping[str, StepDefinition]
 ) -> StepDefinition:
     """Read what a step changes in a membership, and as of which step: its own day unless said otherwise."""
     asked = place.at("membership")
     if not asked.given:
         return step
     asked.keys("change", optional=("since", "person", "to"))
-    change = Change(asked.at("change").choice([each.value for each in Change]) or Change.BEGINS)
+    name = asked.at("change").choice([each.value for each in Change])
+    change = Change(name) if name in list(Change) else Change.BEGINS
     until = list(steps)[: list(steps).index(step.code) + 1]
-    since = asked.at("since").choice(until) if asked.at("since").given else step.code
-    people, places = (
-        [code for code, each in fields.items() if each.type is wanted]
-        for wanted in (FieldType.PERSON, FieldType.ORGANIZATION)
-    )
-    moves = change is Change.MOVES
-    who, to = (asked.at("person").choice(people), asked.at("to").choice(places)) if moves else ("", "")
+    since = _read_choice(asked.at("since"), until) or step.code
+    who = to = ""
+    if change is Change.MOVES:
+        who = asked.at("person").choice(_find_codes(fields, FieldType.PERSON))
+        to = asked.at("to").choice(_find_codes(fields, FieldType.ORGANIZATION))
+    elif change is Change.LEAVES:
+        to = _read_choice(asked.at("to"), _find_codes(fields, FieldType.TEXT))
     return replace(step, membership=MembershipChange(change, since, who, to))
-
-
-def _read_requirement(place: Cursor, step: StepDefinition, known: FormulaNames) -> StepDefinition:
-    requires = place.at("requires")
-    return replace(step, requires=known.read(requires, FLAG)) if requires.given else step

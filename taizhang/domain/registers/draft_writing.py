@@ -9,11 +9,11 @@ import yaml
 
 from taizhang.domain.orgs.spelling import syllables
 from taizhang.domain.registers.codes import find_free_code
-from taizhang.domain.registers.definitions import FieldType
 from taizhang.domain.registers.draft_columns import Column, ColumnKind
 from taizhang.domain.registers.draft_evidence import guess_kind
 from taizhang.domain.registers.draft_words import added_word
 from taizhang.domain.registers.drafts import Draft, DraftColumn
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.units import write_in_yuan
 from taizhang.kernel.tables.units import find_unit
 from taizhang.kernel.tables.vocabulary import plain_heading

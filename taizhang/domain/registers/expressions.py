@@ -36,17 +36,10 @@ from django.db.models.lookups import (
     LessThanOrEqual,
 )
 
-from taizhang.domain.registers.definitions import (
-    CHOICE_TYPES,
-    NUMBERS,
-    FieldDefinition,
-    FieldType,
-    Interval,
-    Rates,
-    RegisterDefinition,
-    StepDefinition,
-)
+from taizhang.domain.registers.definitions import Rates, RegisterDefinition
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.models import LogRow, StepTaken
+from taizhang.domain.registers.step_definitions import Interval, StepDefinition
 from taizhang.domain.registers.stored_forms import cast_readable
 from taizhang.kernel.conditions import parse_expression
 from taizhang.kernel.formulas import Formula
@@ -208,7 +201,7 @@ class EntryExpressions:
 
     def _late(self, days: int) -> Built:
         """Return whether the next step should have been taken more than so many days ago."""
-        if self.definition.any_order:
+        if self.definition.any_order or not all(step.is_plain for step in self.definition.steps.values()):
             raise OnlyOneByOne
         waiting = StepTaken.objects.standing(self.on).filter(entry=OuterRef("pk"), confirmed=False)
         late = [self._is_late(step, self.on - timedelta(days=days)) for step in self.definition.steps.values()]

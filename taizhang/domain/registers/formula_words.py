@@ -8,7 +8,7 @@ from typing import Any
 
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.calculation import EntryState
-from taizhang.domain.registers.definitions import CHOICE_TYPES
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES
 from taizhang.kernel.conditions import parse_expression
 from taizhang.kernel.formulas import Formula
 from taizhang.kernel.language import localize

@@ -8,7 +8,7 @@ from uuid import UUID
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Post
 from taizhang.domain.orgs.queries import get_organization_facts
-from taizhang.domain.registers.definitions import FieldType
+from taizhang.domain.registers.field_definitions import FieldType
 
 COUNTED = ("members", "formal_members", "probationary_members", "floating_members", "group_count")
 COLUMNS = ("contact_name", "contact_phone", "meeting_place", "unit_name")

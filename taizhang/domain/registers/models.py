@@ -125,6 +125,7 @@ class Entry(BaseModel):
     step = models.CharField(max_length=40, blank=True)
     step_on = models.DateField(null=True)
     added_at = models.DateTimeField()
+    added_by_person_id = models.UUIDField(null=True)
     added_by_name = models.CharField(max_length=120)
     removed_at = models.DateTimeField(null=True)
     removed_because = models.CharField(max_length=300, blank=True)
@@ -152,6 +153,24 @@ class Entry(BaseModel):
         return f"{self.year}-{self.serial:04}"
 
 
+class Correction(BaseModel):
+    """A change of the values of an entry, with all values as they were until then: past days keep them."""
+
+    entry = models.ForeignKey(Entry, models.PROTECT, related_name="corrections")
+    before = models.JSONField(encoder=DjangoJSONEncoder)
+    fields = ArrayField(models.TextField())  # those that were changed
+    at = models.DateTimeField()
+    by_person_id = models.UUIDField(null=True)
+    by_name = models.CharField(max_length=120)
+
+    class Meta:
+        ordering = ("at", "id")
+        indexes = [models.Index(fields=["entry", "at"], name="register_correction_by_time")]
+
+    def __str__(self) -> str:
+        return f"{self.entry_id} {self.at}"
+
+
 class DatedRowQuerySet(models.QuerySet[Any]):
     """Sets of steps or log rows."""
 
@@ -159,13 +178,27 @@ class DatedRowQuerySet(models.QuerySet[Any]):
         """Return the rows that count now; with a day, those that had happened and counted by its end."""
         if on is None:
             return self.filter(removed_at=None)
-        return self.filter(Q(removed_at=None) | Q(removed_at__gte=end_of_day(on)), on__lte=on)
+        end = end_of_day(on)
+        return self.filter(Q(removed_at=None) | Q(removed_at__gte=end), Q(since=None) | Q(since__lt=end), on__lte=on)
+
+
+class LogRowQuerySet(DatedRowQuerySet):
+    """Sets of log rows."""
+
+    def standing(self, on: date | None = None) -> Self:
+        """Return the rows that count, which those that wait for a second person do not."""
+        return super().standing(on).filter(confirmed=True)
+
+    def waiting(self) -> Self:
+        """Return the rows that wait for a second person."""
+        return self.filter(removed_at=None, confirmed=False)
 
 
 class StepTaken(BaseModel):
     """A step that was taken: on which day, by whom, with what note and files; one taken back stays, with the reason.
 
-    A step that the office above reviews counts from its confirmation on.
+    A step that the office above reviews counts from its confirmation on. One that takes the place of another counts
+    `since` then, so that past days have the earlier one; after a correction it `reopens` that one.
     """
 
     entry = models.ForeignKey(Entry, models.PROTECT, related_name="steps_taken")
@@ -174,7 +207,10 @@ class StepTaken(BaseModel):
     on = models.DateField()
     note = models.CharField(max_length=1000, blank=True)
     files = models.ManyToManyField("records.Evidence", related_name="register_steps")
+    since = models.DateTimeField(null=True)
+    reopens = models.ForeignKey("self", models.PROTECT, null=True, related_name="+")
     confirmed = models.BooleanField()
+    confirmed_for = models.ForeignKey(Organization, models.PROTECT, null=True, related_name="+")  # whose office did
     at = models.DateTimeField()
     by_person_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)
@@ -204,18 +240,26 @@ class Deadline(BaseModel):
 
 
 class LogRow(BaseModel):
-    """A dated row under an entry: a payment, a month's investment, a session."""
+    """A dated row under an entry: a payment, a month's investment, a session.
+
+    One that takes the place of another counts `since` then, so that past days have the earlier one.
+    """
 
     entry = models.ForeignKey(Entry, models.PROTECT, related_name="log_rows")
     log = models.CharField(max_length=40)
     on = models.DateField()
     values = models.JSONField(encoder=DjangoJSONEncoder)
+    since = models.DateTimeField(null=True)
+    replaces = models.ForeignKey("self", models.PROTECT, null=True, related_name="+")
     at = models.DateTimeField()
+    by_person_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)
+    confirmed = models.BooleanField(default=True, db_default=True)  # not while it waits for a second person
+    confirmed_by_name = models.CharField(max_length=120, blank=True, default="", db_default="")
     removed_at = models.DateTimeField(null=True)
     removed_because = models.CharField(max_length=300, blank=True)
 
-    objects = DatedRowQuerySet.as_manager()
+    objects = LogRowQuerySet.as_manager()
 
     class Meta:
         ordering = ("on", "id")

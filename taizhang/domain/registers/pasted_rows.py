@@ -9,7 +9,8 @@ from datetime import date
 from typing import Any
 
 from taizhang.domain.registers.actions.logs import LogInput
-from taizhang.domain.registers.definitions import FieldType, LogDefinition
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.periods import Kind, Period
 from taizhang.kernel.tables.units import find_unit

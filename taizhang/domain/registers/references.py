@@ -11,7 +11,8 @@ from django.utils import translation
 
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
-from taizhang.domain.registers.definitions import FieldDefinition, FieldType, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.models import Entry
 
 PEOPLE = frozenset({FieldType.PERSON, FieldType.PEOPLE})

@@ -23,7 +23,7 @@ from django.db.models.fields.json import KT, KeyTransform
 from django.db.models.functions import Cast, Length
 from django.db.models.lookups import Exact, GreaterThan, In, IsNull, Regex
 
-from taizhang.domain.registers.definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT
 
 # Values as they are stored: texts, but for whole numbers, flags and lists; numbers without noughts that say nothing.

@@ -12,7 +12,7 @@ from uuid import UUID
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, create_model
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.names import Names
 from taizhang.domain.registers.refusals import SeveralRefused
 from taizhang.domain.registers.units import counts_percent

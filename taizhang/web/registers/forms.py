@@ -9,15 +9,9 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.registers.actions.entries import LONGEST_REASON
 from taizhang.domain.registers.actions.steps import LONGEST_NOTE
-from taizhang.domain.registers.definitions import (
-    CHOICE_TYPES,
-    NUMBERS,
-    FieldDefinition,
-    FieldType,
-    LogDefinition,
-    RegisterDefinition,
-    StepDefinition,
-)
+from taizhang.domain.registers.definitions import LogDefinition, RegisterDefinition
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
 from taizhang.web.ui.forms import DayField, DayInput, FilesField
 

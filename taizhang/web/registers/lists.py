@@ -11,13 +11,8 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.registers.calculation import EntryState, load_states
-from taizhang.domain.registers.definitions import (
-    CHOICE_TYPES,
-    NUMBERS,
-    FieldDefinition,
-    FieldType,
-    RegisterDefinition,
-)
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.measures import keep
 from taizhang.domain.registers.models import EntryQuerySet
 from taizhang.domain.registers.references import find_names

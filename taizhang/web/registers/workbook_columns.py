@@ -7,7 +7,8 @@ from decimal import Decimal
 from typing import Any
 
 from taizhang.domain.registers.calculation import EntryState, load_states, typed_value
-from taizhang.domain.registers.definitions import NUMBERS, FieldDefinition, FieldType, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP, list_columns
 from taizhang.domain.registers.imports.months import MONTH, FileMonth, split_key
 from taizhang.domain.registers.models import Entry, Layout

@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 
 from taizhang.domain.registers.calculation import calculate_measure, iterate_states
-from taizhang.domain.registers.definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.measures import calculate_in_database, calculate_measures, find_entries, keep
 from taizhang.domain.registers.models import Entry, LogRow, Register, StepTaken
 from taizhang.packs import REGISTERS

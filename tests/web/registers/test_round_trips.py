@@ -13,7 +13,7 @@ from taizhang.domain.orgs.imports import runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization, Person, Placement
 from taizhang.domain.registers.actions.entries import EntryInput, add_entries
-from taizhang.domain.registers.definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.references import ZH, write_names
 from taizhang.kernel.tables.cells import cell_text

@@ -17,7 +17,7 @@ from taizhang.domain.registers.actions.deadlines import end_deadlines, follow_de
 from taizhang.domain.registers.actions.presence import recount_people
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.models import Entry, Participation, Register
+from taizhang.domain.registers.models import Correction, Entry, Participation, Register
 from taizhang.domain.registers.refusals import EntriesRefused
 from taizhang.domain.registers.values import Place, read_values
 from taizhang.kernel.errors import Refused, _
@@ -106,6 +106,7 @@ def _build_entry(register: Register, given: EntryInput, by: Actor, number: tuple
         values=given.values,
         opened_on=given.opened_on or by.on,
         added_at=by.at,
+        added_by_person_id=by.person_id,
         added_by_name=by.name,
     )
 
@@ -196,16 +197,22 @@ def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> N
 
     The history of each entry names the fields and keeps their earlier values, personal ones excepted.
     """
-    changed = []
+    changed, corrections = [], []
     for row in lock_entries(changes):
         before, row.values = row.values, drop_empty({**row.values, **changes[row.pk]})
         if fields := [
             code for code in row.register.definition.typed_fields if before.get(code) != row.values.get(code)
         ]:
             changed.append(row)
+            corrections.append(
+                Correction(
+                    entry=row, before=before, fields=fields, at=by.at, by_person_id=by.person_id, by_name=by.name
+                )
+            )
             earlier = {} if row.register.definition.sensitive else {code: before.get(code) for code in fields}
             details = {"fields": fields, "before": earlier}
             note(Note("registers.change", row, by, row.organization_id, details=details))
+    insert_many(Correction, corrections)
     for register, rows in group_by_register(changed):
         _rename(register.definition, rows)
         refuse_doubles(register, rows)

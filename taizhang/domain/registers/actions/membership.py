@@ -9,8 +9,9 @@ from taizhang.domain.orgs.actions.people import PersonEntry, register_person
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.registers.calculation import EntryState, typed_value
-from taizhang.domain.registers.definitions import Change, FieldType, MembershipChange, StepDefinition
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.step_definitions import Change, MembershipChange, StepDefinition
 from taizhang.kernel.errors import Refused, _
 
 JOINED = "member"  # from it and the entry the identifier of the person follows

@@ -15,9 +15,9 @@ from taizhang.domain.registers.actions.entries import clean_reason, lock_entry
 from taizhang.domain.registers.actions.events import StepState, report_step
 from taizhang.domain.registers.actions.membership import change_membership, refuse_undoing
 from taizhang.domain.registers.calculation import EntryState, load_states
-from taizhang.domain.registers.definitions import NEAREST, StepDefinition
 from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.step_definitions import NEAREST, StepDefinition
 from taizhang.domain.registers.values import missing, missing_from
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.domain.reviews.actions.transitions import apply_move

@@ -25,8 +25,8 @@ from taizhang.domain.registers.actions.logs import REPLACED, LogInput, build_log
 from taizhang.domain.registers.actions.presence import count_people
 from taizhang.domain.registers.actions.steps import follow_entries
 from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.definitions import StepDefinition
 from taizhang.domain.registers.models import Entry, LogRow, Register, StepTaken
+from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.domain.registers.values import Place, read_values
 from taizhang.kernel.errors import Refused, _
 

@@ -7,10 +7,10 @@ from uuid import UUID
 from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
-from taizhang.domain.registers.definitions import NEAREST, StepDefinition
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.matching import Matter, StoredEntries
 from taizhang.domain.registers.imports.reading import EntryReading
+from taizhang.domain.registers.step_definitions import NEAREST, StepDefinition
 from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.cells import ShownMonth

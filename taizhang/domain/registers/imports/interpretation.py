@@ -9,7 +9,8 @@ from uuid import UUID
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.definitions import FieldDefinition, FieldType, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.imports.amounts import Units
 from taizhang.domain.registers.imports.column_questions import show_cell
 from taizhang.domain.registers.imports.columns import STEP

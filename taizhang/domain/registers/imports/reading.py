@@ -10,7 +10,8 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Answers, Fault, Question, describe_reading
-from taizhang.domain.registers.definitions import FieldType, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.imports.column_questions import LastColumns, ask_for_key, show_cell
 from taizhang.domain.registers.imports.columns import (
     NOTHING,

@@ -7,7 +7,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Question
-from taizhang.domain.registers.definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
 from taizhang.domain.registers.units import counts_percent
 from taizhang.kernel.tables.sheets import Table

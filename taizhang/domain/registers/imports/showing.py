@@ -20,7 +20,8 @@ from taizhang.domain.orgs.imports.preview import (
     SumCheck,
     count_states,
 )
-from taizhang.domain.registers.definitions import NUMBERS, FieldDefinition, FieldType, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.imports.column_questions import show_cell
 from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP
 from taizhang.domain.registers.imports.months import MONTH, split_key

@@ -1,6 +1,5 @@
 """One entry: its values, its steps and its logs."""
 
-from collections.abc import Mapping
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -20,15 +19,13 @@ from taizhang.domain.registers.actions.entries import (
     restore_entry,
 )
 from taizhang.domain.registers.calculation import EntryState, load_states
-from taizhang.domain.registers.definitions import NUMBERS, FieldDefinition, FieldType
-from taizhang.domain.registers.explanations import find_missing
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.references import REFERENCES, find_names
+from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.ids import uuid7
-from taizhang.web.registers.forms import EntryForm, LogForm, StepForm, ValuesForm
+from taizhang.web.registers.forms import EntryForm, StepForm, ValuesForm
+from taizhang.web.registers.log_cards import list_logs
 from taizhang.web.registers.lookups import (
     REVIEW,
     VIEW,
@@ -39,14 +36,17 @@ from taizhang.web.registers.lookups import (
     log_access,
     require_keepers,
 )
-from taizhang.web.registers.numbers import write_number
+from taizhang.web.registers.showing import (
+    build_initial,
+    explain_missing,
+    find_entry_names,
+    list_values,
+    show_masked,
+    show_value,
+)
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
-
-MOST_WAITING = 200
-
-LATEST = 12  # rows of a log on the page at first
 
 
 @page(VIEW)
@@ -63,9 +63,10 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
         log_access(entry=entry, by=request.by)
     may_write = entry.removed_at is None and policy.may(account, WRITE, entry.organization_id, on=today)
     may_write = may_write and request.on == today
-    show = partial(_show_masked if definition.sensitive else show_value, lang=request.lang, names=_find_names(state))
+    show = partial(
+        show_masked if definition.sensitive else show_value, lang=request.lang, names=find_entry_names(state)
+    )
     step_form = forms.get("step") or _next_form(state, request)
-    latest = None if "all" in request.GET else -LATEST
     prefetch_related_objects(state.steps, "files")
     context = {
         "entry": entry,
@@ -74,23 +75,15 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
         "lang": request.lang,
         "today": request.today,
         "values": [
-            (field.label.words(request.lang), show(field, value) or _explain_missing(state, field, request.lang))
-            for field, value in _list_values(state)
+            (field.label.words(request.lang), show(field, value) or explain_missing(state, field, request.lang))
+            for field, value in list_values(state)
         ],
         "shown": show,
         "may_write": may_write,
         "may_review": state.waiting is not None and _may_review(request, entry),
         "step_form": step_form if may_write else None,
         "files": {each.step: each.files.all() for each in state.steps},
-        "logs": [
-            (
-                log,
-                state.logs.get(code, ())[latest:],
-                len(state.logs.get(code, ())),
-                forms.get(code) or LogForm(log, request.lang, prefix=code),
-            )
-            for code, log in definition.logs.items()
-        ],
+        "logs": list_logs(request, state, forms),
     }
     return render_page(request, "registers/entry.html", context, status=422 if forms else 200)
 
@@ -105,45 +98,6 @@ def _next_form(state: EntryState, request: PageRequest) -> StepForm | None:
     """Return the form for the next step, or for one of those that are possible."""
     following = state.next_steps
     return StepForm(following, request.lang, initial={"on": request.today}) if following else None
-
-
-def _find_names(state: EntryState) -> dict[str, str]:
-    """Return the names to which an entry and its logs refer."""
-    names = find_names(state.definition.fields.values(), [state.entry.values], state.on)
-    for code, rows in state.logs.items():
-        if code not in state.definition.logs:  # of a version that was replaced
-            continue
-        names |= find_names(state.definition.logs[code].fields.values(), [row.values for row in rows], state.on)
-    return names
-
-
-def _list_values(state: EntryState) -> list[tuple[FieldDefinition, Any]]:
-    """Return the fields with their stored or calculated values."""
-    stored = state.entry.values
-    return [
-        (each, stored.get(code) if each.typed else state.value(code)) for code, each in state.definition.fields.items()
-    ]
-
-
-def _explain_missing(state: EntryState, field: FieldDefinition, lang: str) -> str | None:
-    """Say what a calculated field still needs."""
-    needed = ", ".join(f"“{each.words(lang)}”" for each in find_missing(state, field))
-    return _("– (needs %(fields)s)") % {"fields": needed} if needed else None
-
-
-def show_value(field: FieldDefinition, value: Any, lang: str, names: Mapping[str, str]) -> str | None:
-    """Return a stored or calculated value as text."""
-    if value in (None, "", []):
-        return None
-    if field.type in NUMBERS:
-        return write_number(value, amount=field.type is FieldType.MONEY)
-    return _("Yes") if value is True else _("No") if value is False else field.words(value, lang, names)
-
-
-def _show_masked(field: FieldDefinition, value: Any, lang: str, names: Mapping[str, str]) -> str | None:
-    """Return a value of a register with personal details: identity and telephone numbers are whole in its form only."""
-    text = show_value(field, value, lang, names)
-    return mask_numbers(text) if text else text
 
 
 @page(WRITE, methods=("GET", "POST"))
@@ -190,18 +144,6 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
             return see_other(reverse("registers:entry", args=[key]))
     context = {"form": form, "definition": definition, "lang": request.lang, "entry": entry}
     return render_page(request, "registers/form.html", context, status=422 if form.errors else 200)
-
-
-def build_initial(entry: Entry, lang: str, names: Mapping[str, str]) -> dict[str, Any]:
-    """Return the stored values as a form shows them: people and organisations by their names."""
-    fields = entry.register.definition.typed_fields
-    found: dict[str, Any] = {}
-    for code, value in entry.values.items():
-        refers = code in fields and fields[code].type in REFERENCES
-        found[code] = fields[code].words(value, lang, names) if refers else value
-        if isinstance(value, bool):
-            found[code] = "yes" if value else "no"
-    return found
 
 
 @page(WRITE, methods=("POST",))

@@ -11,14 +11,14 @@ from django.utils.translation import gettext as _
 
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
-from taizhang.domain.registers.definitions import FieldType
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web.registers.forms import GridForm
 from taizhang.web.registers.lookups import WRITE, find_visible_entries, get_register, require_keepers
-from taizhang.web.registers.views.entries import build_initial
+from taizhang.web.registers.showing import build_initial
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message

@@ -11,7 +11,8 @@ from taizhang.domain.access import policy
 from taizhang.domain.registers.actions.withdrawal import describe_withdrawal, withdraw_register
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definition_file import RegisterFileRefused, parse_definition
-from taizhang.domain.registers.definitions import NUMBERS, RegisterDefinition
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import NUMBERS
 from taizhang.domain.registers.measures import find_counted_entries, measure_register
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
 from taizhang.domain.registers.stored_forms import cast_readable

@@ -1,0 +1,53 @@
+"""Read the fields of a definition file: their types, and what they may hold."""
+
+from __future__ import annotations
+
+from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, FieldDefinition, FieldType
+from taizhang.domain.registers.fillers import read_filler
+from taizhang.domain.registers.known import KNOWN
+from taizhang.kernel.errors import _
+
+MOST_FIELDS = 60
+
+
+def read_fields(place: Cursor) -> dict[str, FieldDefinition]:
+    """Read the fields of entries or of log rows, without their formulas."""
+    entries = list_entries(place)
+    if not 1 <= len(entries) <= MOST_FIELDS:
+        rule, remedy = _("There are {count} fields here."), _("Define 1 to {most} fields.")
+        place.problem(rule, remedy, code="fields", count=len(entries), most=MOST_FIELDS)
+    return {read_code_of(each): _read_field(each) for each in entries}
+
+
+def _read_field(place: Cursor) -> FieldDefinition:
+    place.keys("type", "label", optional=("options", "required", "required_from", "formula", "known", "filled_by"))
+    name = place.at("type").choice(list(FieldType))
+    kind = FieldType(name) if name in list(FieldType) else FieldType.TEXT
+    options = {each.path.rpartition(".")[2]: read_label(each, 60) for each in list_entries(place.at("options"))}
+    if (kind in CHOICE_TYPES) is not bool(options):
+        rule = _("A choice needs options; other fields have none.")
+        place.problem(rule, _("Add them, or change the type."), code="options")
+    later = place.at("required_from")
+    return FieldDefinition(
+        code=place.path.rpartition(".")[2],
+        type=kind,
+        label=read_label(place.at("label"), 60),
+        options=options,
+        required=read_flag(place.at("required")),
+        required_from=later.text(40) if later.given else "",
+        known=_read_known(place.at("known"), kind),
+        filled_by=read_filler(place.at("filled_by")),
+    )
+
+
+def _read_known(place: Cursor, kind: FieldType) -> str:
+    """Read which fact a field shows; each has one type."""
+    if not place.given:
+        return ""
+    code = place.choice(KNOWN)
+    if code in KNOWN and kind is not KNOWN[code]:
+        rule = _("“{name}” has the type {type}.")
+        place.problem(rule, _("Change the type of the field."), code="known", name=code, type=KNOWN[code].value)
+    return code

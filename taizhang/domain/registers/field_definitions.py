@@ -1,0 +1,73 @@
+"""What a field of a register consists of, and its types."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from enum import StrEnum
+from typing import Any
+
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.fillers import Filler
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula
+from taizhang.kernel.language import localize
+
+
+class FieldType(StrEnum):
+    """The types of a field, by their names in definition files."""
+
+    TEXT = "text"
+    LONG_TEXT = "long_text"
+    WHOLE = "whole"
+    DECIMAL = "decimal"
+    MONEY = "money"
+    DAY = "day"
+    MONTH = "month"
+    TIME = "time"
+    CHOICE = "choice"
+    CHOICES = "choices"
+    FLAG = "flag"
+    ORGANIZATION = "organization"
+    PERSON = "person"
+    PEOPLE = "people"
+
+
+NUMBERS = frozenset({FieldType.WHOLE, FieldType.DECIMAL, FieldType.MONEY})
+CHOICE_TYPES = frozenset({FieldType.CHOICE, FieldType.CHOICES})
+OF_FORMULAS: Mapping[FieldType, type] = {
+    **dict.fromkeys(NUMBERS, NUMBER),
+    FieldType.DAY: DAY,
+    FieldType.FLAG: FLAG,
+    FieldType.CHOICE: TEXT,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class FieldDefinition:
+    """One field of an entry or of a log row.
+
+    `required_from` is the step from which on it must be filled in. A field with a formula is computed, and one that is
+    `known` shows a fact about the organisation, by its code; neither is ever typed.
+    """
+
+    code: str
+    type: FieldType
+    label: Wording
+    options: Mapping[str, Wording] = field(default_factory=dict, hash=False)
+    required: bool = False
+    required_from: str = ""
+    formula: Formula | None = None
+    known: str = ""
+    filled_by: Filler | None = None
+
+    @property
+    def typed(self) -> bool:
+        """Whether people fill it in."""
+        return self.formula is None and not self.known
+
+    def words(self, value: Any, lang: str, names: Mapping[str, str] | None = None) -> str:
+        """Return a stored value as text, without its unit; `names` are those of people and organisations."""
+        if isinstance(value, list):
+            return localize(lang, zh="、", en=", ").join(self.words(each, lang, names) for each in value)
+        option = self.options.get(str(value))
+        return option.words(lang) if option else (names or {}).get(str(value), str(value))

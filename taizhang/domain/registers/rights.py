@@ -1,0 +1,86 @@
+"""What somebody may fill in at an entry, by the posts that this person holds over it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass, field
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import ROLES, Permission
+from taizhang.domain.duties.packfile.definitions import KINDS, Wording
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.fillers import ABOVE, OWN, Filler
+from taizhang.kernel import trees
+from taizhang.kernel.errors import Refused, Word, _
+
+LEVELS = {OWN: _("the organisation itself"), ABOVE: _("an office above")}
+
+
+@dataclass(frozen=True, slots=True)
+class Rights:
+    """The posts of a person over the organisations of some entries; whoever runs a command has all."""
+
+    operator: bool
+    grants: tuple[policy.Held, ...] = ()
+    places: Mapping[UUID, tuple[str, str]] = field(default_factory=dict)  # path and kind, by organisation
+
+    @classmethod
+    def of(cls, by: Actor, organizations: Iterable[UUID]) -> Rights:
+        """Load them, with three queries for any number of organisations."""
+        if by.channel in policy.OPERATOR_CHANNELS or by.person_id is None:
+            return cls(operator=True)
+        account = Account.objects.filter(person_id=by.person_id).first()
+        held = policy.held(account, by.on) if account else ()
+        grants = tuple(each for each in held if Permission.REGISTERS_WRITE in ROLES[each.role].permissions)
+        wanted = {*organizations, *(each.organization_id for each in grants)}
+        places = Placement.objects.filter(organization__in=wanted, starts_on__lte=by.on).order_by("starts_on")
+        rows = places.values_list("organization_id", "path", "kind")
+        return cls(False, grants, {key: (path, kind) for key, path, kind in rows})
+
+    def may_fill(self, filler: Filler | None, organization_id: UUID) -> bool:
+        """Whether the person is among those who fill something in for an organisation."""
+        if self.operator or filler is None:
+            return True
+        path = self._find_place(organization_id)[0]
+        return any(each.part.covers(path) and self._is_among(each, filler, organization_id) for each in self.grants)
+
+    def acts_for(self, office_id: UUID) -> bool:
+        """Whether the person has a post at an office, or at one above it."""
+        path = self._find_place(office_id)[0]
+        return self.operator or any(trees.under(path, each.part.path) for each in self.grants)
+
+    def _is_among(self, grant: policy.Held, filler: Filler, organization_id: UUID) -> bool:
+        levels = {
+            OWN if grant.organization_id == organization_id else ABOVE,
+            self._find_place(grant.organization_id)[1],
+        }
+        at_level = not filler.levels or bool(levels.intersection(filler.levels))
+        return at_level and (not filler.posts or grant.role in filler.posts)
+
+    def _find_place(self, organization_id: UUID) -> tuple[str, str]:
+        return self.places.get(organization_id, ("", ""))
+
+    def require(self, filler: Filler | None, organization_id: UUID, what: Wording) -> None:
+        """Refuse whoever does not fill something in."""
+        if filler is not None and not self.may_fill(filler, organization_id):
+            raise not_yours(what, filler)
+
+
+def name_filler(filler: Filler) -> list[object]:
+    """Return levels and posts, as values of a sentence."""
+    levels = [Word(LEVELS[each]) if each in LEVELS else Wording(*map(str, KINDS[each])) for each in filler.levels]
+    return [*levels, *(str(ROLES[each].name) for each in filler.posts)]
+
+
+def not_yours(what: Wording, filler: Filler) -> Refused:
+    """Return the refusal of somebody who does not fill something in."""
+    return Refused(
+        _("“{what}” is filled in by: {who}."),
+        _("Ask them to enter it."),
+        code="registers.filler",
+        what=what,
+        who=name_filler(filler),
+    )

@@ -1,0 +1,102 @@
+"""What a step of a register consists of: who takes it, from when to when, and what it changes."""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+from enum import StrEnum
+
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.fillers import Filler
+from taizhang.kernel.formulas import Formula
+from taizhang.kernel.language import localize
+from taizhang.kernel.periods import add_months
+from taizhang.kernel.workdays import Calendar
+
+NEAREST = "nearest"  # the office above, of whatever kind
+WEEK = Calendar.plain()
+
+
+@dataclass(frozen=True, slots=True)
+class Interval:
+    """A time after a step of the same entry; `extended_by` is a field with further months."""
+
+    after: str
+    months: int = 0
+    days: int = 0
+    working_days: int = 0
+    extended_by: str = ""
+    blocks: bool = True
+
+    def end(self, start: date, calendar: Calendar = WEEK, more_months: int = 0) -> date:
+        """Return the day on which it ends."""
+        day = add_months(start, self.months + more_months) + timedelta(days=self.days)
+        return calendar.add_workdays(day, self.working_days) if self.working_days else day
+
+
+class Change(StrEnum):
+    """What a step can change in a membership."""
+
+    BEGINS = "begins"
+    CONFIRMED = "confirmed"
+    MOVES = "moves"
+    ENDS = "ends"
+    LEAVES = "leaves"  # becomes a floating member
+    RETURNS = "returns"
+
+
+@dataclass(frozen=True, slots=True)
+class MembershipChange:
+    """What a step changes in the register of members, as of the day of the step `since`.
+
+    `person` and `to` are fields: who moves, and to which organisation; without one there the person leaves the tree.
+    Of a floating member `to` is the place.
+    """
+
+    change: Change
+    since: str
+    person: str = ""
+    to: str = ""
+
+
+@dataclass(frozen=True, slots=True)
+class StepDefinition:
+    """A step: who takes it, what is filed, from when to when it is taken, and what must hold before.
+
+    With `review` an office confirms it, and until then it has not been taken: the nearest one above, or the one of the
+    kind that stands there. `closes`: nothing is left to do. One that is not `expected` may never come, such as an end.
+    `within` and the day in the field `due` remind, `latest` blocks. A step `between` two others stands outside the
+    order: it is possible once the first is taken, until the second is.
+    """
+
+    code: str
+    label: Wording
+    by: Wording | None = None
+    filled_by: Filler | None = None
+    evidence: tuple[Wording, ...] = ()
+    needs_papers: bool = False
+    within: Interval | None = None
+    due: str = ""
+    earliest: Interval | None = None
+    latest: Interval | None = None
+    between: tuple[str, ...] = ()
+    requires: Formula | None = None
+    rests_on: tuple[str, ...] = ()
+    review: str = ""
+    if_returned: str = ""
+    closes: bool = False
+    expected: bool = True
+    membership: MembershipChange | None = None
+
+    def filed(self, lang: str) -> str:
+        """Return who takes it and what is filed, as text."""
+        papers = localize(lang, zh="、", en=", ").join(each.words(lang) for each in self.evidence)
+        return " · ".join(part for part in (self.by.words(lang) if self.by else "", papers) if part)
+
+    @property
+    def intervals(self) -> list[Interval]:
+        """All its times."""
+        return [each for each in (self.within, self.earliest, self.latest) if each]
+
+    @property
+    def is_plain(self) -> bool:
+        """Whether it stands in the order, and its deadline is months and days after another step."""
+        return not (self.between or self.due or (self.within and (self.within.working_days or self.within.extended_by)))

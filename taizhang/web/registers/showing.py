@@ -1,0 +1,65 @@
+"""The values of entries as pages and forms show them."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from django.utils.translation import gettext as _
+
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.explanations import find_missing
+from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.references import REFERENCES, find_names
+from taizhang.kernel.identity import mask_numbers
+from taizhang.web.registers.numbers import write_number
+
+
+def find_entry_names(state: EntryState) -> dict[str, str]:
+    """Return the names to which an entry and its logs refer."""
+    names = find_names(state.definition.fields.values(), [state.entry.values], state.on)
+    for code, rows in state.logs.items():
+        if code not in state.definition.logs:  # of a version that was replaced
+            continue
+        names |= find_names(state.definition.logs[code].fields.values(), [row.values for row in rows], state.on)
+    return names
+
+
+def list_values(state: EntryState) -> list[tuple[FieldDefinition, Any]]:
+    """Return the fields with their stored or calculated values."""
+    stored = state.entry.values
+    return [
+        (each, stored.get(code) if each.typed else state.value(code)) for code, each in state.definition.fields.items()
+    ]
+
+
+def explain_missing(state: EntryState, field: FieldDefinition, lang: str) -> str | None:
+    """Say what a calculated field still needs."""
+    needed = ", ".join(f"“{each.words(lang)}”" for each in find_missing(state, field))
+    return _("– (needs %(fields)s)") % {"fields": needed} if needed else None
+
+
+def show_value(field: FieldDefinition, value: Any, lang: str, names: Mapping[str, str]) -> str | None:
+    """Return a stored or calculated value as text."""
+    if value in (None, "", []):
+        return None
+    if field.type in NUMBERS:
+        return write_number(value, amount=field.type is FieldType.MONEY)
+    return _("Yes") if value is True else _("No") if value is False else field.words(value, lang, names)
+
+
+def show_masked(field: FieldDefinition, value: Any, lang: str, names: Mapping[str, str]) -> str | None:
+    """Return a value of a register with personal details: identity and telephone numbers are whole in its form only."""
+    text = show_value(field, value, lang, names)
+    return mask_numbers(text) if text else text
+
+
+def build_initial(entry: Entry, lang: str, names: Mapping[str, str]) -> dict[str, Any]:
+    """Return the stored values as a form shows them: people and organisations by their names."""
+    fields = entry.register.definition.typed_fields
+    found: dict[str, Any] = {}
+    for code, value in entry.values.items():
+        refers = code in fields and fields[code].type in REFERENCES
+        found[code] = fields[code].words(value, lang, names) if refers else value
+        if isinstance(value, bool):
+            found[code] = "yes" if value else "no"
+    return found
