@@ -51,6 +51,9 @@ class Kind(StrEnum):
     POINTS_DEDUCTED = "points-deducted"
     ADVICE_WANTED = "advice-wanted"
     ADVICE_GIVEN = "advice-given"
+    TO_CONFIRM = "to-confirm"
+    STEP_REOPENED = "step-reopened"
+    STEP_RETURNED = "step-returned"
     DIGEST = "digest"
 
 
@@ -169,8 +172,18 @@ RULES: Mapping[Kind, Rule] = {
     Kind.POINTS_DEDUCTED: Rule(_("Points deducted"), _("{amount} points were deducted for the finding {about}")),
     Kind.ADVICE_WANTED: Rule(_("Your advice needed"), _("A branch asks for your advice: {about}")),
     Kind.ADVICE_GIVEN: Rule(_("Consultation answered"), _("The panel of experts has answered: {about}")),
+    Kind.TO_CONFIRM: Rule(_("Waiting for confirmation"), _("“{about}” is waiting for your confirmation.")),
+    Kind.STEP_REOPENED: Rule(
+        _("Confirmation reopened"), _("{name} corrected what “{about}” rests on. It must be confirmed again.")
+    ),
+    Kind.STEP_RETURNED: Rule(_("Not confirmed"), _("{name} did not confirm “{about}”, or took the confirmation back.")),
     Kind.DIGEST: Rule(_("Digest of the week"), _("Items for you this week: {count}.")),
 }
+
+
+def list_kinds() -> list[tuple[str, str]]:
+    """Return the choices of the column; as a function, so that a new kind needs no migration."""
+    return [(kind.value, kind.value) for kind in Kind]
 
 
 def find_rule(kind: str) -> Rule:

@@ -11,7 +11,7 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.models import BaseModel
-from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.kinds import list_kinds
 from taizhang.domain.orgs.models import Organization, Person, PlacedQuerySet
 from taizhang.kernel.ids import uuid7
 
@@ -36,7 +36,7 @@ class Notice(BaseModel):
     """A notice to one person: its kind, the record it is about, and a link; the text follows from the kind."""
 
     person = models.ForeignKey(Person, models.CASCADE, related_name="notices", db_index=False)
-    kind = models.CharField(max_length=20, choices=[(kind.value, kind.value) for kind in Kind])
+    kind = models.CharField(max_length=20, choices=list_kinds)
     about_kind = models.CharField(max_length=40, blank=True)
     about_id = models.UUIDField(null=True)
     about_label = models.CharField(max_length=200, blank=True)
