@@ -75,6 +75,7 @@ class Formula:
     text: str
     kind: type
     names: frozenset[str]
+    tree: ast.expr = field(repr=False, compare=False)
     _of: Calculate = field(repr=False, compare=False)
 
     @classmethod
@@ -90,7 +91,8 @@ class Formula:
                 length=len(text),
             )
         reader = _Reader(text, names, functions)
-        part = reader.read(parse_expression(text), 1)
+        tree = parse_expression(text)
+        part = reader.read(tree, 1)
         if part.kind is not kind:
             raise Refused(
                 _("The formula “{text}” gives {given}, but {wanted} is needed here."),
@@ -100,7 +102,17 @@ class Formula:
                 given=Word(_TYPES[part.kind]),
                 wanted=Word(_TYPES[kind]),
             )
-        return cls(text, part.kind, frozenset(reader.used), part.of)
+        return cls(text, part.kind, frozenset(reader.used), tree, part.of)
+
+    @property
+    def mentions(self) -> frozenset[str]:
+        """All that it names, in the brackets of functions too; of “log.field” the log."""
+        return frozenset(name.rpartition(":")[2].partition(".")[0] for name in self.names)
+
+    @property
+    def calls(self) -> frozenset[str]:
+        """The functions that it calls."""
+        return frozenset(ast.unparse(node.func) for node in ast.walk(self.tree) if isinstance(node, ast.Call))
 
     def value(self, scope: Scope) -> Value | None:
         """Calculate it for one thing."""
@@ -127,6 +139,13 @@ _COMPARISONS: Mapping[type[ast.cmpop], Callable[[Any, Any], bool]] = {
     ast.NotEq: operator.ne,
 }
 _SMALLEST: Mapping[str, Callable[..., Any]] = {"min": min, "max": max}
+
+
+def count_years(first: date, last: date) -> Decimal:
+    """Return the whole years from one day to another, as an age is counted."""
+    if last < first:
+        return -count_years(last, first)
+    return Decimal(last.year - first.year - ((last.month, last.day) < (first.month, first.day)))
 
 
 class _Text:
@@ -281,6 +300,8 @@ class _Reader:
         name = node.func.id if isinstance(node.func, ast.Name) else ""
         if name in _SMALLEST and name not in self._functions:
             return self._smallest(node, _SMALLEST[name], depth)
+        if name == "years" and name not in self._functions:
+            return self._years(node, depth)
         function = self._functions.get(name)
         if function is None:
             raise self._text.unknown(node, name, [*self._functions, *_SMALLEST])
@@ -305,6 +326,17 @@ class _Reader:
         def of(scope: Scope) -> Value | None:
             found = [part(scope) for part in parts]
             return None if None in found else choose(found)
+
+        return _Part(NUMBER, of)
+
+    def _years(self, node: ast.Call, depth: int) -> _Part:
+        parts = [self._of_type(each, DAY, depth).of for each in node.args]
+        if len(parts) != 2 or node.keywords:
+            raise self._text.refused(node, _("The brackets at column {column} must contain two days."), ALLOWED)
+
+        def of(scope: Scope) -> Value | None:
+            days: list[Any] = [part(scope) for part in parts]
+            return None if None in days else count_years(*days)
 
         return _Part(NUMBER, of)
 

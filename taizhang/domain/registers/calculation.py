@@ -1,7 +1,7 @@
 """Calculate the formulas, lights and measures of entries from their values, steps and log rows, as of a day."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, time
 from decimal import ROUND_HALF_UP, Decimal
@@ -21,7 +21,7 @@ from taizhang.domain.registers.known import load_known
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, StepTaken
 from taizhang.domain.registers.progress import find_due_day, find_next_steps, load_working_days
 from taizhang.domain.registers.step_definitions import WEEK, StepDefinition
-from taizhang.kernel.formulas import Value
+from taizhang.kernel.formulas import Scope, Value
 from taizhang.kernel.workdays import Calendar
 
 Number: TypeAlias = Decimal | None
@@ -125,7 +125,9 @@ class EntryState:
     def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
         """Return what a function of the formulas gives for this entry."""
         if name in self.definition.rates:
-            return self.definition.rates[name].find(arguments[0] if arguments else None, self.on)
+            table = self.definition.rates[name]
+            settled_on = min((day for code in table.on for day in _list_days(self, code)), default=None)
+            return table.find(arguments[0] if arguments else None, self.on, settled_on)
         if name == "late":
             return any(days > options.get("days", 0) for days in self._days_late())
         argument = str(arguments[0])
@@ -167,8 +169,8 @@ class _Row:
         return NOUGHT if value is None and self.definition.fields[name].typed else value
 
     def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
-        """Refuse: a row has no functions."""
-        raise KeyError(name)
+        """Return what a function of the formulas gives for this row."""
+        return _FUNCTIONS_OF_FIELDS[name](self, self.definition.fields[arguments[0]], self.values)
 
 
 def calculate_row(definition: LogDefinition, values: Mapping[str, Any]) -> dict[str, str]:
@@ -188,24 +190,46 @@ def _lag(state: EntryState, log: str) -> Number:
     return max(Decimal(0), (planned - actual) * 100 / planned) if planned else None
 
 
+def _list_days(state: EntryState, name: str) -> list[date]:
+    """Return the day of a step or in a field, if there is one, or the days of the rows of a log."""
+    if name in state.definition.steps:
+        return [state.taken[name].on] if name in state.taken else []
+    if name in state.definition.fields:
+        return [day] if isinstance(day := state.value(name), date) else []
+    return [row.on for row in state.logs.get(name, ())]
+
+
 def _days_since(state: EntryState, name: str) -> Number:
     """Return the days since a step, since a day that was entered, or since the last row of a log."""
-    if name in state.definition.steps:
-        day = state.taken[name].on if name in state.taken else None
-    elif name in state.definition.fields:
-        value = state.value(name)
-        day = value if isinstance(value, date) else None
-    else:
-        day = max((row.on for row in state.logs.get(name, ())), default=None)
-    return Decimal((state.on - day).days) if day else None
+    days = _list_days(state, name)
+    return Decimal((state.on - max(days)).days) if days else None
 
 
+def _is_empty(scope: Scope, field: FieldDefinition, values: Mapping[str, Any]) -> bool:
+    return values.get(field.code) in (None, "", []) if field.typed else scope.value(field.code) in (None, "")
+
+
+def _count_chosen(_scope: Scope, field: FieldDefinition, values: Mapping[str, Any]) -> Decimal:
+    chosen = values.get(field.code)
+    return Decimal(len(chosen) if isinstance(chosen, list) else 0)
+
+
+def _count(state: EntryState, name: str) -> Decimal:
+    """Return the number of the rows of a log, or of the people or options in a field."""
+    if name in state.definition.logs:
+        return Decimal(len(state.logs.get(name, ())))
+    return _count_chosen(state, state.definition.fields[name], state.entry.values)
+
+
+_FUNCTIONS_OF_FIELDS: Mapping[str, Callable[..., Value]] = {"empty": _is_empty, "count": _count_chosen}
 _FUNCTIONS = {
     "done": lambda state, step: step in state.taken,
     "days_since": _days_since,
     "total": lambda state, name: sum(state.numbers(name), Decimal(0)),
     "latest": lambda state, name: (state.numbers(name) or [None])[-1],
-    "count": lambda state, log: Decimal(len(state.logs.get(log, ()))),
+    "count": _count,
+    "day": lambda state, name: max(_list_days(state, name), default=None),
+    "empty": lambda state, name: _is_empty(state, state.definition.fields[name], state.entry.values),
     "lag": _lag,
 }
 

@@ -2,22 +2,23 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
 from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.registers.definition_parts import read_decimal, read_flag, read_label
 from taizhang.domain.registers.definition_values import read_fields
-from taizhang.domain.registers.definitions import DURATION, LogDefinition, Presence, Rates
+from taizhang.domain.registers.definitions import DURATION, TODAY, LogDefinition, Presence, Rates
 from taizhang.domain.registers.field_definitions import OF_FORMULAS, FieldDefinition, FieldType
 from taizhang.domain.registers.fillers import read_filler
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.kernel.errors import _
-from taizhang.kernel.formulas import FLAG, NUMBER, TEXT, Formula, Function, Variable
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula, Function, Variable
 from taizhang.kernel.periods import Kind
 
 EVERY = {kind.value: kind for kind in Kind if kind is not Kind.WEEK}
+LISTS = (FieldType.PEOPLE, FieldType.CHOICES)
 
 
 @dataclass(frozen=True)
@@ -43,14 +44,14 @@ class FormulaNames:
             if OF_FORMULAS.get(each.type) is NUMBER
         ]
         dated = [*steps, *(code for code, each in fields.items() if each.type is FieldType.DAY), *logs]
-        functions = {code: Function(NUMBER) for code in rates}
+        functions = _list_field_functions(fields, logs) | ({"day": Function(DAY, dated)} if dated else {})
+        functions |= {code: Function(NUMBER) for code in rates}
         if dated:
             functions |= {"days_since": Function(NUMBER, dated)}
         if steps:
             functions |= {"done": Function(FLAG, tuple(steps)), "late": Function(FLAG, (), ("days",))}
         if logs:
             functions |= {"total": Function(NUMBER, numbers), "latest": Function(NUMBER, numbers)}
-            functions |= {"count": Function(NUMBER, tuple(logs))}
         if planned := [code for code, log in logs.items() if {"planned", "actual"} <= log.fields.keys()]:
             functions |= {"lag": Function(NUMBER, planned)}
         return cls(_name_fields(fields), functions)
@@ -59,6 +60,11 @@ class FormulaNames:
         """Read a formula; note why it cannot be used."""
         text = place.text(500)
         return place.by(lambda: Formula.parse(text, self.names, self.functions, wanted)) if text else None
+
+
+def _list_field_functions(fields: Mapping[str, FieldDefinition], logs: Collection[str] = ()) -> dict[str, Function]:
+    countable = [*logs, *(code for code, field in fields.items() if field.type in LISTS)]
+    return {"empty": Function(FLAG, tuple(fields))} | ({"count": Function(NUMBER, countable)} if countable else {})
 
 
 def _name_fields(fields: Mapping[str, FieldDefinition]) -> dict[str, Variable]:
@@ -81,10 +87,14 @@ def read_formulas(place: Cursor, fields: dict[str, FieldDefinition], known: Form
     return found
 
 
+def _find_fields_read(formula: Formula) -> frozenset[str]:
+    return frozenset(name.removeprefix("empty:") for name in formula.names)
+
+
 def _leads_to(code: str, target: str, fields: Mapping[str, FieldDefinition], seen: frozenset[str]) -> bool:
     """Whether the formula of a field names another, directly or through further formulas."""
     formula = fields[code].formula
-    named = (formula.names & fields.keys()) - seen if formula else frozenset()
+    named = (_find_fields_read(formula) & fields.keys()) - seen if formula else frozenset()
     return target in named or any(_leads_to(each, target, fields, seen | named) for each in named)
 
 
@@ -99,7 +109,7 @@ def read_log(place: Cursor) -> LogDefinition:
     return LogDefinition(
         code=place.path.rpartition(".")[2],
         label=read_label(place.at("label"), 60),
-        fields=read_formulas(place.at("fields"), fields, FormulaNames(names, {})),
+        fields=read_formulas(place.at("fields"), fields, FormulaNames(names, _list_field_functions(fields))),
         every=EVERY.get(every.choice(EVERY)) if every.given else None,
         presence=presence,
         filled_by=read_filler(place.at("filled_by")),
@@ -121,11 +131,14 @@ def _read_presence(place: Cursor, fields: Mapping[str, FieldDefinition]) -> Pres
     return found if {found.people, found.begins, found.ends} <= fields.keys() else None
 
 
-def read_rates(place: Cursor) -> Rates:
-    """Read a dated table of numbers; the rates of a day are those of the latest day before it."""
-    rows = []
-    for each in place.items(1):
+def read_rates(place: Cursor, dated: Collection[str]) -> Rates:
+    """Read a dated table of numbers, and as of what it is read; a day has the rates of the latest day before it."""
+    rows, named = [], isinstance(place.plain(), dict) and place.at("on").given
+    on = place.at("on").choice([*dated, TODAY]) if named else TODAY
+    table = place.keys("since", optional=("on",)).at("since") if isinstance(place.plain(), dict) else place
+    for each in table.items(1):
         each.keys("from", "rates")
         numbers = {code: read_decimal(number) for code, number in each.at("rates").entries().items()}
         rows.append((read_day(each.at("from")), numbers))
-    return Rates(place.path.rpartition(".")[2], tuple(sorted(rows, key=lambda row: row[0])))
+    since = tuple(sorted(rows, key=lambda row: row[0]))
+    return Rates(place.path.rpartition(".")[2], since, (on,) if on in dated else (), named)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from dataclasses import replace
 from datetime import date
 from hashlib import sha256
 from pathlib import Path
@@ -17,6 +18,7 @@ from taizhang.domain.registers.definition_steps import complete_steps, read_step
 from taizhang.domain.registers.definition_values import read_fields
 from taizhang.domain.registers.definitions import Aggregate, Check, MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.field_definitions import FieldType
+from taizhang.domain.registers.settlement import find_settling
 from taizhang.kernel.errors import _
 from taizhang.kernel.files import decode_text
 from taizhang.kernel.formulas import FLAG, NUMBER, Formula
@@ -78,7 +80,8 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
     fields = read_fields(root.at("fields"))
     steps = read_steps(root.at("steps"))
     logs = {read_code_of(place): read_log(place) for place in list_entries(root.at("logs"))}
-    rates = {read_code_of(place): read_rates(place) for place in list_entries(root.at("rates"))}
+    dated = [*steps, *logs, *(code for code, field in fields.items() if field.type is FieldType.DAY)]
+    rates = {read_code_of(place): read_rates(place, dated) for place in list_entries(root.at("rates"))}
     known = FormulaNames.of(fields, steps, logs, rates)
     fields = read_formulas(root.at("fields"), fields, known)
     valid, basis = root.at("valid").keys("from", "to"), root.at("basis").keys("document", optional=("clause",))
@@ -110,7 +113,16 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
         sha256=sha256(text.encode()).hexdigest(),
     )
     _check_whole(root, definition)
-    return definition
+    return _settle_rates(definition)
+
+
+def _settle_rates(definition: RegisterDefinition) -> RegisterDefinition:
+    """Let the tables that name no day be read as of that on which an entry was settled."""
+    rates = {
+        code: table if table.named else replace(table, on=find_settling(definition, code))
+        for code, table in definition.rates.items()
+    }
+    return replace(definition, rates=rates)
 
 
 def _read_basis(place: Cursor) -> Wording:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -17,6 +17,7 @@ from taizhang.kernel.formulas import Formula
 from taizhang.kernel.periods import Kind, Period
 
 DURATION = "duration"  # in the formulas of a log with a presence: the hours from its beginning to its end
+TODAY = "today"  # the day of the page
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,14 +87,23 @@ class Check:
 
 @dataclass(frozen=True, slots=True)
 class Rates:
-    """A dated table of numbers by code, such as the ratio of a subsidy by grade."""
+    """A dated table of numbers by code, such as the ratio of a subsidy by grade.
+
+    It is read as of the first day of what `on` names: steps, logs or a field; until there is one, as of the day of the
+    page. Unless the definition has `named` one, these are what settles an entry.
+    """
 
     code: str
     since: tuple[tuple[date, Mapping[str, Decimal]], ...]  # in the order of their days
+    on: tuple[str, ...] = ()
+    named: bool = False
 
-    def find(self, code: str | None, on: date) -> Decimal | None:
-        """Return the number of a code on a day."""
-        valid = [rates for first, rates in self.since if first <= on]
+    def find(self, code: str | None, on: date, settled_on: date | None = None) -> Decimal | None:
+        """Return the number of a code on a day, or on that on which it was settled."""
+        day = settled_on or on
+        if not self.named:  # what was settled before the table began has its first numbers
+            day = min(on, max(day, self.since[0][0]))
+        valid = [rates for first, rates in self.since if first <= day]
         return valid[-1].get(str(code)) if valid else None
 
 
@@ -134,3 +144,35 @@ class RegisterDefinition:
     def order(self) -> tuple[str, ...]:
         """The codes of the steps in their order."""
         return tuple(self.steps)
+
+    @property
+    def formulas(self) -> list[Formula]:
+        """All formulas about an entry."""
+        formulas = (
+            *(field.formula for field in self.fields.values()),
+            *(step.requires for step in self.steps.values()),
+            *(check.refuse_if for check in self.checks),
+            *self.lights.values(),
+            *(formula for measure in self.measures.values() for formula in (measure.of, measure.where)),
+        )
+        return [formula for formula in formulas if formula]
+
+    def find_formulas_behind(self, codes: Iterable[str]) -> list[Formula]:
+        """Return the formulas of these fields, and of all calculated fields that they read."""
+        formulas, left = dict[str, Formula](), list(codes)
+        while left:
+            field = self.fields.get(left.pop())
+            if field and field.formula and field.code not in formulas:
+                formulas[field.code] = field.formula
+                left += field.formula.mentions
+        return list(formulas.values())
+
+    def sources_of(self, formula: Formula) -> frozenset[str]:
+        """Return the typed fields, logs and steps on which a formula rests, also through calculated fields."""
+        formulas = [formula, *self.find_formulas_behind(formula.mentions)]
+        codes = {code for part in formulas for code in part.mentions}
+        calls = {name for part in formulas for name in part.calls}
+        codes |= {code for name, table in self.rates.items() if name in calls and table.named for code in table.on}
+        if "late" in calls:
+            codes |= {code for step in self.steps.values() for code in (step.code, step.due)}
+        return frozenset(codes & {*self.typed_fields, *self.logs, *self.steps})

@@ -80,7 +80,7 @@ def _find_empty(state: EntryState, node: ast.AST) -> Iterator[Wording]:
         field = fields.get(node.id)
         if field is not None and state.value(node.id) is None:
             yield from _find_empty(state, parse_expression(field.formula.text)) if field.formula else (field.label,)
-    elif isinstance(node, ast.Call) and ast.unparse(node.func) in ("latest", "days_since"):
+    elif isinstance(node, ast.Call) and ast.unparse(node.func) in ("latest", "days_since", "day"):
         code = ast.unparse(node.args[0]).partition(".")[0]
         if state.call(ast.unparse(node.func), (ast.unparse(node.args[0]),), {}) is None:
             yield (steps.get(code) or fields.get(code) or logs[code]).label

@@ -10,6 +10,7 @@ from typing import Any, TypeAlias
 from django.db.models import (
     BooleanField,
     Case,
+    CharField,
     Count,
     DateField,
     DecimalField,
@@ -24,7 +25,7 @@ from django.db.models import (
     When,
 )
 from django.db.models.expressions import Expression
-from django.db.models.fields.json import KT
+from django.db.models.fields.json import KT, KeyTransform
 from django.db.models.functions import Cast, Coalesce, Greatest, Least, NullIf, Round
 from django.db.models.lookups import (
     Exact,
@@ -151,7 +152,10 @@ class EntryExpressions:
 
     def _call(self, name: str, node: ast.Call) -> Built:
         if name in self.definition.rates:
-            return _find_rate(self.definition.rates[name], self._read(node.args[0]), self.on)
+            return self._rate(self.definition.rates[name], self._read(node.args[0]))
+        if name == "years":
+            first, last = (self._read(day) for day in node.args)
+            return Cast(Func(last, first, template="EXTRACT(YEAR FROM AGE(%(expressions)s))"), NUMBER)
         if name in ("min", "max"):
             return _choose(Least if name == "min" else Greatest, [self._read(each) for each in node.args])
         if name == "late":
@@ -160,6 +164,8 @@ class EntryExpressions:
         functions: Mapping[str, Callable[[str], Built]] = {
             "done": lambda step: Exists(_find_taken(self.on, step)),
             "days_since": self._days_since,
+            "day": self._day,
+            "empty": self._empty,
             "total": self._total,
             "latest": self._latest,
             "count": self._count,
@@ -172,13 +178,34 @@ class EntryExpressions:
         log, _dot, column = name.partition(".")
         return _find_rows(self.on, log).annotate(number=self._stored(self.definition.logs[log].fields[column]))
 
-    def _days_since(self, name: str) -> Built:
+    def _rate(self, table: Rates, code: Built) -> Built:
+        """Return the number that a dated table has for a code, on the day as of which it is read."""
+        if not table.on or (len(table.since) == 1 and not table.named):
+            return _find_rate(table, code, self.on)
+        days = [self._day(name, "on") for name in table.on]
+        day = Least(*days) if len(days) > 1 else days[0]
+        firsts = [first for first, _numbers in reversed(table.since)]
+        cases = [
+            When(GreaterThanOrEqual(day, first), then=_find_rate(table, code, self.on, first))
+            for first in (*firsts, date.min)
+        ]
+        return Case(*cases, default=_find_rate(table, code, self.on), output_field=NUMBER)
+
+    def _day(self, name: str, order: str = "-on") -> Built:
+        """Return the day of a step, the day in a field, or that of the last row of a log."""
         if name in self.definition.steps:
-            day: Built = Subquery(_find_taken(self.on, name).values("on")[:1])
-        elif name in self.definition.fields:
-            day = self.value(name)
-        else:
-            day = Subquery(_find_rows(self.on, name).order_by("-on").values("on")[:1])
+            return Subquery(_find_taken(self.on, name).values("on")[:1])
+        if name in self.definition.fields:
+            return self.value(name)
+        return Subquery(_find_rows(self.on, name).order_by(order).values("on")[:1])
+
+    def _empty(self, name: str) -> Built:
+        if not self.definition.fields[name].typed:
+            return _as_flag(Q(IsNull(self.value(name), True)))
+        return _as_flag(Q(In(Coalesce(KT(f"values__{name}"), Value(""), output_field=CharField()), ["", "[]"])))
+
+    def _days_since(self, name: str) -> Built:
+        day = self._day(name)
         days = Func(Value(self.on, output_field=DateField()), day, template="(%(expressions)s)", arg_joiner=" - ")
         return Cast(days, NUMBER)
 
@@ -191,6 +218,11 @@ class EntryExpressions:
         return Subquery(numbers.order_by("-on", "-id").values("number")[:1], output_field=NUMBER)
 
     def _count(self, log: str) -> Built:
+        if log not in self.definition.logs:
+            chosen = KeyTransform(log, "values")
+            is_list = Exact(Func(chosen, function="jsonb_typeof", output_field=CharField()), "array")
+            length = Cast(Func(chosen, function="jsonb_array_length"), NUMBER)
+            return Case(When(is_list, then=length), default=NOUGHT)
         counted = _find_rows(self.on, log).order_by().values("entry").annotate(count=Count("pk")).values("count")
         return Coalesce(Cast(Subquery(counted), NUMBER), NOUGHT)
 
@@ -261,10 +293,8 @@ def _choose(function: Callable[..., Expression], values: list[Built]) -> Built:
     return Case(When(unknown, then=Value(None)), default=function(*values), output_field=NUMBER)
 
 
-def _find_rate(rates: Rates, code: Built, on: date) -> Built:
+def _find_rate(rates: Rates, code: Built, on: date, settled_on: date | None = None) -> Built:
     """Return the number that a dated table has for a code on a day."""
-    valid = [numbers for first, numbers in rates.since if first <= on]
-    cases = [
-        When(Exact(code, Value(each)), then=Value(number)) for each, number in (valid[-1] if valid else {}).items()
-    ]
+    numbers = {name: rates.find(name, on, settled_on) for _first, numbers in rates.since for name in numbers}
+    cases = [When(Exact(code, Value(name)), then=Value(rate)) for name, rate in numbers.items() if rate is not None]
     return Case(*cases, default=Value(None), output_field=NUMBER)

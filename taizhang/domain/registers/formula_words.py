@@ -38,7 +38,10 @@ FUNCTIONS: Mapping[str, tuple[str, str]] = {
     "days_since": ("{0}以来的天数", "the days since {0}"),
     "total": ("{0}合计", "the total of {0}"),
     "latest": ("最近一次{0}", "the latest {0}"),
-    "count": ("{0}的条数", "the number of rows of {0}"),
+    "count": ("{0}的数量", "the number of {0}"),
+    "day": ("{0}的日期", "the day of {0}"),
+    "empty": ("{0}未填写", "{0} is empty"),
+    "years": ("从{0}到{1}的周年数", "the whole years from {0} to {1}"),
     "lag": ("{0}落后计划的百分比", "the percentage by which {0} is behind"),
     "min": ("{0}中较小的", "the least of {0}"),
     "max": ("{0}中较大的", "the greatest of {0}"),
@@ -112,6 +115,8 @@ class _Speaker:
         if name == "late":
             days = next((ast.unparse(each.value) for each in node.keywords), "0")
             return self._filled(FUNCTIONS[name], days)
+        if name == "years" and name not in self.state.definition.rates:
+            return self._filled(FUNCTIONS[name], *map(self.say, node.args))
         if name in self.state.definition.rates or name in ("min", "max"):
             return self._filled(FUNCTIONS.get(name, RATE), self._list([self.say(each) for each in node.args]))
         target = ast.unparse(node.args[0])
