@@ -1,0 +1,38 @@
+"""Read the times of work that may go on through the night, such as a flood watch."""
+
+import re
+import unicodedata
+from datetime import time
+
+from taizhang.kernel.characters import strip_hidden_characters
+from taizhang.kernel.tables.values import read_time
+
+NEXT_DAY = re.compile(r"^(?:次日|翌日|第二天)")
+AT_NIGHT = re.compile(r"^(?:晚上|晚|夜里|夜间|深夜|半夜|午夜)")
+AS_IT_STANDS = re.compile(r"0\d|[0零〇](?![\d一二三四五六七八九])")  # 02:00 and 0点 are never the afternoon
+MIDNIGHT = re.compile(r"(?:24|二十四)(?:[:.]?00(?::00)?|[点时]整?)")
+TWELVE = re.compile(r"^(凌晨)?(?:12|十二)(?=[:点时.])")
+EVENING = 6  # from this hour on, a time “at night” is before midnight
+
+
+def read_time_of_night(text: str) -> time:
+    """Return any time of the day or the night; raise ValueError for 2点, which could be two. 24:00 is 00:00."""
+    text = "".join(unicodedata.normalize("NFKC", strip_hidden_characters(text)).split()).replace("两", "二")
+    text, next_day = NEXT_DAY.subn("", text)
+    text, at_night = AT_NIGHT.subn("", text)
+    if MIDNIGHT.fullmatch(text):
+        return time(0)
+    if (twelve := TWELVE.match(text)) and (at_night or twelve[1]):
+        text = TWELVE.sub("0", text)
+    if (text.isdecimal() and len(text) != 4) or not (next_day or at_night or AS_IT_STANDS.match(text)):
+        return read_time(text)
+    found = _read_unchanged(text)
+    return found.replace(hour=found.hour + 12) if at_night and EVENING <= found.hour < 12 else found
+
+
+def _read_unchanged(text: str) -> time:
+    """Read a time with the hour that it names, also a small one."""
+    try:
+        return read_time(text)
+    except ValueError:
+        return read_time(f"凌晨{text[:2]}:{text[2:]}" if text.isdecimal() else f"凌晨{text}")
