@@ -53,8 +53,8 @@ class Move:
 
     @cached_property
     def optional(self) -> FieldDefinition:
-        """The new field, which may be empty where it was."""
-        return replace(self.new, required=False)
+        """The new field, which may be empty where it was; its limits are for what is entered from now on."""
+        return replace(self.new, required=False, least=None, most=None)
 
     @cached_property
     def _options(self) -> Mapping[str, str | None]:

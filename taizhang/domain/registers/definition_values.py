@@ -2,14 +2,25 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+from decimal import Decimal
+
 from taizhang.domain.duties.packfile.cursor import Cursor
-from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, FieldDefinition, FieldType
+from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_decimal, read_flag, read_label
+from taizhang.domain.registers.field_definitions import (
+    CHOICE_TYPES,
+    LARGEST,
+    NUMBERS,
+    SEVERAL,
+    FieldDefinition,
+    FieldType,
+)
 from taizhang.domain.registers.fillers import read_filler
 from taizhang.domain.registers.known import KNOWN
 from taizhang.kernel.errors import _
 
-MOST_FIELDS = 60
+MOST_FIELDS, MOST_NAMED = 60, 1000
+OPTIONAL = ("options", "required", "required_from", "formula", "known", "filled_by", "least", "most")
 
 
 def read_fields(place: Cursor) -> dict[str, FieldDefinition]:
@@ -22,7 +33,7 @@ def read_fields(place: Cursor) -> dict[str, FieldDefinition]:
 
 
 def _read_field(place: Cursor) -> FieldDefinition:
-    place.keys("type", "label", optional=("options", "required", "required_from", "formula", "known", "filled_by"))
+    place.keys("type", "label", optional=OPTIONAL)
     name = place.at("type").choice(list(FieldType))
     kind = FieldType(name) if name in list(FieldType) else FieldType.TEXT
     options = {each.path.rpartition(".")[2]: read_label(each, 60) for each in list_entries(place.at("options"))}
@@ -30,7 +41,7 @@ def _read_field(place: Cursor) -> FieldDefinition:
         rule = _("A choice needs options; other fields have none.")
         place.problem(rule, _("Add them, or change the type."), code="options")
     later = place.at("required_from")
-    return FieldDefinition(
+    field = FieldDefinition(
         code=place.path.rpartition(".")[2],
         type=kind,
         label=read_label(place.at("label"), 60),
@@ -40,6 +51,35 @@ def _read_field(place: Cursor) -> FieldDefinition:
         known=_read_known(place.at("known"), kind),
         filled_by=read_filler(place.at("filled_by")),
     )
+    return _read_limits(place, field)
+
+
+def _read_limits(place: Cursor, field: FieldDefinition) -> FieldDefinition:
+    """Read the least and the most that people may enter."""
+    if not (place.at("least").given or place.at("most").given):
+        return field
+    if field.type not in NUMBERS | SEVERAL or field.known or place.at("formula").given:
+        rule = _("“least” and “most” are for numbers, people and choices that are filled in.")
+        place.problem(rule, _("Remove them. For a calculated field, write a check."), code="limits")
+        return field
+    least, most = (_read_limit(place.at(key), field.type) for key in ("least", "most"))
+    if least is not None and most is not None and least > most:
+        place.problem(_("“least” is greater than “most”."), _("Correct one of them."), code="limits")
+    return replace(field, least=least, most=most)
+
+
+def _read_limit(place: Cursor, kind: FieldType) -> Decimal | None:
+    if not place.given:
+        return None
+    if kind in SEVERAL:
+        return Decimal(place.whole(1, MOST_NAMED))
+    if kind is FieldType.WHOLE:
+        return Decimal(place.whole(-LARGEST, LARGEST))
+    limit = read_decimal(place)
+    if limit.is_finite() and -LARGEST <= limit <= LARGEST:
+        return limit
+    place.problem(_("This must be a number."), _("Write it as 0.75."), code="number")
+    return None
 
 
 def _read_known(place: Cursor, kind: FieldType) -> str:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from decimal import Decimal
 from enum import StrEnum
 from typing import Any
 
@@ -11,6 +12,8 @@ from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.fillers import Filler
 from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula
 from taizhang.kernel.language import localize
+
+LARGEST = 10**14  # of any number
 
 
 class FieldType(StrEnum):
@@ -34,6 +37,7 @@ class FieldType(StrEnum):
 
 NUMBERS = frozenset({FieldType.WHOLE, FieldType.DECIMAL, FieldType.MONEY})
 CHOICE_TYPES = frozenset({FieldType.CHOICE, FieldType.CHOICES})
+SEVERAL = frozenset({FieldType.CHOICES, FieldType.PEOPLE})
 OF_FORMULAS: Mapping[FieldType, type] = {
     **dict.fromkeys(NUMBERS, NUMBER),
     FieldType.DAY: DAY,
@@ -47,7 +51,8 @@ class FieldDefinition:
     """One field of an entry or of a log row.
 
     `required_from` is the step from which on it must be filled in. A field with a formula is computed, and one that is
-    `known` shows a fact about the organisation, by its code; neither is ever typed.
+    `known` shows a fact about the organisation, by its code; neither is ever typed. `least` and `most` limit a
+    number, or how many people or options are named, where the field is filled in.
     """
 
     code: str
@@ -59,6 +64,8 @@ class FieldDefinition:
     formula: Formula | None = None
     known: str = ""
     filled_by: Filler | None = None
+    least: Decimal | None = None
+    most: Decimal | None = None
 
     @property
     def typed(self) -> bool:

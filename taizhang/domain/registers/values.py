@@ -12,13 +12,22 @@ from uuid import UUID
 from pydantic import BaseModel, ConfigDict, Field, ValidationError, create_model
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import (
+    CHOICE_TYPES,
+    LARGEST,
+    NUMBERS,
+    SEVERAL,
+    FieldDefinition,
+    FieldType,
+)
+from taizhang.domain.registers.limits import describe_limits, require_limits
 from taizhang.domain.registers.names import Names
 from taizhang.domain.registers.refusals import SeveralRefused
 from taizhang.domain.registers.units import counts_percent
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import Refused, Word, _
 from taizhang.kernel.tables.cells import cell_text, is_empty
+from taizhang.kernel.tables.night import read_time_of_night
 from taizhang.kernel.tables.values import (
     is_percentage,
     read_amount,
@@ -26,15 +35,12 @@ from taizhang.kernel.tables.values import (
     read_exact_day,
     read_number,
     read_percentage,
-    read_time,
 )
 from taizhang.kernel.tables.vocabulary import choices, plain_word
 
 LONGEST_TEXT, LONGEST_LONG_TEXT = 200, 4000
-LARGEST = Decimal(10) ** 14
 CENT, LAST_PLACE = Decimal("0.01"), Decimal("0.000001")
 TEN_YEARS = timedelta(days=3660)  # how far ahead a day may lie
-SEVERAL = frozenset({FieldType.CHOICES, FieldType.PEOPLE})
 MONTH, TIME = r"^\d{4}-(0[1-9]|1[0-2])$", r"^([01]\d|2[0-3]):[0-5]\d$"
 _BETWEEN = re.compile(r"[、,，;；\n]+")
 
@@ -88,7 +94,7 @@ def _validated(fields: Mapping[str, FieldDefinition], values: Mapping[str, Any])
 def _unknown_field(code: str, fields: Mapping[str, FieldDefinition]) -> Refused:
     return Refused(
         _("There is no field “{name}” to fill in."),
-        _("Available: {known}."),
+        _("Available: {known}.") if fields else _("Leave it out."),
         code="registers.field",
         name=code[:40],
         known=list(fields),
@@ -102,8 +108,20 @@ def missing(field: FieldDefinition) -> Refused:
 
 def read_value(field: FieldDefinition, given: Any, place: Place) -> Any:
     """Return the value of one field, however it was written; None for an empty one."""
-    if isinstance(given, list | tuple) and field.type in SEVERAL:
-        return [_READERS[field.type](field, str(each), place) for each in given] or None
+    value = _read_several(field, given, place) if field.type in SEVERAL else _read_one(field, given, place)
+    if value is not None:
+        require_limits(field, value)
+    return value
+
+
+def _read_several(field: FieldDefinition, given: Any, place: Place) -> list[str] | None:
+    """Return the people or options of a list or a text, each once."""
+    if not isinstance(given, list | tuple):
+        given = [] if is_empty(given) else split_names(strip_hidden_characters(cell_text(given)))
+    return list(dict.fromkeys(_READERS[field.type](field, str(name), place) for name in given)) or None
+
+
+def _read_one(field: FieldDefinition, given: Any, place: Place) -> Any:
     if is_empty(given):
         return None
     try:
@@ -113,10 +131,7 @@ def read_value(field: FieldDefinition, given: Any, place: Place) -> Any:
             return _read_day(field, given, place)
         if isinstance(given, time):  # chosen in a browser, or the cell of a workbook
             return f"{given:%H:%M}"
-        text = strip_hidden_characters(cell_text(given)).strip()
-        names = split_names(text) if field.type in SEVERAL else [text]
-        found = [_READERS[field.type](field, each, place) for each in names]
-        return found if field.type in SEVERAL else found[0]
+        return _READERS[field.type](field, strip_hidden_characters(cell_text(given)).strip(), place)
     except ValueError:
         raise _not_possible(field, cell_text(given)) from None
 
@@ -174,7 +189,7 @@ def _read_choice(field: FieldDefinition, text: str, _place: Place) -> str:
 
 
 def _read_time(_field: FieldDefinition, text: str, _place: Place) -> str:
-    return f"{read_time(text):%H:%M}"
+    return f"{read_time_of_night(text):%H:%M}"
 
 
 def _read_flag(_field: FieldDefinition, text: str, _place: Place) -> bool:
@@ -235,7 +250,7 @@ _MONEY = Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=17, decima
 _PYDANTIC: Mapping[FieldType, Any] = {
     FieldType.TEXT: Annotated[str, Field(max_length=LONGEST_TEXT)],
     FieldType.LONG_TEXT: Annotated[str, Field(max_length=LONGEST_LONG_TEXT)],
-    FieldType.WHOLE: Annotated[int, Field(ge=-int(LARGEST), le=int(LARGEST))],
+    FieldType.WHOLE: Annotated[int, Field(ge=-LARGEST, le=LARGEST)],
     FieldType.DECIMAL: Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=20, decimal_places=6)],
     FieldType.MONEY: _MONEY,
     FieldType.DAY: date,
@@ -264,7 +279,12 @@ def build_model(fields: tuple[FieldDefinition, ...]) -> type[BaseModel]:
 
 def describe_values(fields: Mapping[str, FieldDefinition]) -> dict[str, Any]:
     """Return the JSON Schema of these values."""
-    return build_model(tuple(fields.values())).model_json_schema()
+    schema = build_model(tuple(fields.values())).model_json_schema()
+    for code, field in fields.items():
+        described = schema["properties"][code]
+        for form in described.get("anyOf", [described]):
+            form.update(describe_limits(field, form.get("type")))
+    return schema
 
 
 def _not_possible(field: FieldDefinition, text: str) -> Refused:
@@ -285,7 +305,7 @@ _WANTED = {
     FieldType.LONG_TEXT: _("a shorter text"),
     FieldType.DAY: _("a day such as 2018-05-31"),
     FieldType.MONTH: _("a month such as 2018-05"),
-    FieldType.TIME: _("a time such as 14:30"),
+    FieldType.TIME: _("a time such as 14:30, or 02:00 at night"),
     FieldType.FLAG: _("yes or no"),
     **dict.fromkeys((FieldType.CHOICE, FieldType.CHOICES), _("one of the options")),
     **dict.fromkeys((FieldType.ORGANIZATION, FieldType.PERSON, FieldType.PEOPLE), _("a name")),

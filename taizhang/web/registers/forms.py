@@ -1,6 +1,6 @@
 """Forms made from the definition of a register."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 from django import forms
@@ -19,14 +19,32 @@ YES_NO = (("", "—"), ("yes", _("Yes")), ("no", _("No")))
 
 
 class ValuesForm(forms.Form):
-    """The fields of an entry or of a log row; what they may hold, the action says."""
+    """The fields of an entry or of a log row; what they may hold, the action says.
 
-    def __init__(self, fields: Iterable[FieldDefinition], lang: str, data: Any = None, **options: Any) -> None:
+    `locked` has the fields that are only shown, each with the sentence that says why.
+    """
+
+    def __init__(
+        self,
+        fields: Iterable[FieldDefinition],
+        lang: str,
+        data: Any = None,
+        *,
+        locked: Mapping[str, str] | None = None,
+        **options: Any,
+    ) -> None:
         super().__init__(data, **options)
         self.codes = []
         for field in fields:
-            self.fields[field.code] = build_field(field, lang)
-            self.codes.append(field.code)
+            self.fields[field.code] = built = self.build_field(field, lang)
+            if locked and field.code in locked:
+                built.disabled, built.required, built.help_text = True, False, locked[field.code]
+            else:
+                self.codes.append(field.code)
+
+    def build_field(self, field: FieldDefinition, lang: str) -> forms.Field:
+        """Return the form field for a field of a register."""
+        return build_field(field, lang)
 
     @property
     def values(self) -> dict[str, Any]:
@@ -89,13 +107,16 @@ class GridForm(ValuesForm):
         self, definition: RegisterDefinition, lang: str, data: Any, keepers: Sequence[tuple[str, str]], **options: Any
     ) -> None:
         super().__init__(definition.typed_fields.values(), lang, data, **options)
-        for field in definition.typed_fields.values():
-            if field.type in (FieldType.CHOICES, FieldType.LONG_TEXT):  # typed in one line, like names
-                self.fields[field.code] = forms.CharField(label=field.label.words(lang), required=field.required)
         if keepers:
             self.fields["organization"] = forms.ChoiceField(
                 label=_("Organisation"), choices=keepers, initial=keepers[0][0]
             )
+
+    def build_field(self, field: FieldDefinition, lang: str) -> forms.Field:
+        """Return a field of one line: options are typed, like names."""
+        if field.type in (FieldType.CHOICES, FieldType.LONG_TEXT):
+            return forms.CharField(label=field.label.words(lang), required=field.required)
+        return super().build_field(field, lang)
 
 
 class StepForm(forms.Form):

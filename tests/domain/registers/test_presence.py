@@ -38,9 +38,8 @@ def test_hours_are_calculated_and_the_same_time_counts_once():
     assert calculate_measures("volunteer-stations", DAY)["hours"] == 30
     with pytest.raises(Refused, match="before it begins"):
         activity(here, [], "14:00", "13:00")
-    with pytest.raises(Refused, match="The same time counts once"):
-        activity(here, [volunteer, volunteer], "15:00", "16:00")
-    assert LogRow.objects.count() == 2
+    assert activity(here, [volunteer, volunteer], "15:00", "16:00").values["members"] == [str(volunteer.pk)]
+    assert LogRow.objects.count() == 3
 
 
 def test_what_is_taken_out_frees_the_time_and_what_comes_back_takes_it_again():

@@ -1,0 +1,49 @@
+"""The least and the most that a field takes: of a number, or of people and options."""
+
+from decimal import Decimal
+from typing import Any
+
+from taizhang.domain.registers.field_definitions import SEVERAL, FieldDefinition
+from taizhang.kernel.errors import Refused, _
+
+# By whether there is a least and a most.
+NUMBER_REMEDIES = {
+    (True, True): _("Enter a number from {least} to {most}."),
+    (True, False): _("Enter {least} or more."),
+    (False, True): _("Enter {most} or less."),
+}
+COUNT_REMEDIES = {
+    (True, True): _("Name {least} to {most} different ones."),
+    (True, False): _("Name at least {least} different ones."),
+    (False, True): _("Name at most {most}."),
+}
+KEYWORDS = {"integer": ("minimum", "maximum"), "number": ("minimum", "maximum"), "array": ("minItems", "maxItems")}
+
+
+def require_limits(field: FieldDefinition, value: Any) -> None:
+    """Refuse a number outside the limits of its field, and too few or too many people or options."""
+    several = field.type in SEVERAL
+    number = len(value) if several else value
+    if (field.least is None or number >= field.least) and (field.most is None or number <= field.most):
+        return
+    remedy = (COUNT_REMEDIES if several else NUMBER_REMEDIES)[field.least is not None, field.most is not None]
+    raise Refused(
+        _("“{field}” names {number}.") if several else _("{number} is not possible in “{field}”."),
+        _("Name exactly {least}, none of them twice.") if several and field.least == field.most else remedy,
+        code="registers.limits",
+        field=field.label,
+        number=write_limit(Decimal(number)),
+        least=write_limit(field.least),
+        most=write_limit(field.most),
+    )
+
+
+def write_limit(limit: Decimal | None) -> str:
+    """Write a limit with all its digits."""
+    return "" if limit is None else f"{limit.normalize():f}"
+
+
+def describe_limits(field: FieldDefinition, json_type: str | None) -> dict[str, int | float]:
+    """Return the limits in the words of JSON Schema, for a value of one of its types."""
+    limits = zip(KEYWORDS.get(json_type or "", ()), (field.least, field.most), strict=False)
+    return {word: int(limit) if limit == int(limit) else float(limit) for word, limit in limits if limit is not None}
