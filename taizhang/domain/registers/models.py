@@ -242,7 +242,8 @@ class Deadline(BaseModel):
 class LogRow(BaseModel):
     """A dated row under an entry: a payment, a month's investment, a session.
 
-    One that takes the place of another counts `since` then, so that past days have the earlier one.
+    One that takes the place of another counts `since` then, so that past days have the earlier one. One that `removes`
+    it only asks a second person for that, and never counts.
     """
 
     entry = models.ForeignKey(Entry, models.PROTECT, related_name="log_rows")
@@ -251,6 +252,8 @@ class LogRow(BaseModel):
     values = models.JSONField(encoder=DjangoJSONEncoder)
     since = models.DateTimeField(null=True)
     replaces = models.ForeignKey("self", models.PROTECT, null=True, related_name="+")
+    removes = models.BooleanField(default=False, db_default=False)
+    reason = models.CharField(max_length=300, blank=True, default="", db_default="")  # of the correction or removal
     at = models.DateTimeField()
     by_person_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)

@@ -36,8 +36,8 @@ def test_hours_are_calculated_and_the_same_time_counts_once():
     activity(there, [volunteer], "11:30", "12:00")
     assert count_hours(volunteer.pk, DAY)["volunteer-stations"].hours == 3
     assert calculate_measures("volunteer-stations", DAY)["hours"] == 30
-    with pytest.raises(Refused, match="before it begins"):
-        activity(here, [], "14:00", "13:00")
+    with pytest.raises(Refused, match="begins and ends at 14:00"):
+        activity(here, [], "14:00", "14:00")
     assert activity(here, [volunteer, volunteer], "15:00", "16:00").values["members"] == [str(volunteer.pk)]
     assert LogRow.objects.count() == 3
 

@@ -1,92 +1,79 @@
-"""Add rows to the logs of an entry, and take them out."""
+"""Add rows to the logs of entries, correct them, and take them out."""
 
-from collections import Counter
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
-from datetime import date
-from typing import Any
+from uuid import UUID
 
-from taizhang.core.actions import Note, action, note
+from taizhang.core.actions import action
 from taizhang.core.actor import Actor
-from taizhang.core.bulk import insert_many
-from taizhang.domain.registers.actions.checks import require_checks
-from taizhang.domain.registers.actions.entries import clean_reason, lock_entry
-from taizhang.domain.registers.actions.presence import count_people
-from taizhang.domain.registers.calculation import calculate_row
-from taizhang.domain.registers.definitions import LogDefinition
-from taizhang.domain.registers.models import Entry, LogRow, Participation
-from taizhang.domain.registers.values import Place, read_values
+from taizhang.domain.registers.actions.entries import clean_reason, lock_entries, lock_entry
+from taizhang.domain.registers.actions.log_writing import write_log_rows
+from taizhang.domain.registers.log_changes import LogInput, RowChange
+from taizhang.domain.registers.models import Entry, LogRow, LogRowQuerySet
+from taizhang.domain.registers.refusals import EntriesRefused
 from taizhang.kernel.errors import Refused, _
-from taizhang.kernel.periods import Kind, Period
 
-
-@dataclass(frozen=True, slots=True)
-class LogInput:
-    """A row of a log, as written."""
-
-    on: date
-    values: Mapping[str, Any]
+__all__ = ["LogInput", "add_log_rows", "correct_log_row", "fill_periods", "lock_row", "remove_log_row", "require_log"]
 
 
 @action
 def add_log_rows(*, entry: Entry, log: str, rows: Sequence[LogInput], by: Actor) -> list[LogRow]:
     """Add rows to a log; where it has one row a period, a new row replaces the one before."""
-    found = lock_entry(entry)
-    definition = found.register.definition.logs[log]
-    made = [build_log_row(found, definition, each, by) for each in rows]
-    if definition.every is not None:
-        _replace_periods(found, log, definition.every, made, by)
-    insert_many(LogRow, made)
-    count_people(definition, made)
-    require_checks(found.register, [found], by)
-    details = {"log": log, "days": sorted({each.on.isoformat() for each in made})[:40]}
-    note(Note("registers.log", found, by, found.organization_id, details=details))
-    return made
-
-
-def build_log_row(entry: Entry, definition: LogDefinition, given: LogInput, by: Actor) -> LogRow:
-    """Build a row of a log from what was written."""
-    if given.on > by.on:
-        raise Refused(
-            _("{day} is in the future."), _("Enter a row when it has happened."), code="registers.future", day=given.on
-        )
-    values = read_values(definition.typed_fields, given.values, Place(entry.organization, by.on))
-    values |= calculate_row(definition, values)
-    on = Period.containing(given.on, definition.every).first if definition.every else given.on
-    return LogRow(entry=entry, log=definition.code, on=on, values=values, at=by.at, by_name=by.name)
-
-
-def _replace_periods(entry: Entry, log: str, every: Kind, made: Sequence[LogRow], by: Actor) -> None:
-    days = Counter(each.on for each in made)
-    if (double := next((day for day, count in days.items() if count > 1), None)) is not None:
-        raise Refused(
-            _("{period} appears twice."),
-            _("Keep one of the rows."),
-            code="registers.period",
-            period=Period.containing(double, every),
-        )
-    earlier = LogRow.objects.standing().filter(entry=entry, log=log, on__in=days)
-    Participation.objects.filter(row__in=earlier).delete()
-    earlier.update(removed_at=by.at, removed_because=REPLACED)
-
-
-REPLACED = "replaced"  # by a later row of the same period
+    locked = lock_entry(entry)
+    require_log(locked, log)
+    return _write_for_entry([RowChange(locked, log, given) for given in rows], by)
 
 
 @action
-def remove_log_row(*, row: LogRow, because: str, by: Actor) -> None:
-    """Take a row out of a log, with the reason."""
-    found = lock_entry(row.entry)
-    because = clean_reason(because)
-    Participation.objects.filter(row=row).delete()
-    LogRow.objects.standing().filter(pk=row.pk).update(removed_at=by.at, removed_because=because)
-    require_checks(found.register, [found], by)
-    note(
-        Note(
-            "registers.unlog",
-            found,
-            by,
-            found.organization_id,
-            details={"log": row.log, "on": row.on.isoformat(), "because": because},
-        )
+def fill_periods(*, log: str, rows: Mapping[UUID, LogInput], by: Actor) -> list[LogRow]:
+    """Fill in a period of a log for many entries, all or none; the fields that are not given stay as they are."""
+    entries = lock_entries(rows)
+    for entry in entries:
+        require_log(entry, log)
+    return write_log_rows([RowChange(entry, log, rows[entry.pk], amends=True) for entry in entries], by)
+
+
+@action
+def correct_log_row(*, row: LogRow, given: LogInput, because: str, by: Actor) -> LogRow:
+    """Correct the day or some values of a row, with the reason; past days keep the row as it was."""
+    locked = lock_row(row, LogRow.objects.standing())
+    written = _write_for_entry(
+        [RowChange(locked.entry, row.log, given, locked, clean_reason(because), amends=True)], by
     )
+    if not written:
+        rule, remedy = _("This would change nothing."), _("Change the day or a value.")
+        raise Refused(rule, remedy, code="registers.row.same")
+    return written[0]
+
+
+@action
+def remove_log_row(*, row: LogRow, because: str, by: Actor) -> LogRow | None:
+    """Take a row out of a log, with the reason; return the request if it is new and waits for a second person."""
+    locked = lock_row(row, LogRow.objects.standing())
+    written = _write_for_entry([RowChange(locked.entry, row.log, None, locked, clean_reason(because))], by)
+    return next((request for request in written if not request.confirmed), None)
+
+
+def require_log(entry: Entry, log: str) -> None:
+    """Refuse a log that the version of an entry does not have."""
+    if log not in entry.register.definition.logs:
+        raise Refused(_("This register has no such log."), _("Open the entry again."), code="registers.log")
+
+
+def lock_row(row: LogRow, among: LogRowQuerySet) -> LogRow:
+    """Lock the entry of a row and read the row again; refuse one that is no longer among those meant."""
+    entry = lock_entry(row.entry)
+    locked: LogRow | None = among.select_related("replaces").filter(pk=row.pk).first()
+    if locked is None:
+        rule, remedy = _("This row has been changed in the meantime."), _("Open the entry again.")
+        raise Refused(rule, remedy, code="registers.row.changed")
+    require_log(entry, locked.log)
+    locked.entry = entry
+    return locked
+
+
+def _write_for_entry(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
+    """Write rows of one entry, whose refusal may name the fields."""
+    try:
+        return write_log_rows(changes, by)
+    except EntriesRefused as refused:
+        raise next(iter(refused.faults.values())) from None

@@ -1,7 +1,7 @@
 """Count the people of an activity, each once for the same time."""
 
 from collections.abc import Iterator, Sequence
-from datetime import datetime, time
+from datetime import datetime, time, timedelta
 from itertools import pairwise
 from uuid import UUID
 
@@ -9,17 +9,20 @@ from django.db.backends.postgresql.psycopg_any import DateTimeTZRange
 from django.utils import timezone
 
 from taizhang.core.bulk import insert_many
-from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.log_rights import find_log
 from taizhang.domain.registers.models import Entry, LogRow, Participation
 from taizhang.kernel.errors import Refused, _
 
+DAY = timedelta(days=1)
 
-def count_people(definition: LogDefinition, rows: Sequence[LogRow]) -> None:
+
+def count_people(rows: Sequence[LogRow]) -> None:
     """Count the people named in rows; refuse who was elsewhere at that time."""
-    counted = [each for row in rows for each in _list_participations(definition, row)]
+    counted = [each for row in rows for each in _list_participations(row)]
     if not counted:
         return
-    people, days = {each.person_id for each in counted}, {row.on for row in rows}
+    people = {each.person_id for each in counted}
+    days = {day for row in rows for day in (row.on - DAY, row.on, row.on + DAY)}  # a night belongs to two
     rows_before = Participation.objects.filter(person__in=people, row__on__in=days)
     earlier = list(rows_before.select_related("row__entry", "person"))
     in_turn = sorted([*counted, *earlier], key=lambda each: (each.person_id, each.during.lower))
@@ -31,27 +34,27 @@ def count_people(definition: LogDefinition, rows: Sequence[LogRow]) -> None:
 
 def recount_people(entry: Entry) -> None:
     """Count the people of an entry again that was put back into its register."""
-    for code, definition in entry.register.definition.logs.items():
-        if definition.presence is not None:
-            count_people(definition, list(LogRow.objects.standing().filter(entry=entry, log=code)))
+    logs = [code for code, log in entry.register.definition.logs.items() if log.presence]
+    count_people(list(entry.log_rows.standing().filter(log__in=logs)))
 
 
-def _list_participations(definition: LogDefinition, row: LogRow) -> Iterator[Participation]:
-    presence = definition.presence
+def _list_participations(row: LogRow) -> Iterator[Participation]:
+    presence = find_log(row).presence
     if presence is None:
         return
     begins, ends = (
         timezone.make_aware(datetime.combine(row.on, time.fromisoformat(row.values[code])))
         for code in (presence.begins, presence.ends)
     )
-    if ends <= begins:
+    if ends == begins:
         raise Refused(
-            _("It ends at {end}, before it begins at {begin}."),
-            _("Correct one of the times."),
+            _("It begins and ends at {time}."),
+            _("Correct one of the times. Enter a whole day and night as two rows."),
             code="registers.times",
-            begin=row.values[presence.begins],
-            end=row.values[presence.ends],
+            time=row.values[presence.begins],
         )
+    if ends < begins:
+        ends += DAY
     for person in row.values.get(presence.people, ()):
         yield Participation(row=row, person_id=UUID(person), during=DateTimeTZRange(begins, ends))
 

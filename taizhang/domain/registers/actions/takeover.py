@@ -8,7 +8,6 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
-from taizhang.core.row_log import watch
 from taizhang.domain.registers.actions.checks import require_checks
 from taizhang.domain.registers.actions.deadlines import issue_deadlines
 from taizhang.domain.registers.actions.entries import (
@@ -21,11 +20,11 @@ from taizhang.domain.registers.actions.entries import (
     refuse_entries,
 )
 from taizhang.domain.registers.actions.events import StepState, report_steps
-from taizhang.domain.registers.actions.logs import REPLACED, LogInput, build_log_row
-from taizhang.domain.registers.actions.presence import count_people
+from taizhang.domain.registers.actions.log_writing import store_log_rows, write_log_rows
 from taizhang.domain.registers.actions.steps import follow_entries
 from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.models import Entry, LogRow, Register, StepTaken
+from taizhang.domain.registers.log_changes import LogInput, RowChange
+from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.domain.registers.values import Place, read_values
 from taizhang.kernel.errors import Refused, _
@@ -77,7 +76,7 @@ def insert_histories(*, register: Register, entries: Sequence[EntryHistory], by:
     refuse_doubles(register, made)
     insert_many(Entry, made)
     insert_many(StepTaken, steps)
-    _add_rows([(row, each.rows) for row, each in zip(made, entries, strict=True)], by)
+    store_log_rows(_list_changes([(row, each.rows) for row, each in zip(made, entries, strict=True)]), by)
     require_checks(register, made, by)
     note_entries(made, by)
     if steps:
@@ -95,50 +94,26 @@ def take_over_progress(*, changes: Mapping[UUID, EntryProgress], by: Actor) -> N
     made = _build_all_steps([(row, changes[row.pk].steps, taken[row.pk]) for row in found], by)
     insert_many(StepTaken, made)
     report_steps(made, StepState.TAKEN, by)
-    rows = _add_rows([(row, changes[row.pk].rows) for row in found], by)
+    write_log_rows(_list_changes([(row, changes[row.pk].rows) for row in found]), by)
     for register, changed in group_by_register(found):
         require_checks(register, changed, by)
     stepped = {step.entry_id for step in made}
     follow_entries([row for row in found if row.pk in stepped], by)
-    _note_progress(found, made, rows, by)
+    _note_steps(found, made, by)
 
 
-def _note_progress(found: Sequence[Entry], steps: Sequence[StepTaken], rows: Sequence[LogRow], by: Actor) -> None:
-    """Record what was added to each entry."""
+def _note_steps(entries: Sequence[Entry], steps: Sequence[StepTaken], by: Actor) -> None:
+    """Record the steps that were added to each entry."""
     days: dict[UUID, dict[str, str]] = {}
-    months: dict[UUID, dict[str, set[str]]] = {}
     for step in steps:
         days.setdefault(step.entry_id, {})[step.step] = step.on.isoformat()
-    for row in rows:
-        months.setdefault(row.entry_id, {}).setdefault(row.log, set()).add(row.on.isoformat())
-    for entry in found:
+    for entry in entries:
         if entry.pk in days:
             note(Note("registers.step", entry, by, entry.organization_id, details={"steps": days[entry.pk]}))
-        for log, each in months.get(entry.pk, {}).items():
-            details = {"log": log, "days": sorted(each)}
-            note(Note("registers.log", entry, by, entry.organization_id, details=details))
 
 
-def _add_rows(given: Sequence[tuple[Entry, Rows]], by: Actor) -> list[LogRow]:
-    """Add rows to the logs of entries; where a log has one row a period, they replace the earlier ones."""
-    made = [
-        build_log_row(entry, entry.register.definition.logs[code], each, by)
-        for entry, rows in given
-        for code, written in rows.items()
-        for each in written
-    ]
-    if not made:
-        return []
-    logs = {code: log for entry, _rows in given for code, log in entry.register.definition.logs.items()}
-    periods = {(row.entry_id, row.log, row.on): row for row in made if logs[row.log].every}
-    earlier = LogRow.objects.standing().filter(entry__in={row.entry_id for row in made}, on__in={r.on for r in made})
-    replaced = [key for key, *period in earlier.values_list("pk", "entry_id", "log", "on") if tuple(period) in periods]
-    watch(LogRow.objects.filter(pk__in=replaced))
-    LogRow.objects.filter(pk__in=replaced).update(removed_at=by.at, removed_because=REPLACED)
-    insert_many(LogRow, made)
-    for code, definition in logs.items():
-        count_people(definition, [row for row in made if row.log == code])
-    return made
+def _list_changes(given: Sequence[tuple[Entry, Rows]]) -> list[RowChange]:
+    return [RowChange(entry, log, row) for entry, logs in given for log, rows in logs.items() for row in rows]
 
 
 def _issue_next_deadlines(entries: Sequence[Entry], by: Actor) -> None:

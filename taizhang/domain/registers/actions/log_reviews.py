@@ -1,0 +1,73 @@
+"""Confirm, return or withdraw a change of a log that waits for a second person."""
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import update_many
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.registers.actions.entries import clean_reason
+from taizhang.domain.registers.actions.log_writing import (
+    describe_row,
+    link_row,
+    note_row,
+    require_log_rules,
+    take_effect,
+)
+from taizhang.domain.registers.actions.logs import lock_row
+from taizhang.domain.registers.log_rights import may_confirm, require_filler
+from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.rights import Rights
+from taizhang.kernel.errors import Refused, _
+
+
+@action
+def confirm_log_row(*, row: LogRow, by: Actor) -> None:
+    """Let a new row, a correction or a removal take effect, if the checks of the register still allow it."""
+    waiting = _lock_for_second_person(row, by)
+    waiting.confirmed_by_name = by.name
+    if waiting.removes:  # the request has done its work, and never counts
+        waiting.removed_at, waiting.removed_because = by.at, waiting.reason
+    else:
+        waiting.confirmed, waiting.since = True, by.at if waiting.since else None
+    update_many(LogRow, [waiting], ("confirmed", "confirmed_by_name", "since", "removed_at", "removed_because"))
+    take_effect([waiting], by)
+    require_log_rules([waiting], by)
+    withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=[waiting.pk])
+    note_row("registers.log-confirm", waiting, waiting.reason, by)
+
+
+@action
+def return_log_row(*, row: LogRow, because: str, by: Actor) -> None:
+    """Decline a change as the second person, and tell the first."""
+    waiting = _lock_for_second_person(row, by)
+    _end_waiting(waiting, "registers.log-return", because, by)
+    people = [waiting.by_person_id] if waiting.by_person_id else []
+    about, values = describe_row(waiting), {"name": by.name}
+    notify(people=people, kind=Kind.STEP_RETURNED, about=about, link=link_row(waiting), values=values, by=by)
+
+
+@action
+def withdraw_log_row(*, row: LogRow, because: str, by: Actor) -> None:
+    """Take back one's own change before it is confirmed."""
+    waiting = lock_row(row, LogRow.objects.waiting())
+    if waiting.by_person_id != by.person_id and not Rights.of(by, ()).operator:
+        rule, remedy = _("Only {name}, who entered this, can withdraw it."), _("Return it instead.")
+        raise Refused(rule, remedy, code="registers.row.author", name=waiting.by_name)
+    _end_waiting(waiting, "registers.log-withdraw", because, by)
+
+
+def _lock_for_second_person(row: LogRow, by: Actor) -> LogRow:
+    waiting = lock_row(row, LogRow.objects.waiting())
+    rights = Rights.of(by, [waiting.entry.organization_id])
+    require_filler(waiting, rights)
+    if not may_confirm(waiting, rights, by.person_id):
+        rule, remedy = _("You entered this yourself."), _("Another person who keeps this log confirms or returns it.")
+        raise Refused(rule, remedy, code="registers.row.own")
+    return waiting
+
+
+def _end_waiting(row: LogRow, verb: str, because: str, by: Actor) -> None:
+    row.removed_at, row.removed_because = by.at, clean_reason(because)
+    update_many(LogRow, [row], ("removed_at", "removed_because"))
+    withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=[row.pk])
+    note_row(verb, row, row.removed_because, by)

@@ -1,0 +1,160 @@
+"""Build the rows that add to a log, correct it or remove from it; nothing is stored here."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.registers.calculation import calculate_row
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.log_rights import find_open_fields, require_filler
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.names import Names
+from taizhang.domain.registers.refusals import EntriesRefused
+from taizhang.domain.registers.rights import Rights
+from taizhang.domain.registers.values import Place, read_values
+from taizhang.kernel.errors import Refused, _
+
+Slot = tuple[UUID, str, date]  # an entry, the code of a log with one row a period, and the first day of a period
+
+
+@dataclass(frozen=True, slots=True)
+class LogInput:
+    """A row of a log, as written."""
+
+    on: date
+    values: Mapping[str, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class RowChange:
+    """A row for the log of a locked entry, or the removal of one where nothing is `given`.
+
+    Where the log has one row a period, the row of that period is replaced. With `amends`, the fields that are not
+    given stay as they are; those that other people fill in always do.
+    """
+
+    entry: Entry
+    log: str
+    given: LogInput | None
+    replaces: LogRow | None = None
+    reason: str = ""
+    amends: bool = False
+
+    @property
+    def definition(self) -> LogDefinition:
+        """The log as the version of the entry has it."""
+        return self.entry.register.definition.logs[self.log]
+
+
+def build_log_rows(changes: Sequence[RowChange], by: Actor) -> list[LogRow]:
+    """Return a row for each change that changes something; refuse by entry what cannot be read or is not allowed."""
+    if not changes:
+        return []
+    builder, rows, faults = _Builder(changes, by), [], dict[UUID, Refused]()
+    for change in changes:
+        try:
+            if row := builder.build(change):
+                rows.append(row)
+        except Refused as refused:
+            faults.setdefault(change.entry.pk, refused)
+    if faults:
+        raise EntriesRefused(faults)
+    return rows
+
+
+class _Builder:
+    """The rights of a person and the rows that are there, loaded once for many changes."""
+
+    def __init__(self, changes: Sequence[RowChange], by: Actor) -> None:
+        self._by, self._names = by, Names(by.on)
+        self._rights = Rights.of(by, {change.entry.organization_id for change in changes})
+        self._built: set[Slot] = set()
+        self._periods: defaultdict[Slot, list[LogRow]] = defaultdict(list)
+        stored = LogRow.objects.filter(entry__in={change.entry.pk for change in changes})
+        days = {_find_day(each.definition, each.given.on) for each in changes if each.given and each.definition.every}
+        for row in stored.filter(on__in=days):
+            self._periods[row.entry_id, row.log, row.on].append(row)
+        reviewed = {change.log for change in changes if change.definition.review or change.replaces}
+        self._waiting = {
+            row.replaces_id: row for row in stored.waiting().filter(log__in=reviewed).exclude(replaces=None)
+        }
+
+    def build(self, change: RowChange) -> LogRow | None:
+        """Return the row of a change; none if the log has these values already, or they wait already."""
+        log, by = change.definition, self._by
+        row = LogRow(entry=change.entry, log=log.code, replaces=change.replaces, reason=change.reason, at=by.at)
+        row.by_person_id, row.by_name, row.confirmed = by.person_id, by.name, self._rights.operator or not log.review
+        if change.given is not None:
+            row.on = self._read_day(log, change.given.on)
+            waiting = self._take_period(row, log) or self._find_waiting(row)
+            row.values = self._read_values(change, change.given.values, row.replaces)
+        elif change.replaces is not None:
+            row.on, row.values, row.removes = change.replaces.on, change.replaces.values, True
+            waiting = self._find_waiting(row)
+        require_filler(row, self._rights)
+        if _repeats(row, waiting or row.replaces):
+            return None
+        if waiting is not None:
+            raise _waits(waiting)
+        return row
+
+    def _read_day(self, log: LogDefinition, day: date) -> date:
+        if day > self._by.on:
+            rule, remedy = _("{day} is in the future."), _("Enter a row when it has happened.")
+            raise Refused(rule, remedy, code="registers.future", day=day)
+        return _find_day(log, day)
+
+    def _find_waiting(self, row: LogRow) -> LogRow | None:
+        return self._waiting.get(row.replaces_id)
+
+    def _take_period(self, row: LogRow, log: LogDefinition) -> LogRow | None:
+        """Let a row replace the one of its period, if the log has periods; return the one that waits for it."""
+        if log.every is None:
+            return None
+        slot = (row.entry_id, row.log, row.on)
+        kept = [other for other in self._periods[slot] if other.removed_at is None]
+        standing = next((other for other in kept if other.confirmed), None)
+        if slot in self._built or (standing and row.replaces and standing != row.replaces):
+            rule, remedy = _("{period} appears twice."), _("Keep one of the rows.")
+            raise Refused(rule, remedy, code="registers.period", period=log.find_period(row.on))
+        self._built.add(slot)
+        row.replaces = row.replaces or standing
+        if any(other.confirmed for other in self._periods[slot]):  # past days have that one, even if it was removed
+            row.since = self._by.at
+        return next((other for other in kept if not other.confirmed), None)
+
+    def _read_values(self, change: RowChange, given: Mapping[str, Any], earlier: LogRow | None) -> dict[str, Any]:
+        log, kept = change.definition, set[str]()
+        if earlier is not None:
+            others = log.typed_fields.keys() - find_open_fields(log, self._rights, change.entry.organization_id)
+            kept = {code for code in others if given.get(code) in (None, "", [])}
+            kept |= log.typed_fields.keys() - given.keys() if change.amends else set()
+        fields = {code: field for code, field in log.typed_fields.items() if code not in kept}
+        sent = {code: value for code, value in given.items() if code not in kept}
+        values = read_values(fields, sent, Place(change.entry.organization, self._by.on, self._names))
+        if earlier is not None:
+            values |= {code: value for code, value in earlier.values.items() if code in kept}
+        return values | calculate_row(log, values)
+
+
+def _find_day(log: LogDefinition, day: date) -> date:
+    """Return the day under which a row stands: of a period, its first."""
+    period = log.find_period(day)
+    return period.first if period else day
+
+
+def _repeats(row: LogRow, other: LogRow | None) -> bool:
+    return other is not None and (row.on, row.values, row.removes) == (other.on, other.values, other.removes)
+
+
+def _waits(row: LogRow) -> Refused:
+    return Refused(
+        _("A change of this row by {name} is waiting for a second person."),
+        _("Have it confirmed, returned or withdrawn first."),
+        code="registers.row.waiting",
+        name=row.by_name,
+    )

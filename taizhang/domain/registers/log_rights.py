@@ -1,0 +1,77 @@
+"""Who may change the rows of a log, and who confirms a change as the second person."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Grant
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.fillers import POSTS, Filler
+from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.rights import Rights
+from taizhang.kernel import trees
+
+
+def find_log(row: LogRow) -> LogDefinition:
+    """Return the definition of the log of a row."""
+    return row.entry.register.definition.logs[row.log]
+
+
+def find_open_fields(log: LogDefinition, rights: Rights, organization_id: UUID) -> list[str]:
+    """Return the fields that somebody fills in; a field without fillers of its own has those of its log."""
+    fields = log.typed_fields.values()
+    return [field.code for field in fields if rights.may_fill(field.filled_by or log.filled_by, organization_id)]
+
+
+def require_filler(row: LogRow, rights: Rights) -> None:
+    """Refuse somebody who does not fill in all that a row adds, corrects or removes."""
+    for filler, label in _list_fillers(row):
+        rights.require(filler, row.entry.organization_id, label)
+
+
+def may_confirm(row: LogRow, rights: Rights, person_id: UUID | None) -> bool:
+    """Whether a person could have entered a waiting row, and did not."""
+    fills = all(rights.may_fill(filler, row.entry.organization_id) for filler, _label in _list_fillers(row))
+    return fills and (rights.operator or person_id != row.by_person_id)
+
+
+def _list_fillers(row: LogRow) -> Iterator[tuple[Filler | None, Wording]]:
+    """Return who fills in each value that a row changes; with the day, all its values change."""
+    log, earlier = find_log(row), row.replaces
+    before = earlier.values if earlier else {}
+    whole = earlier is not None and (row.removes or row.on != earlier.on)
+    changed = [
+        field
+        for code, field in log.typed_fields.items()
+        if row.values.get(code) != before.get(code) or (whole and code in before)
+    ]
+    if whole or not changed or any(field.filled_by is None for field in changed):
+        yield log.filled_by, log.label
+    yield from ((field.filled_by, field.label) for field in changed)
+
+
+def find_confirmers(rows: Iterable[LogRow], on: date) -> Mapping[LogRow, list[UUID]]:
+    """Return the people who can confirm each waiting row; three queries for all."""
+    organizations = {row: row.entry.organization_id for row in rows}
+    standing = Placement.objects.on(on)
+    paths = dict(standing.filter(organization__in=set(organizations.values())).values_list("organization_id", "path"))
+    above = {step for path in paths.values() for step in (*trees.above(path), path)}
+    kinds = standing.filter(path__in=above).values_list("organization_id", "path", "kind")
+    places = {key: (path, kind) for key, path, kind in kinds}
+    grants = Grant.objects.on(on).filter(role__in=POSTS, person__account__is_active=True, organization__in=places)
+    held: defaultdict[UUID, list[policy.Held]] = defaultdict(list)
+    for person_id, *grant in grants.placed(on).values_list("person_id", *policy.GRANT):
+        held[person_id].append(policy.Held.of(*grant))
+    people = {person_id: Rights(False, tuple(posts), places) for person_id, posts in held.items()}
+    return {
+        row: [
+            person_id
+            for person_id, rights in people.items()
+            if rights.may_fill(Filler(), organization_id) and may_confirm(row, rights, person_id)
+        ]
+        for row, organization_id in organizations.items()
+    }

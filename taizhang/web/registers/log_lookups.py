@@ -1,0 +1,43 @@
+"""Find the rows of logs that a person may change or confirm."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.log_rights import may_confirm
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.domain.registers.rights import Rights
+from taizhang.kernel.errors import Refused, _
+from taizhang.web.registers.lookups import WRITE, find_readable_entries, get_entry
+from taizhang.web.ui.pages import PageRequest, within
+
+MOST_WAITING = 200
+
+
+def get_log_row(request: PageRequest, key: UUID, permission: Permission = WRITE) -> LogRow:
+    """Find a row of an entry that a person may change; else 404."""
+    row: LogRow | None = LogRow.objects.filter(pk=key).first()
+    if row is None:
+        raise Refused(_("This row does not exist."), _("Open the entry again."), code="registers.row")
+    row.entry = get_entry(request, row.entry_id, permission)
+    return row
+
+
+def find_waiting_rows(request: PageRequest) -> list[LogRow]:
+    """Return the changes of logs that a person can confirm as the second one, longest waiting first."""
+    entries = within(request, Entry.objects.standing().filter(register__withdrawn_at=None), WRITE)
+    readable = find_readable_entries(request).filter(pk__in=entries.values("pk"))
+    waiting = LogRow.objects.waiting().filter(entry__in=readable.values("pk"))
+    others = waiting.exclude(by_person_id=request.account.person_id).select_related("entry__register", "replaces")
+    rows = [row for row in others.order_by("at", "id") if _has_log(row)]
+    return _keep_confirmable(request, rows)[:MOST_WAITING] if rows else []
+
+
+def _has_log(row: LogRow) -> bool:
+    definition = row.entry.register.readable
+    return definition is not None and row.log in definition.logs
+
+
+def _keep_confirmable(request: PageRequest, rows: Sequence[LogRow]) -> list[LogRow]:
+    rights = Rights.of(request.by, {row.entry.organization_id for row in rows})
+    return [row for row in rows if may_confirm(row, rights, request.account.person_id)]

@@ -1,0 +1,219 @@
+"""Rows of logs: who enters them, who confirms them, and what past days keep of those that were corrected."""
+
+from dataclasses import dataclass
+from datetime import date, timedelta
+from decimal import Decimal
+
+import pytest
+
+from taizhang.core.actor import Actor
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.actions.entries import change_entry
+from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
+from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.kernel.errors import Refused
+from tests.factories.access import account, actor, grant
+from tests.factories.orgs import DAY, SEED, district, street
+from tests.factories.registers import entry, register
+
+pytestmark = pytest.mark.django_db
+
+TEXT = """
+register: grants
+version: 1
+title: {zh: 活动经费}
+basis: {document: 经费管理办法}
+valid: {from: 2018-01-01, to: 2018-12-31}
+of: organization
+kept_by: [street]
+key: name
+fields:
+  name: {type: text, required: true, label: {zh: 项目, en: Project}}
+  granted: {type: money, label: {zh: 核定金额, en: Granted}}
+checks:
+  paid: {label: {zh: 不得超付, en: never more than granted}, refuse_if: total(payments.amount) > granted}
+logs:
+  payments:
+    label: {zh: 拨付, en: Payments}
+    filled_by: district
+    review: true
+    fields:
+      amount: {type: money, required: true, label: {zh: 金额, en: Amount}}
+      purpose: {type: text, label: {zh: 用途, en: Purpose}}
+  progress:
+    label: {zh: 进度, en: Progress}
+    every: month
+    fields:
+      planned: {type: money, filled_by: district, label: {zh: 计划, en: Planned}}
+      actual: {type: money, label: {zh: 完成, en: Actual}}
+  allowances:
+    label: {zh: 补贴, en: Allowances}
+    every: month
+    review: true
+    fields: {amount: {type: money, required: true, label: {zh: 补贴金额, en: Allowance}}}
+"""
+MARCH, APRIL = date(2018, 3, 1), date(2018, 4, 1)
+
+
+@dataclass
+class Grant:
+    """A project with 1,000 yuan, two officers of the district and one of its street."""
+
+    entry: Entry
+    first: Actor
+    second: Actor
+    street: Actor
+
+    def pay(self, amount: int, by: Actor | None = None) -> LogRow:
+        rows = [LogInput(APRIL, {"amount": amount, "purpose": "场地"})]
+        return add_log_rows(entry=self.entry, log="payments", rows=rows, by=by or self.first)[0]
+
+    def report(self, by: Actor, on: date = MARCH, log: str = "progress", **values: int) -> list[LogRow]:
+        return add_log_rows(entry=self.entry, log=log, rows=[LogInput(on, values)], by=by)
+
+    def numbers(self, name: str = "payments.amount", on: date = DAY) -> list[Decimal]:
+        return load_states([self.entry], on)[0].numbers(name)
+
+
+def officer(role: Role, over: Organization) -> Actor:
+    user = account()
+    grant(user, role, over, Reach.SUBTREE)
+    return actor(user)
+
+
+def later(by: Actor, days: int) -> Actor:
+    return by.later(by.at + timedelta(days=days))
+
+
+@pytest.fixture
+def project() -> Grant:
+    keeper, top = street(), district()
+    made = entry(register("grants", text=TEXT), keeper, MARCH, name="夜校", granted=1000)
+    return Grant(made, *(officer(Role.DISTRICT_OFFICE, top) for _ in range(2)), officer(Role.OFFICE, keeper))
+
+
+def test_only_the_fillers_of_a_log_add_correct_remove_and_confirm(project):
+    row, waiting = project.pay(100, SEED), project.pay(200)
+    for act in (
+        lambda: project.pay(300, project.street),
+        lambda: correct_log_row(row=row, given=LogInput(APRIL, {"amount": 1}), because="少记", by=project.street),
+        lambda: correct_log_row(row=row, given=LogInput(MARCH, {}), because="日期错", by=project.street),
+        lambda: remove_log_row(row=row, because="重复", by=project.street),
+        lambda: confirm_log_row(row=waiting, by=project.street),
+        lambda: return_log_row(row=waiting, because="不对", by=project.street),
+    ):
+        with pytest.raises(Refused, match="“Payments” is filled in by"):
+            act()
+    assert project.numbers() == [100]
+
+
+def test_a_payment_counts_once_another_person_has_confirmed_it(project):
+    row = project.pay(600)
+    assert project.numbers() == []
+    assert list(Notice.objects.filter(about_id=row.pk).values_list("person_id", flat=True)) == [
+        project.second.person_id
+    ]
+    with pytest.raises(Refused, match="You entered this yourself"):
+        confirm_log_row(row=row, by=project.first)
+    confirm_log_row(row=row, by=project.second)
+    assert project.numbers() == [600]
+    assert LogRow.objects.get().confirmed_by_name == project.second.name
+    assert not Notice.objects.filter(about_id=row.pk).exists()
+    with pytest.raises(Refused, match="changed in the meantime"):
+        confirm_log_row(row=row, by=project.second)
+
+
+def test_checks_are_tested_on_entry_and_again_on_confirmation(project):
+    with pytest.raises(Refused, match="never more than granted"):
+        project.pay(1001)
+    one, other = project.pay(600), project.pay(500)
+    confirm_log_row(row=one, by=project.second)
+    with pytest.raises(Refused, match="never more than granted"):
+        confirm_log_row(row=other, by=project.second)
+    with pytest.raises(Refused, match="never more than granted"):
+        correct_log_row(row=one, given=LogInput(APRIL, {"amount": 1001}), because="少记", by=project.first)
+    change_entry(entry=project.entry, values={"granted": 1100}, by=SEED)
+    confirm_log_row(row=other, by=project.second)
+    assert project.numbers() == [600, 500]
+
+
+def test_a_correction_and_a_removal_wait_too_and_past_days_keep_what_they_had(project):
+    row = project.pay(900, SEED)
+    correction = correct_log_row(row=row, given=LogInput(APRIL, {"amount": 950}), because="少记", by=project.first)
+    assert project.numbers() == [900]
+    with pytest.raises(Refused, match="is waiting for a second person"):
+        remove_log_row(row=row, because="重复", by=project.second)
+    confirm_log_row(row=correction, by=later(project.second, 2))
+    request = remove_log_row(row=correction, because="重复", by=later(project.second, 3))
+    confirm_log_row(row=request, by=later(project.first, 4))
+    assert [project.numbers(on=DAY + timedelta(days)) for days in range(5)] == [[900], [900], [950], [950], []]
+    assert correction.values["purpose"] == "场地"
+    assert [LogRow.objects.get(pk=each.pk).removed_because for each in (row, correction)] == ["少记", "重复"]
+    assert not LogRow.objects.waiting().exists()
+
+
+def test_what_waits_is_returned_by_the_second_person_or_withdrawn_by_the_first(project):
+    one, other = project.pay(100), remove_log_row(row=project.pay(200, SEED), because="重复", by=project.first)
+    with pytest.raises(Refused, match="can withdraw it"):
+        withdraw_log_row(row=one, because="填错", by=project.second)
+    with pytest.raises(Refused, match="Give a reason"):
+        return_log_row(row=one, because=" ", by=project.second)
+    return_log_row(row=one, because="缺少凭证", by=project.second)
+    withdraw_log_row(row=other, because="不重复", by=project.first)
+    assert project.numbers() == [200]
+    assert Notice.objects.get(about_id__in=[one.pk, other.pk]).person_id == project.first.person_id
+    verbs = AuditEntry.objects.filter(verb__startswith="registers.log-").order_by("number")
+    assert [each.verb.split("-")[1] for each in verbs] == ["propose", "propose", "return", "withdraw"]
+
+
+def test_an_import_has_the_same_rules_and_the_same_file_twice_asks_once(project):
+    payment = {project.entry.pk: EntryProgress(rows={"payments": [LogInput(APRIL, {"amount": 100})]})}
+    with pytest.raises(Refused, match="is filled in by"):
+        take_over_progress(changes=payment, by=project.street)
+    month = {project.entry.pk: EntryProgress(rows={"allowances": [LogInput(APRIL, {"amount": 100})]})}
+    for _ in range(2):
+        take_over_progress(changes=month, by=project.street)
+    assert (LogRow.objects.waiting().count(), project.numbers("allowances.amount")) == (1, [])
+    with pytest.raises(Refused, match="is waiting for a second person"):
+        project.report(project.first, APRIL, "allowances", amount=120)
+
+
+def test_a_field_with_fillers_of_its_own_stays_when_others_enter_the_month(project):
+    project.report(project.first, planned=100)
+    row = project.report(project.street, actual=80)[0]
+    assert row.values == {"planned": "100", "actual": "80"}
+    for act in (
+        lambda: project.report(project.street, planned=80, actual=80),
+        lambda: remove_log_row(row=row, because="重填", by=project.street),
+        lambda: correct_log_row(row=row, given=LogInput(APRIL, {}), because="月份错", by=project.street),
+    ):
+        with pytest.raises(Refused, match="“Planned” is filled in by"):
+            act()
+
+
+def test_a_month_counts_once_on_every_day_however_it_was_entered_again(project):
+    project.report(SEED, actual=1)
+    project.report(later(SEED, 1), actual=2)
+    again = EntryProgress(rows={"progress": [LogInput(MARCH, {"actual": 3})]})
+    take_over_progress(changes={project.entry.pk: again}, by=later(SEED, 2))
+    remove_log_row(row=LogRow.objects.standing().get(), because="重填", by=later(SEED, 3))
+    project.report(later(SEED, 4), actual=4)
+    days = [project.numbers("progress.actual", DAY + timedelta(days)) for days in range(5)]
+    assert days == [[1], [2], [3], [], [4]]
+    assert project.report(later(SEED, 5), actual=4) == []
+
+
+def test_a_correction_needs_a_change_and_a_period_that_is_free(project):
+    march, _april = project.report(SEED, actual=1)[0], project.report(SEED, APRIL, actual=2)
+    with pytest.raises(Refused, match="would change nothing"):
+        correct_log_row(row=march, given=LogInput(MARCH, {"actual": "1.00"}), because="核对", by=SEED)
+    with pytest.raises(Refused, match="appears twice"):
+        correct_log_row(row=march, given=LogInput(APRIL, {}), because="月份错", by=SEED)
+    assert correct_log_row(row=march, given=LogInput(date(2018, 2, 9), {}), because="月份错", by=SEED).on.day == 1
+    assert project.numbers("progress.actual") == [1, 2]
