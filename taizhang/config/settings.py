@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.config import database, environment
 from taizhang.config.data_folder import demo_day, demo_mode, find_data_folder, load_key
 from taizhang.config.installed_apps import list_apps, list_modules
+from taizhang.config.setup_code import derive_setup_code
 
 django_stubs_ext.monkeypatch()  # models may say `TextField[str, str]`, as the type checker wants
 PACKAGE = Path(__file__).resolve().parents[1]
@@ -31,6 +32,7 @@ ALLOWED_HOSTS = LOOPBACK if DEMO else [*os.environ.get("TAIZHANG_HOSTS", "").rep
 SECRET_KEY = load_key(HOME, "secret").hex()
 FIELD_KEY = load_key(HOME, "field")  # SM4 key of identity numbers and telephones
 INDEX_KEY = load_key(HOME, "index")  # HMAC-SM3 key of their blind index
+SETUP_SECRET = derive_setup_code(HOME)  # asked for by /setup/
 ROOT_URLCONF = "taizhang.config.urls"
 WSGI_APPLICATION = "taizhang.config.wsgi.application"
 

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.conf import settings
 from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.orgs.models import Organization, Person
@@ -54,6 +55,7 @@ def hand(live: str, page: Page, settings) -> Hand:
 def set_up(hand: Hand) -> None:
     page = hand.page
     page.goto(f"{hand.site}/")
+    page.fill("[name=setup_code]", settings.SETUP_SECRET)
     for name, value in {"name": "中共沁川市委员会", "short_name": "沁川市委", "code": "410999"}.items():
         page.fill(f"[name={name}]", value)
     for role, name in PEOPLE.items():

@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from django.conf import settings
 from playwright.sync_api import Page, expect
 
 from taizhang.web.ui.navigation import MENU
@@ -24,6 +25,7 @@ OTHERS = re.compile(r"二七|(?<!社)区[委直级里]|全区|本区(?!划)")  #
 def set_up(screen: Page, live: str) -> None:
     screen.goto(live)
     expect(screen).to_have_url(f"{live}/setup/")
+    screen.fill("[name=setup_code]", settings.SETUP_SECRET)
     for name, value in {"name": "中共沁阳市委员会", "short_name": "沁阳市委", "code": "410882"}.items():
         screen.fill(f"[name={name}]", value)
     for role, name in PEOPLE.items():

@@ -1,6 +1,7 @@
 """The first day of a district in a real browser: set up, open an account, give a role, verify the trail."""
 
 import pytest
+from django.conf import settings
 from playwright.sync_api import Page, expect
 
 from tests.web.axe import too_small, violations
@@ -18,6 +19,7 @@ PEOPLE = {
 def set_up(page: Page, live: str) -> None:
     page.goto(f"{live}/audit/")
     expect(page).to_have_url(f"{live}/setup/")
+    page.fill("[name=setup_code]", settings.SETUP_SECRET)
     for name, value in {"name": "中共二七区委", "short_name": "二七区委", "code": "410103"}.items():
         page.fill(f"[name={name}]", value)
     for role, name in PEOPLE.items():

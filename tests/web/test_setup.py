@@ -4,9 +4,11 @@ import re
 from datetime import date
 
 import pytest
+from django.conf import settings
 from django.core.cache import cache
 from django.test import Client
 
+from taizhang.config.setup_code import derive_setup_code
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.duties.models import Pack
@@ -24,7 +26,7 @@ def said(officer: bool = True, **changes: str) -> dict[str, str]:
     for role in ROLES if officer else ROLES[:3]:
         person = {"name": f"某{role}", "username": role, "password": "绿水青山2018", "again": "绿水青山2018"}
         form |= {f"{role}-{name}": value for name, value in person.items()}
-    return {**form, "rules": "national", **changes}
+    return {**form, "rules": "national", "setup_code": settings.SETUP_SECRET, **changes}
 
 
 def test_every_page_leads_to_the_set_up_while_nobody_can_sign_in():
@@ -73,6 +75,8 @@ def test_the_officer_and_the_pack_may_wait():
         {"code": "41/0103"},
         {"founded_on": "2118-01-01"},
         {"name": "示例党委"},
+        {"setup_code": ""},
+        {"setup_code": "0000-0000-0000-0000"},
     ],
 )
 def test_what_is_refused_leaves_nothing_behind(changes):
@@ -96,3 +100,15 @@ def test_only_what_must_be_filled_in_is_asked_for_by_the_browser():
     needed = {name for name, rest in inputs.items() if "required" in rest}
     assert {"name", "code", "system_admin-password"} <= needed
     assert not {name for name in needed if name.startswith("district_office")}
+
+
+def test_the_setup_code_is_on_no_page_and_is_read_however_it_is_typed():
+    assert settings.SETUP_SECRET not in Client().get("/setup/").content.decode()
+    typed = settings.SETUP_SECRET.upper().replace("-", " ")
+    assert Client().post("/setup/", said(setup_code=typed)).status_code == 302
+
+
+def test_another_schema_and_another_installation_have_other_setup_codes(monkeypatch, tmp_path):
+    codes = {derive_setup_code(settings.HOME), derive_setup_code(tmp_path)}
+    monkeypatch.setenv("TAIZHANG_SCHEMA", "misspelt")
+    assert len(codes | {derive_setup_code(settings.HOME)}) == 3

@@ -5,7 +5,9 @@ from pathlib import Path
 from typing import Any
 
 from django import forms
+from django.conf import settings
 from django.contrib.auth.password_validation import password_validators_help_texts, validate_password
+from django.utils.crypto import constant_time_compare
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
@@ -24,6 +26,23 @@ PACKS = (
 FIRST = (Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN)
 
 TITLES = {Role.DISTRICT_OFFICE: _("Party-building office of the committee")}  # before the district has a name
+
+
+class SetupCodeForm(forms.Form):
+    """The proof that the visitor is the operator."""
+
+    setup_code = forms.CharField(
+        label=_("Setup code"),
+        help_text=_("“taizhang serve” prints it when it starts. If it runs as a service, look in its log."),
+        widget=forms.TextInput({"autocomplete": "off"}),
+    )
+
+    def clean_setup_code(self) -> str:
+        """Check the code, with or without its hyphens."""
+        typed = "".join(filter(str.isalnum, self.cleaned_data["setup_code"].lower()))
+        if not constant_time_compare(typed, settings.SETUP_SECRET.replace("-", "")):
+            raise forms.ValidationError(gettext("This is not the setup code of this installation."))
+        return typed
 
 
 class DistrictForm(forms.Form):

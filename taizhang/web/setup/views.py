@@ -9,7 +9,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Account
 from taizhang.kernel.errors import Refused
 from taizhang.web.setup.actions import create_district
-from taizhang.web.setup.forms import DistrictForm, PersonForm, password_rules, person_forms
+from taizhang.web.setup.forms import DistrictForm, PersonForm, SetupCodeForm, password_rules, person_forms
 from taizhang.web.ui import clock
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
@@ -23,8 +23,8 @@ def setup(request: PageRequest) -> HttpResponse:
         raise Http404
     data = request.POST or None
     district = DistrictForm(data, initial={"founded_on": date(request.today.year, 1, 1)})
-    people = person_forms(data)
-    valid = [form.is_valid() for form in (district, *people)]  # every form is read, so that every mistake is shown
+    proof, people = SetupCodeForm(data), person_forms(data)
+    valid = [form.is_valid() for form in (proof, district, *people)]  # all are read, to show every mistake
     if all(valid):
         try:
             _found(district, people)
@@ -36,7 +36,7 @@ def setup(request: PageRequest) -> HttpResponse:
                 gettext("Setup is complete. Sign in. The security administrator assigns roles to everyone else."),
             )
             return HttpResponseRedirect("/accounts/login/")
-    context = {"district": district, "people": people, "rules": password_rules()}
+    context = {"proof": proof, "district": district, "people": people, "rules": password_rules()}
     return render_page(request, "setup/setup.html", context)
 
 
