@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-import zipfile
-import zlib
 from dataclasses import asdict, dataclass
 from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
+
+from taizhang.kernel.archives import ArchiveError, open_archive
+from taizhang.kernel.tables.limits import MOST_UNPACKED
 
 PART = "docProps/custom.xml"  # where a workbook keeps the properties that programs give it
 PREFIX = "taizhang."
@@ -33,11 +34,11 @@ class Origin:
 def read_origin(path: Path) -> Origin | None:
     """Return which list a workbook is; None for any other file."""
     try:
-        with zipfile.ZipFile(path) as packed:
-            if PART not in packed.namelist() or packed.getinfo(PART).file_size > LARGEST:
+        with open_archive(path, most=MOST_UNPACKED) as packed:
+            if PART not in packed.sizes or packed.sizes[PART] > LARGEST:
                 return None
             tree = ElementTree.fromstring(packed.read(PART))  # noqa: S314  # expat limits what entities unfold to
-    except (zipfile.BadZipFile, NotImplementedError, RuntimeError, EOFError, zlib.error, ElementTree.ParseError):
+    except (ArchiveError, ElementTree.ParseError):
         return None  # reading its sheets says what is wrong with it
     said = {one.get("name", "").removeprefix(PREFIX): "".join(one.itertext()) for one in tree if _is_ours(one)}
     return Origin(said["name"], said.get("page", ""), said.get("taken_by", "")) if "name" in said else None

@@ -25,8 +25,8 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import BallotEntry, RecordEntry
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.archives import SMALL
 from taizhang.kernel.ids import uuid7
-from taizhang.kernel.tables.markup import SMALL
 from taizhang.web.api import problems
 from tests.domain.orgs.imports.offering import TITLES, divisions, member, offer, sheet, workbook
 from tests.factories import duties

@@ -4,15 +4,14 @@ from __future__ import annotations
 
 import json
 import re
-import zipfile
-import zlib
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256
 from io import BytesIO
-from itertools import zip_longest
+from string import whitespace
 
 import segno
 from django.conf import settings
@@ -23,6 +22,7 @@ from taizhang.domain.reports.documents import build_scope, find_kind, report_wor
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.scope import CountedNumber
 from taizhang.domain.reports.models import Citation, Report, ReportFile, packed, parts
+from taizhang.domain.reports.pdf_reader import CODE_PATTERN, find_pdf_code, hash_pdf_pages
 from taizhang.domain.reports.typesetting.document import (
     CONTENT_TYPES,
     Annex,
@@ -36,6 +36,7 @@ from taizhang.domain.reports.typesetting.document import (
     unpack_document,
 )
 from taizhang.domain.reports.wording import fill_wording
+from taizhang.kernel.archives import ArchiveError, is_archive, open_archive
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.periods import Period
 
@@ -144,50 +145,34 @@ def save_files(report: Report) -> None:
         )
 
 
-LARGEST_UNPACKED = 50 * 1024 * 1024  # bytes of a part of a Word file that is read
-WORD_TEXT = re.compile(rb"<w:t(?: [^>]*)?>([^<]*)</w:t>")  # what was deleted while changes were tracked is no w:t
+LARGEST_UNPACKED = 50 * 1024 * 1024  # bytes of a Word file that is read
+WORD_BODY = "word/document.xml"
+SPACES = whitespace.encode()
+WORD_TEXT = re.compile(rb"<w:t(?: [^<>]*)?>([^<]*)</w:t>")  # what was deleted with tracked changes is no w:t
 
 
 def has_same_content(one: bytes, other: bytes) -> bool:
     """Return whether two files have the same text and pictures: PDFs by the look of pages, Word files by text."""
-    word = zipfile.is_zipfile(BytesIO(one))
-    if word != zipfile.is_zipfile(BytesIO(other)):
+    if is_archive(one) != is_archive(other):
         return False
-    read = _word_content if word else _pdf_pages
+    read = _word_content if is_archive(one) else hash_pdf_pages
+    content = read(one)
+    return bool(content) and content == read(other)
+
+
+def _word_content(file: bytes) -> list[str]:
+    """Return the hashes of a Word file's text without its spaces and of its pictures; nothing if it is unreadable."""
     try:
-        return all(ours == theirs for ours, theirs in zip_longest(read(one), read(other)))
-    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, NotImplementedError):  # damaged or locked
-        return False
+        with open_archive(file, most=LARGEST_UNPACKED) as archive:
+            text = sha256()
+            for run in WORD_TEXT.finditer(archive.read(WORD_BODY) if WORD_BODY in archive.sizes else b""):
+                text.update(run[1].translate(None, SPACES))
+            pictures = [sha256(archive.read(name)) for name in archive.sizes if name.startswith("word/media/")]
+    except ArchiveError:
+        return []
+    return [text.hexdigest(), *sorted(picture.hexdigest() for picture in pictures)]
 
 
-def _word_content(file: bytes) -> Iterator[bytes]:
-    """Yield the text of a Word file without its spaces, then its pictures in the order of their hashes."""
-    with zipfile.ZipFile(BytesIO(file)) as archive:
-        parts = [part for part in archive.infolist() if part.file_size < LARGEST_UNPACKED]
-        for part in parts:
-            if part.filename == "word/document.xml":
-                yield b"".join(b"".join(WORD_TEXT.findall(archive.read(part))).split())
-        yield from sorted(
-            sha256(archive.read(part)).digest() for part in parts if part.filename.startswith("word/media/")
-        )
-
-
-def _pdf_pages(file: bytes) -> Iterator[bytes]:
-    """Yield a PDF's pages as pictures; nothing if it is none."""
-    import pypdfium2 as pdfium
-
-    try:
-        with pdfium.PdfDocument(BytesIO(file)) as document:
-            for leaf in document:
-                yield repr(leaf.get_size()).encode()
-                yield sha256(leaf.render(grayscale=False).to_numpy().tobytes()).digest()
-    except pdfium.PdfiumError:
-        return
-
-
-CODE_PATTERN = re.compile(
-    rb'(?:"|&quot;)code(?:"|&quot;): (?:"|&quot;)([0-9a-f]{64})'
-)  # some programs escape the quotes again
 LINE_NUMBER = re.compile(r"\[\d+\]")
 LARGEST_REPORT = 20 * 1024 * 1024  # bytes of a list that is read
 
@@ -225,18 +210,13 @@ def verify_file(file: bytes) -> FileVerdict:
             _("Choose the original .pdf or .docx file that you downloaded or received."),
             code="reports.not-ours",
         )
-    ending = "docx" if zipfile.is_zipfile(BytesIO(file)) else "pdf"
+    ending = "docx" if is_archive(file) else "pdf"
     return FileVerdict(report, unaltered=False, says_the_same=has_same_content(report_file(report, ending), file))
 
 
 def find_code(file: bytes) -> str:
     """Find the code in a file's list of numbers; empty if it has none."""
-    archive = zipfile.is_zipfile(BytesIO(file))
-    for part in _custom_parts(file) if archive else _attachments(file):
-        found = CODE_PATTERN.search(part)
-        if found:
-            return found[1].decode()
-    return ""
+    return _find_word_code(file) if is_archive(file) else find_pdf_code(file)
 
 
 def find_differences(report: Report, on: date) -> Sequence[NumberDifference]:
@@ -268,24 +248,10 @@ def _difference(citation: Citation, text: str, rows: bytes) -> NumberDifference:
     return NumberDifference(citation.what, citation.text, text, len(before - today), len(today - before))
 
 
-def _custom_parts(file: bytes) -> Iterator[bytes]:
-    """Yield a Word file's custom parts."""
-    try:
-        with zipfile.ZipFile(BytesIO(file)) as archive:
-            for part in archive.infolist():
-                if part.filename.startswith("customXml/item") and part.file_size < LARGEST_REPORT:
-                    yield archive.read(part)
-    except zipfile.BadZipFile:
-        return
-
-
-def _attachments(file: bytes) -> Iterator[bytes]:
-    """Yield a PDF's attachments."""
-    import pypdfium2 as pdfium
-
-    try:
-        with pdfium.PdfDocument(BytesIO(file)) as document:
-            for place in range(document.count_attachments()):
-                yield bytes(document.get_attachment(place).get_data())
-    except pdfium.PdfiumError:
-        return
+def _find_word_code(file: bytes) -> str:
+    """Find the code in a Word file's custom parts."""
+    with suppress(ArchiveError), open_archive(file, most=LARGEST_UNPACKED) as archive:
+        for name in archive.sizes:
+            if name.startswith("customXml/item") and (code := CODE_PATTERN.search(archive.read(name))):
+                return code[1].decode()
+    return ""

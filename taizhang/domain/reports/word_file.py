@@ -4,12 +4,11 @@ from __future__ import annotations
 
 import re
 from dataclasses import dataclass
-from io import BytesIO
 from typing import TYPE_CHECKING, Any
-from zipfile import BadZipFile, ZipFile
 
 from lxml import etree
 
+from taizhang.kernel.archives import ArchiveError, OversizedArchive, open_archive
 from taizhang.kernel.errors import Refused, Word, _
 
 if TYPE_CHECKING:
@@ -18,6 +17,7 @@ if TYPE_CHECKING:
 
 MAX_LINES = 3_000  # and cells of tables
 MAX_BYTES = 20 * 1024 * 1024  # of all parts of the file, unpacked
+MAX_TAGS = 200  # for each line that a file may have; a tag of four bytes takes over a hundred once it is read
 _MC = "http://schemas.openxmlformats.org/markup-compatibility/2006"
 _MATH = "http://schemas.openxmlformats.org/officeDocument/2006/math"
 # What is gone once changes are accepted, repeated for older programs, or describes the rest.
@@ -40,10 +40,7 @@ _UNNUMBERED = {"none", "bullet"}
 
 def open_word_file(file: bytes, most: int = MAX_LINES) -> Document:
     """Open the document with plain lines and tables only; refuse text that cannot be read as such."""
-    from docx import Document as Opened
-
-    _require_word(file)
-    word = Opened(BytesIO(file))
+    word = _open(file, most)
     body = word.element.body
     _require_short(sum(1 for _line in body.iter(_tag("w:p"))), most)
     _accept(body)
@@ -61,20 +58,27 @@ def open_word_file(file: bytes, most: int = MAX_LINES) -> Document:
     return word
 
 
-def _require_word(file: bytes) -> None:
+def _open(file: bytes, most: int) -> Document:
     """Refuse files not written by Word, and small ones that unpack into huge ones."""
+    from docx import Document as Opened
+
     try:
-        with ZipFile(BytesIO(file)) as archive:
-            size = sum(part.file_size for part in archive.infolist())
-            if "word/document.xml" in archive.namelist() and size <= MAX_BYTES:
-                return
-    except BadZipFile:
-        pass
-    raise Refused(
-        _("This file is not a Word document (.docx)."),
-        _("Save it as .docx and upload it again."),
-        code="templates.no-word",
-    )
+        with open_archive(file, most=MAX_BYTES) as archive, archive.repack() as copy:
+            if sum(archive.read(name).count(b"<") for name in archive.sizes) > MAX_TAGS * most:
+                raise OversizedArchive
+            return Opened(copy)
+    except OversizedArchive as error:
+        raise Refused(
+            _("When unpacked, this Word document is too large to read."),
+            _("Copy the text into a new document without pictures and upload it."),
+            code="templates.no-word",
+        ) from error
+    except (ArchiveError, KeyError, ValueError, AttributeError, etree.XMLSyntaxError) as error:
+        raise Refused(
+            _("This file is not a Word document (.docx)."),
+            _("Save it as .docx and upload it again."),
+            code="templates.no-word",
+        ) from error
 
 
 def _require_short(lines: int, most: int) -> None:

@@ -7,8 +7,10 @@ from pathlib import Path
 from taizhang.kernel.errors import Refused, Word, _
 
 MOST_BYTES = 50 * 1024 * 1024
+MOST_UNPACKED = 300 * 1024 * 1024  # bytes; 50,000 rows of 25 columns unpack to about 60 MB
 MOST_ROWS = 50_000
 MOST_COLUMNS = 100
+MOST_CELLS = 2 * MOST_ROWS * MOST_COLUMNS  # of all sheets of a workbook, with the empty ones between values
 CHUNK = 1024 * 1024  # bytes
 
 MARKS = (
@@ -62,6 +64,15 @@ def too_large() -> Refused:
         _("Remove the pictures, or split the file, for example into one file for each street."),
         code="imports.bytes",
         most=MOST_BYTES // 1024 // 1024,
+    )
+
+
+def too_large_unpacked() -> Refused:
+    """Return the refusal of a small workbook that would fill the memory."""
+    return Refused(
+        _("When unpacked, this workbook is far larger than a roster needs."),
+        _("Copy the rows into a new workbook and upload it."),
+        code="imports.bomb",
     )
 
 

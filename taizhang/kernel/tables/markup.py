@@ -1,55 +1,55 @@
 """Check the parts of an .xlsx workbook, and find in its markup what its values do not say.
 
-Parts are unpacked once, in pieces, without keeping them: sizes that are announced must be true, cells within reach.
+Parts are unpacked once, in pieces, without keeping them; their cells must be within reach.
 """
 
 from __future__ import annotations
 
 import re
-import zipfile
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 from xml.etree import ElementTree
 
+from taizhang.kernel.archives import Archive, UnreadableArchive
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.cells import NO_VALUE
 from taizhang.kernel.tables.formats import BUILT_IN, CellFormat, read_format
 from taizhang.kernel.tables.limits import CHUNK, MOST_COLUMNS, MOST_ROWS, too_many_columns, too_many_rows
 
-MOST_UNPACKED = 300 * 1024 * 1024  # bytes; 50,000 rows of 25 columns unpack to about 60 MB
-MOST_RATIO = 150  # unpacked to packed; a roster has about 10, a bomb 1,000
-SMALL = 10 * 1024 * 1024  # bytes; below this the ratio means nothing
-MOST_PARTS = 2_000
 OVERLAP = 512  # bytes that two pieces share, so that no cell is cut
 
 # A cell with a value far out makes a reader reserve the whole rectangle in memory. What claims a far place is sought
 # quickly; only where it is found does the slower search check for a value there.
 FAR = re.compile(rb'r="(?:[A-Z]{3}\d|[D-Z][A-Z]\d|C[W-Z]\d|[A-Z]*(?:[5-9]\d{4}|\d{6,})")')
 OTHERWISE = re.compile(rb"""\sr(?:\s+=|=\s|=')""")  # other spellings of the attribute, which hardly anybody uses
-FILLED = re.compile(rb"""<(?:\w+:)?c\s[^>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^>]*(?<!/)>(?!\s*</)""")
+FILLED = re.compile(rb"""<(?:\w+:)?c\s[^<>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^<>]*(?<!/)>(?!\s*</)""")
 UNNAMED = re.compile(
-    rb"""<(?:\w+:)?row\s[^>]*?\br\s*=\s*["'](\d+)["'][^>]*(?<!/)>\s*"""
-    rb"""<(?:\w+:)?c(?![^>]*\br\s*=)[^>]*(?<!/)>"""
+    rb"""<(?:\w+:)?row\s[^<>]*?\br\s*=\s*["'](\d+)["'][^<>]*(?<!/)>\s*"""
+    rb"""<(?:\w+:)?c(?![^<>]*\br\s*=)[^<>]*(?<!/)>"""
 )
-HIDDEN_ROW = re.compile(rb"""<(?:\w+:)?row\s(?=[^>]*\bhidden\s*=\s*["'](?:1|true)["'])[^>]*?\br\s*=\s*["'](\d+)["']""")
+HIDDEN_ROW = re.compile(
+    rb"""<(?:\w+:)?row\s(?=[^<>]*\bhidden\s*=\s*["'](?:1|true)["'])[^<>]*?\br\s*=\s*["'](\d+)["']"""
+)
 HIDDEN_COLUMNS = re.compile(
-    rb"""<(?:\w+:)?col\s(?=[^>]*\bhidden\s*=\s*["'](?:1|true)["'])"""
-    rb"""(?=[^>]*\bmin\s*=\s*["'](\d+)["'])[^>]*\bmax\s*=\s*["'](\d+)["']"""
+    rb"""<(?:\w+:)?col\s(?=[^<>]*\bhidden\s*=\s*["'](?:1|true)["'])"""
+    rb"""(?=[^<>]*\bmin\s*=\s*["'](\d+)["'])[^<>]*\bmax\s*=\s*["'](\d+)["']"""
 )
 FAILED = re.compile(
-    rb"""<(?:\w+:)?c\s(?=[^>]*\bt\s*=\s*["']e["'])[^>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^>]*>"""
-    rb"""(?:\s*<(?:\w+:)?f[^>]*>[^<]*</(?:\w+:)?f>|\s*<(?:\w+:)?f[^>]*/>)?(?:\s*<(?:\w+:)?v>([^<]*))?"""
+    rb"""<(?:\w+:)?c\s(?=[^<>]*\bt\s*=\s*["']e["'])[^<>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^<>]*>"""
+    rb"""(?:\s*<(?:\w+:)?f[^<>]*>[^<]*</(?:\w+:)?f>|\s*<(?:\w+:)?f[^<>]*/>)?(?:\s*<(?:\w+:)?v>([^<]*))?"""
 )
 # A formula with its value. Without one, the program that wrote the file calculates none; an empty text is a value.
 FORMULA = re.compile(
-    rb"""<(?:\w+:)?c\s(?![^>]*\bt\s*=\s*["'](?:str|e)["'])[^>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^>]*>\s*"""
-    rb"""(?:<(?:\w+:)?f[^>]*/>|<(?:\w+:)?f[^>]*>[^<]*</(?:\w+:)?f>)\s*"""
+    rb"""<(?:\w+:)?c\s(?![^<>]*\bt\s*=\s*["'](?:str|e)["'])[^<>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^<>]*>\s*"""
+    rb"""(?:<(?:\w+:)?f[^<>]*/>|<(?:\w+:)?f[^<>]*>[^<]*</(?:\w+:)?f>)\s*"""
     rb"""(?:<(?:\w+:)?v\s*/>|<(?:\w+:)?v>([^<]*)</(?:\w+:)?v>)?\s*</"""
 )
 
 # How WPS stores a picture in a cell: a formula whose value names the picture.
-PICTURE = re.compile(rb"""<(?:\w+:)?c\s[^>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^>]*>\s*<(?:\w+:)?f[^>]*>[^<]*DISPIMG\(""")
+PICTURE = re.compile(
+    rb"""<(?:\w+:)?c\s[^<>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^<>]*>\s*<(?:\w+:)?f[^<>]*>[^<]*DISPIMG\("""
+)
 
 
 @dataclass(slots=True)
@@ -66,21 +66,20 @@ class SheetMarks:
     calculated: bool = False  # whether a formula has another value
 
 
-def read_marks(packed: zipfile.ZipFile) -> list[SheetMarks]:
-    """Return the marks of the sheets in their order; refuse macros, bombs and what is no workbook."""
-    parts = packed.infolist()
-    every = {part.filename.lower() for part in parts}
-    if not {"[content_types].xml", "xl/workbook.xml"} <= every:
-        raise zipfile.BadZipFile
-    if any("vbaproject" in name for name in every) or b"macroEnabled" in packed.read("[Content_Types].xml")[:CHUNK]:
+def read_marks(packed: Archive) -> list[SheetMarks]:
+    """Return the marks of the sheets in their order; refuse macros and what is no workbook."""
+    every = {name.lower(): name for name in packed.sizes}
+    if not {"[content_types].xml", "xl/workbook.xml"} <= every.keys():
+        raise UnreadableArchive
+    types = next(packed.read_chunks(every["[content_types].xml"]), b"")
+    if any("vbaproject" in name for name in every) or b"macroEnabled" in types:
         raise Refused(
             _("This workbook contains macros. Macros are programs and are never accepted."),
             _("Save it as “Excel workbook (.xlsx)” to remove the macros, then upload it."),
             code="imports.macros",
         )
-    _refuse_bomb(parts)
     styles = _read_styles(packed)
-    marks = {part.filename.lower(): _read_part(packed, part, styles) for part in parts}
+    marks = {name.lower(): _read_part(packed, name, styles) for name in packed.sizes}
     names = list(_sheet_parts(packed))
     sheets = [marks.get(name.lower(), SheetMarks()) for name in names]
     for name, sheet in zip(names, sheets, strict=True):
@@ -91,16 +90,6 @@ def read_marks(packed: zipfile.ZipFile) -> list[SheetMarks]:
     return sheets
 
 
-def _refuse_bomb(parts: list[zipfile.ZipInfo]) -> None:
-    size, unpacked = sum(part.compress_size for part in parts), sum(part.file_size for part in parts)
-    if len(parts) > MOST_PARTS or unpacked > MOST_UNPACKED or unpacked > max(SMALL, MOST_RATIO * size):
-        raise Refused(
-            _("When unpacked, this workbook is far larger than a roster needs."),
-            _("Copy the rows into a new workbook and upload it."),
-            code="imports.bomb",
-        )
-
-
 class _Styles:
     """The formats of a workbook that say more than values, by the number of the style that cells bear."""
 
@@ -108,19 +97,18 @@ class _Styles:
         self.formats = {str(number).encode(): each for number, each in formats.items()}
         numbers = b"|".join(self.formats)
         self.cells = re.compile(
-            rb"""<(?:\w+:)?c\s(?=[^>]*\bs\s*=\s*["'](""" + numbers + rb""")["'])"""
-            rb"""[^>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^>]*(?<!/)>"""
+            rb"""<(?:\w+:)?c\s(?=[^<>]*\bs\s*=\s*["'](""" + numbers + rb""")["'])"""
+            rb"""[^<>]*?\br\s*=\s*["']([A-Z]+)(\d+)["'][^<>]*(?<!/)>"""
         )
 
 
-def _read_part(packed: zipfile.ZipFile, part: zipfile.ZipInfo, styles: _Styles) -> SheetMarks:
+def _read_part(packed: Archive, name: str, styles: _Styles) -> SheetMarks:
     marks, before = SheetMarks(), b""
-    with packed.open(part) as stream:
-        while chunk := stream.read(CHUNK):
-            text = before + chunk
-            _refuse_far(text)
-            _note_marks(text, marks, styles)
-            before = chunk[-OVERLAP:]
+    for chunk in packed.read_chunks(name):
+        text = before + chunk
+        _refuse_far(text)
+        _note_marks(text, marks, styles)
+        before = chunk[-OVERLAP:]
     return marks
 
 
@@ -175,13 +163,13 @@ def column_number(letters: bytes) -> int:
     return number - 1
 
 
-def _awaits_calculation(packed: zipfile.ZipFile) -> bool:
+def _awaits_calculation(packed: Archive) -> bool:
     """Return whether formulas have no values yet: programs that cannot calculate write 0 and ask Excel to do so."""
     orders = _elements(packed, "xl/workbook.xml", "calcPr")
     return any(order.get("fullCalcOnLoad") in ("1", "true") for order in orders)
 
 
-def _read_styles(packed: zipfile.ZipFile) -> _Styles:
+def _read_styles(packed: Archive) -> _Styles:
     codes = dict(BUILT_IN)
     for element in _elements(packed, "xl/styles.xml", "numFmt"):
         codes[_whole(element.get("numFmtId"))] = element.get("formatCode", "")
@@ -198,7 +186,7 @@ def _whole(text: str | None) -> int:
     return int(text) if text and text.isdecimal() else 0
 
 
-def _sheet_parts(packed: zipfile.ZipFile) -> Iterator[str]:
+def _sheet_parts(packed: Archive) -> Iterator[str]:
     """Yield the part that holds each sheet, in the order of the workbook."""
     targets = {
         one.get("Id"): one.get("Target", "") for one in _elements(packed, "xl/_rels/workbook.xml.rels", "Relationship")
@@ -209,7 +197,7 @@ def _sheet_parts(packed: zipfile.ZipFile) -> Iterator[str]:
         yield target.removeprefix("/") if target.startswith("/") else f"xl/{target}"
 
 
-def _count_pictures(packed: zipfile.ZipFile, sheet: str) -> int:
+def _count_pictures(packed: Archive, sheet: str) -> int:
     """Return how many pictures lie over the cells of a sheet."""
     folder, _slash, name = sheet.rpartition("/")
     links = _elements(packed, f"{folder}/_rels/{name}.rels", "Relationship")
@@ -217,10 +205,10 @@ def _count_pictures(packed: zipfile.ZipFile, sheet: str) -> int:
     return sum(len(_elements(packed, f"xl/drawings/{each.rpartition('/')[2]}", "pic")) for each in drawings)
 
 
-def _elements(packed: zipfile.ZipFile, name: str, tag: str) -> list[Any]:
+def _elements(packed: Archive, name: str, tag: str) -> list[Any]:
     """Return the elements of a small part with a tag; none when the part is missing or no XML."""
-    part = next((each for each in packed.namelist() if each.lower() == name.lower()), None)
-    if part is None or packed.getinfo(part).file_size > CHUNK:
+    part = next((each for each in packed.sizes if each.lower() == name.lower()), None)
+    if part is None or packed.sizes[part] > CHUNK:
         return []
     try:
         tree = ElementTree.fromstring(packed.read(part))  # noqa: S314  # expat limits what entities unfold to

@@ -2,51 +2,65 @@
 
 from __future__ import annotations
 
-import zipfile
-import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
 from python_calamine import CalamineError, CalamineWorkbook, SheetVisibleEnum
 
+from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive
 from taizhang.kernel.tables.cells import CellError, Merged, Sheet
 from taizhang.kernel.tables.limits import (
+    MOST_CELLS,
     MOST_COLUMNS,
     MOST_ROWS,
+    MOST_UNPACKED,
     check_size,
     damaged,
     no_workbook,
+    too_large_unpacked,
     too_many_columns,
     too_many_rows,
 )
 from taizhang.kernel.tables.markup import SheetMarks, read_marks
 
 
-def check_workbook(path: Path) -> list[SheetMarks]:
-    """Refuse what is no plain .xlsx workbook, carries macros, is too large, or unpacks to too much.
-
-    Return the marks of its sheets, in their order.
-    """
+@contextmanager
+def open_workbook(path: Path) -> Iterator[Archive]:
+    """Open the parts of a workbook; refuse one that is too large, unpacks to too much, or cannot be unpacked."""
     check_size(path)
     try:
-        with zipfile.ZipFile(path) as packed:
-            return read_marks(packed)
-    except (zipfile.BadZipFile, NotImplementedError, RuntimeError, EOFError, zlib.error) as broken:
-        raise no_workbook(path) from broken
+        with open_archive(path, most=MOST_UNPACKED) as archive:
+            yield archive
+    except OversizedArchive as error:
+        raise too_large_unpacked() from error
+    except UnreadableArchive as error:
+        raise no_workbook(path) from error
 
 
 def read_workbook(path: Path) -> list[Sheet]:
-    """Read the sheets of an .xlsx workbook."""
-    marks = check_workbook(path)
-    try:
-        with path.open("rb") as file:
-            book = CalamineWorkbook.from_object(file)
-            sheets = [_read_sheet(book, each) for each in book.sheets_metadata]
-    except (CalamineError, OSError, ValueError, IndexError) as broken:
-        raise damaged() from broken
-    for sheet, mark in zip(sheets, marks, strict=False):
-        _apply_marks(mark, sheet)
-    return sheets
+    """Read the sheets of an .xlsx workbook; refuse one with macros."""
+    with open_workbook(path) as archive:
+        marks = read_marks(archive)
+        with archive.repack() as file:
+            try:
+                return list(_read_sheets(CalamineWorkbook.from_filelike(file), marks))
+            except (CalamineError, OSError, ValueError, IndexError) as broken:
+                raise damaged() from broken
+
+
+def _read_sheets(book: CalamineWorkbook, marks: list[SheetMarks]) -> Iterator[Sheet]:
+    """Yield the sheets while their cells are few enough: one value in a far corner makes five million."""
+    cells = 0
+    for number, about in enumerate(book.sheets_metadata):
+        sheet = _read_sheet(book, about)
+        if number < len(marks):
+            _apply_marks(marks[number], sheet)
+        cells += sum(map(len, sheet.rows))
+        if cells > MOST_CELLS:
+            raise too_large_unpacked()
+        yield sheet
 
 
 def _read_sheet(book: CalamineWorkbook, about: Any) -> Sheet:

@@ -18,8 +18,9 @@ from django.core.files.uploadedfile import UploadedFile
 
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.kernel.archives import OversizedArchive, UnreadableArchive, is_archive, open_archive
 from taizhang.kernel.errors import Refused, _
-from taizhang.kernel.tables.limits import MOST_BYTES, too_large
+from taizhang.kernel.tables.limits import MOST_BYTES, MOST_UNPACKED, too_large, too_large_unpacked
 
 CHUNK = 1024 * 1024  # bytes
 DISK_FULL_ERRORS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)  # no space, no quota, no larger files
@@ -162,27 +163,34 @@ def pack_files(files: Sequence[tuple[str, Any]]) -> Any:
 
 def split_upload(name: str, file: Any) -> list[tuple[str, Any]]:
     """Return what a program sent as one file: the files of a .zip, or the file itself, which may be a workbook."""
-    content = io.BytesIO(file.read(MOST_BYTES + 1))
-    if not zipfile.is_zipfile(content):
-        content.seek(0)
-        return [(name, content)]
-    with zipfile.ZipFile(content) as archive:
-        listed = [about for about in archive.infolist() if not about.is_dir()]
-        if any(about.filename == "[Content_Types].xml" for about in listed):  # a workbook is packed, too
-            content.seek(0)
-            return [(name, content)]
-        if sum(about.file_size for about in listed) > MOST_BYTES:
-            raise too_large()
-        return [(about.filename, io.BytesIO(archive.read(about))) for about in listed]
+    content = file.read(MOST_BYTES + 1)
+    if not is_archive(content):
+        return [(name, io.BytesIO(content))]
+    try:
+        with open_archive(content, most=MOST_UNPACKED) as archive:
+            if "[Content_Types].xml" in archive.sizes:  # a workbook is packed, too
+                return [(name, io.BytesIO(content))]
+            if sum(archive.sizes.values()) > MOST_BYTES:
+                raise too_large()
+            return [(part, io.BytesIO(archive.read(part))) for part in archive.sizes]
+    except OversizedArchive as error:
+        raise too_large_unpacked() from error
+    except UnreadableArchive as error:
+        raise Refused(
+            _("This .zip file is damaged, password-protected or compressed in an unusual way."),
+            _("Compress the files again with the standard settings and no password."),
+            code="imports.archive",
+        ) from error
 
 
 @contextmanager
 def unpack_files(path: Path) -> Iterator[list[tuple[str, Path]]]:
     """Yield the names and places of the files of one import; they are gone afterwards."""
-    with TemporaryDirectory() as folder, zipfile.ZipFile(path) as archive:
+    with TemporaryDirectory() as folder, open_archive(path, most=MOST_FILES * MOST_BYTES) as archive:
         files = []
-        for place, about in enumerate(archive.infolist()):
+        for place, name in enumerate(archive.sizes):
             target = Path(folder) / str(place)
-            target.write_bytes(archive.read(about))
-            files.append((about.filename.partition("/")[2], target))
+            with target.open("wb") as copy:
+                copy.writelines(archive.read_chunks(name))
+            files.append((name.partition("/")[2], target))
         yield files

@@ -2,22 +2,17 @@
 
 from __future__ import annotations
 
-import zipfile
-import zlib
 from dataclasses import dataclass
 from io import StringIO
 from pathlib import Path
 from struct import error, unpack_from
 from typing import Literal
 
+from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.files import decode_text
 
-MOST_PARTS = 5_000
 MOST_UNPACKED = 150 * 1024 * 1024  # bytes
-MOST_RATIO = 200  # unpacked bytes to packed
-SMALL = 5 * 1024 * 1024  # bytes below which a high ratio does no harm
-CHUNK = 1024 * 1024
 
 Contents = Literal["word", "excel", "slides", "ofd", "macros", "other"]
 _MAIN: dict[str, Contents] = {
@@ -28,10 +23,17 @@ _MAIN: dict[str, Contents] = {
 def detect_office_format(path: Path, name: str) -> Contents:
     """Detect an archive's content; refuse a damaged or locked one, or a zip bomb."""
     try:
-        with zipfile.ZipFile(path) as archive:
-            _guard(archive, path.stat().st_size, name)
+        with open_archive(path, most=MOST_UNPACKED) as archive:
+            archive.verify()
             return _contents(archive)
-    except (zipfile.BadZipFile, zlib.error, EOFError, RuntimeError, NotImplementedError) as error:
+    except OversizedArchive as error:
+        raise Refused(
+            _("“{name}” is too large when unpacked. It may be a zip bomb."),
+            _("Upload the original document, or convert it to PDF."),
+            code="evidence.zip-bomb",
+            name=name,
+        ) from error
+    except UnreadableArchive as error:
         raise locked_file_error(name) from error
 
 
@@ -45,8 +47,8 @@ def locked_file_error(name: str) -> Refused:
     )
 
 
-def _contents(archive: zipfile.ZipFile) -> Contents:
-    names = set(archive.namelist())
+def _contents(archive: Archive) -> Contents:
+    names = archive.sizes.keys()
     if "[Content_Types].xml" not in names:
         return "ofd" if "OFD.xml" in names else "other"
     if any(part.lower().endswith("vbaproject.bin") for part in names):
@@ -54,35 +56,6 @@ def _contents(archive: zipfile.ZipFile) -> Contents:
     if b"macroEnabled" in archive.read("[Content_Types].xml"):
         return "macros"
     return next((kind for part, kind in _MAIN.items() if part in names), "other")
-
-
-def _guard(archive: zipfile.ZipFile, packed: int, name: str) -> None:
-    """Refuse an archive that unpacks to too much, by what it says and by what it does."""
-    parts = archive.infolist()
-    limit = MOST_UNPACKED if packed * MOST_RATIO > MOST_UNPACKED else max(SMALL, packed * MOST_RATIO)
-    if (
-        len(parts) > MOST_PARTS
-        or sum(part.file_size for part in parts) > limit
-        or _count_unpacked(archive, limit) > limit
-    ):
-        raise Refused(
-            _("“{name}” is too large when unpacked. It may be a zip bomb."),
-            _("Upload the original document, or convert it to PDF."),
-            code="evidence.zip-bomb",
-            name=name,
-        )
-
-
-def _count_unpacked(archive: zipfile.ZipFile, limit: int) -> int:
-    """Count the unpacked bytes until there are too many."""
-    total = 0
-    for part in archive.infolist():
-        with archive.open(part) as stream:
-            while chunk := stream.read(CHUNK):
-                total += len(chunk)
-                if total > limit:
-                    return total
-    return total
 
 
 MAGIC = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"

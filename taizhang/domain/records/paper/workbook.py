@@ -1,7 +1,6 @@
 """Write sheets as a workbook, and read filled ones."""
 
 import re
-import zipfile
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
@@ -34,7 +33,8 @@ from taizhang.kernel.files import sheet_name
 from taizhang.kernel.tables.cells import Sheet, cell_text, is_blank
 from taizhang.kernel.tables.files import OLD_WORKBOOK, read_sheets
 from taizhang.kernel.tables.limits import refuse_empty
-from taizhang.kernel.tables.workbooks import check_workbook
+from taizhang.kernel.tables.markup import read_marks
+from taizhang.kernel.tables.workbooks import open_workbook
 
 MOST_BYTES = 5 * 1024 * 1024
 MOST_UNPACKED = 60 * 1024 * 1024  # bytes; a form of eighty people unpacks to about 60 kB
@@ -236,13 +236,13 @@ def _formulas(path: Path, file: str) -> Iterator[str]:
     with path.open("rb") as opened:
         if opened.read(len(OLD_WORKBOOK)) == OLD_WORKBOOK:
             return  # it is read by its values alone
-    check_workbook(path)
-    with zipfile.ZipFile(path) as packed:
-        if sum(part.file_size for part in packed.infolist()) > MOST_UNPACKED:
+    with open_workbook(path) as packed:
+        read_marks(packed)  # macros and other files are refused as such
+        if sum(packed.sizes.values()) > MOST_UNPACKED:
             raise _structure_error(
                 {"file": file, "sheet": "*"}, "", _("it has far more rows or columns than the original")
             )
-        for name in packed.namelist():
+        for name in packed.sizes:
             if not name.lower().startswith("xl/worksheets/"):
                 continue
             text = packed.read(name)
