@@ -323,7 +323,11 @@ def conference_list(request: PageRequest) -> HttpResponse:
 @page(LEAD, methods=("GET", "POST"))
 def new_conference(request: PageRequest) -> HttpResponse:
     """Plan a case meeting about what is not solved."""
-    rows = find_visible_consultations(request).filter(stage__in=OPEN_STAGES).order_by("asked_on", "id")
+    rows = (
+        within(request, find_visible_consultations(request), LEAD)
+        .filter(stage__in=OPEN_STAGES)
+        .order_by("asked_on", "id")
+    )
     choices = {"consultations": [(str(each.pk), each.org_name + gettext(": ") + each.problem[:40]) for each in rows]}
     form = ConferenceForm(request.POST or None, choices=choices)
     if request.method == "POST" and form.is_valid():

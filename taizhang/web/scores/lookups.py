@@ -47,10 +47,10 @@ def standing_results() -> Any:
     return rows.select_related("assessment__scheme", "organization").defer("assessment__scheme__content")
 
 
-def find_result(request: PageRequest, key: UUID) -> Result:
+def find_result(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Result:
     """Find a result of an organisation in scope; else 404."""
     rows = Result.objects.select_related("assessment__scheme", "organization")
-    found: Result | None = within_or_past(request, rows, VIEW).filter(pk=key).first()
+    found: Result | None = within_or_past(request, rows, permission).filter(pk=key).first()
     if found is None:
         raise Refused(
             _("This result does not exist or you do not have access to it."),

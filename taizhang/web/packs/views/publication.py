@@ -215,7 +215,7 @@ def trial(request: PageRequest, key: str) -> HttpResponseBase:
 @page(PUBLISH)
 def organization(request: PageRequest, key: str, code: str) -> HttpResponse:
     """Compare one organisation by today's pack and by the file, part by part."""
-    place = find_organization(request, code, Permission.SCORES_VIEW)
+    place = find_organization(request, code)
     effect, context = _load_effect(request, key, WhatIfFilter.from_query(request.GET).period)
     return render_page(request, "packs/two_trees.html", {**context, **compare_trees(effect, place, request.lang)})
 

@@ -186,7 +186,7 @@ def _result_table(lang: str, uses: UsesByResult, ranked: bool) -> Table:
 @page(CLOSE, methods=("POST",))
 def use_create(request: PageRequest, key: UUID) -> HttpResponse:
     """Enter what a published result was used for."""
-    found, data = find_result(request, key), request.POST
+    found, data = find_result(request, key, CLOSE), request.POST
     entry = (
         data.get("purpose", ""),
         data.get("what", ""),

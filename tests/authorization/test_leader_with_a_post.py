@@ -1,0 +1,39 @@
+"""A permission held somewhere must not open what its holder may merely view: a leader who also holds a small post."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.access.actions.grants import GrantEntry, give_grants
+from taizhang.domain.access.roles import Reach, Role
+from tests.authorization import doors
+from tests.authorization.matrix import ROWS
+from tests.authorization.rights import BELOW
+from tests.authorization.test_matrix import DENIED, _asked, _request, routes
+from tests.authorization.world import world
+from tests.factories.orgs import FOUNDED, SEED
+from tests.web.district import browser_of, seen_lately
+
+pytestmark = pytest.mark.django_db
+POSTS = ((Role.SECRETARY, "second"), (Role.OFFICE, "other_street"), (Role.DISTRICT_OFFICE, "other_street"))
+
+
+@pytest.mark.slow
+def test_posts_elsewhere_open_no_door_of_a_branch_that_a_leader_only_views(settings, caplog, tmp_path):
+    settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
+    there = world()
+    leader = there.cast.leader.person
+    give_grants(
+        entries=[GrantEntry(leader, role, there.places[at], Reach.SUBTREE, FOUNDED) for role, at in POSTS], by=SEED
+    )
+    doors.only(settings, caplog)
+    client, opened = seen_lately(browser_of(there.account("leader"))), []
+    for route in routes():
+        row = ROWS[route.name]
+        if row.right.over != "place" or row.right.allows("L", BELOW):
+            continue
+        asked = _request(route, row, there, "first")
+        for method in route.gate.methods if route.gate else ("GET",):
+            if (status := _asked(client, method, *asked, json=row.json)) not in DENIED:
+                opened.append(f"{route.name} {method}: {status}")
+    assert opened == []
