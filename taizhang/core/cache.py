@@ -18,6 +18,8 @@ from django.db.models import QuerySet
 P = ParamSpec("P")
 R = TypeVar("R")
 
+LOOKS = ("people.reveal", "registers.look")  # verbs of the audit trail that change no fact
+
 _answers: ContextVar[dict[str, Any] | None] = ContextVar("answers of the current request", default=None)
 
 
@@ -85,8 +87,8 @@ def _key(function: Callable[..., Any], args: tuple[Any, ...], values: dict[str, 
 
 @per_request
 def _last_entry() -> str:
-    """Return the hash of the last audit entry; signing in changes no fact."""
+    """Return the hash of the last audit entry; signing in and looking change no fact."""
     from taizhang.core.models import AuditEntry  # labels that use this module are read before any model
 
-    entries = AuditEntry.objects.exclude(verb__startswith="access.").order_by("-number")
+    entries = AuditEntry.objects.exclude(verb__startswith="access.").exclude(verb__in=LOOKS).order_by("-number")
     return entries.values_list("hash", flat=True).first() or ""

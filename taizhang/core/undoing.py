@@ -10,6 +10,7 @@ from django.db import IntegrityError, connection, models, transaction
 from django.db.models.expressions import RawSQL
 from psycopg import sql
 
+from taizhang.core.cache import LOOKS
 from taizhang.core.models import AppendOnly, AuditEntry, AuditSubject
 from taizhang.core.row_log import Changes, read_stored_rows
 from taizhang.kernel.errors import Refused, _
@@ -20,7 +21,7 @@ MOST_NAMED = 5  # obstacles that a refusal names
 # Rows that the system adds by itself, which nobody misses with what they are about.
 CONSEQUENCES = ("duties.duty",)
 # Acts that change nothing of what they are about.
-HARMLESS_VERBS = ("people.reveal", "accounts.codes", "duties.issue", "imports.apply")
+HARMLESS_VERBS = (*LOOKS, "accounts.codes", "duties.issue", "imports.apply")
 
 
 @dataclass(slots=True)

@@ -54,8 +54,8 @@ def _load() -> NinjaAPI:
 
 
 def offered_permissions() -> list[Permission]:
-    """List what a key may open: the permissions that some endpoint requires."""
-    return [one for one in Permission if one in PERMISSIONS]
+    """List what a key may open: the permissions that some endpoint requires, and that of sealed registers."""
+    return [one for one in Permission if one in PERMISSIONS or one is Permission.PEOPLE_REVEAL]
 
 
 def _summary(call: Endpoint) -> str:
@@ -104,6 +104,8 @@ TEXT = """The same actions and permissions as the pages, for programs. Every num
 * Changes carry an identifier made by the program (UUID version 7): sending twice is harmless. A change of something
   that is there already names the version it means: the ETag as `If-Match`.
 * Every refusal is a problem (RFC 9457) with a `code` that does not change with the language.
+* A register with personal details needs the permission `people.reveal` as well; without it the answer is 403
+  `registers.sealed`. Each reading of its entries is noted in the audit trail, with the name of the key.
 * Lists come in parts: follow `next` and `previous`, which stand in the header `Link` too.
 """
 ALWAYS = (400, 401, 403, 404, 405, 406, 422, 429)

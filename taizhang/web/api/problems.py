@@ -14,7 +14,8 @@ from taizhang.web.ui.http import refusal_status
 
 MEDIA = "application/problem+json"
 URN = "urn:taizhang:problem:"
-CONFLICT = 409
+FORBIDDEN, CONFLICT = 403, 409
+SEALED = "registers.sealed"  # a permission that is missing, though the endpoint asks for another
 # Rules that are broken only because of an earlier change or an earlier, different request.
 CONFLICTS = frozenset(
     {
@@ -78,6 +79,8 @@ def api_error(status: int, code: str, rule: str, remedy: str = "", **values: Any
 
 def refusal_problem(refusal: Refused) -> HttpResponse:
     """Return the response to a refusal by a rule."""
+    if refusal.code == SEALED:
+        return problem_response(FORBIDDEN, refusal)
     return problem_response(CONFLICT if refusal.code in CONFLICTS else refusal_status(refusal), refusal)
 
 

@@ -17,7 +17,7 @@ from taizhang.web.api.authentication import authenticate, authorize
 from taizhang.web.api.endpoint import ENDPOINTS, Endpoint
 from taizhang.web.api.openapi import API
 from taizhang.web.api.problems import ApiError, api_error
-from taizhang.web.ui.pages import PAGES, Gate
+from taizhang.web.ui.pages import PAGES, Gate, limit_caching
 
 log = logging.getLogger("taizhang.api")
 View = Callable[..., HttpResponseBase]
@@ -46,7 +46,7 @@ def _build_view(endpoint: Endpoint, endpoints: list[Endpoint], view: View) -> Vi
         except Exception as failure:
             log.exception("%s %s", request.method, request.path)
             response = problems.failure_problem(failure)
-        response.headers.setdefault("Cache-Control", "private, no-cache")
+        limit_caching(request, response)
         response.headers.setdefault("X-Content-Type-Options", "nosniff")
         patch_vary_headers(response, ["Authorization", "Cookie"])
         return response

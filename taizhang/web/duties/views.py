@@ -49,6 +49,7 @@ from taizhang.kernel.periods import Kind, Period
 from taizhang.web.duties.labels import describe_duty, duty_name, find_institution
 from taizhang.web.duties.lists import VIEW_DUTIES, DutyFilter, find_chosen_duties
 from taizhang.web.duties.lookups import find_chosen_organization, find_duty
+from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.formats import format_period as written
@@ -142,7 +143,7 @@ def duty(request: PageRequest, key: UUID) -> HttpResponse:
     day = found.first_on if found.standard_id else found.due_on
     rules, standing = find_pack(day), find_standing_rows(found, request.on)
     detail = describe_duty(found, rules, request.on, request.lang)
-    may_record = _is_permitted(request, Permission.RECORDS_WRITE, found)
+    may_record, deadline = _is_permitted(request, Permission.RECORDS_WRITE, found), _find_deadline(found)
     context = {
         "duty": found,
         "told": detail,
@@ -157,7 +158,8 @@ def duty(request: PageRequest, key: UUID) -> HttpResponse:
         "lang": request.lang,
         "may_waive": _is_permitted(request, Permission.DUTIES_WAIVE, found),
         "may_record": may_record,
-        "deadline": _find_deadline(found),
+        "deadline": deadline,
+        "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
     }
     return render_page(request, "duties/duty.html", context)
 

@@ -27,6 +27,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ground
 from taizhang.web.access.verbs import CHANNELS, saying
 from taizhang.web.duties.labels import institution_choices
+from taizhang.web.history.sealed import seal
 from taizhang.web.people.labels import GROUND_LABELS, REGISTRATION_LABELS
 from taizhang.web.records.detail import RECORD_FIELD_LABELS, RecordChangeFormatter
 from taizhang.web.ui.formats import NOTHING, format_day, format_period
@@ -226,13 +227,15 @@ def effective_day(entry: AuditEntry) -> date:
         return _written_on(entry)
 
 
-def list_items_on(entries: Iterable[AuditEntry], day: date) -> dict[str, Any]:
+def list_items_on(
+    entries: Iterable[AuditEntry], day: date, read: Callable[[AuditEntry], Iterable[RawChange]] = list_raw_changes
+) -> dict[str, Any]:
     """Return every changed item's value on a day: by the last change until then, else from before the next."""
     values: dict[str, Any] = {}
     settled: set[str] = set()
     for entry in sorted(entries, key=lambda one: (effective_day(one), one.number)):
         until = effective_day(entry) <= day
-        for name, before, after in list_raw_changes(entry):
+        for name, before, after in read(entry):
             if until:
                 values[name] = after
                 settled.add(name)
@@ -264,21 +267,33 @@ class ChangeFormatter:
         people = _people_names(request, entries, named_values)
         self.speaker = RecordChangeFormatter(people, _duty_names(named_values), pack, request.lang)
 
+    def describe(self, entry: AuditEntry) -> str:
+        """Say what was done."""
+        return describe_entry(entry, self.institutions)
+
+    def list_raw(self, entry: AuditEntry) -> Iterable[RawChange]:
+        """Return the items that an entry changed, as they are stored."""
+        return list_raw_changes(entry)
+
+    def label(self, name: str) -> str:
+        """Return the label of an item."""
+        return item_label(name)
+
     def changes(self, entry: AuditEntry) -> list[Change]:
         """List what an entry changed, where its sentence does not say so already."""
         if entry.verb in VERBS_WITH_CHANGES:
             return []
-        found = list(list_raw_changes(entry))
+        found = list(self.list_raw(entry))
         if not self.detailed:
-            return [Change(item_label(one.name), "", "") for one in found]
+            return [Change(self.label(one.name), "", "") for one in found]
         return [
-            Change(item_label(one.name), self.said(one.name, one.before), self.said(one.name, one.after))
+            Change(self.label(one.name), self.said(one.name, one.before), self.said(one.name, one.after))
             for one in found
         ]
 
     def items(self, said: Mapping[str, Any]) -> list[Item]:
         """Return items with their values."""
-        return [Item(item_label(name), self.said(name, value)) for name, value in said.items()] if self.detailed else []
+        return [Item(self.label(name), self.said(name, value)) for name, value in said.items()] if self.detailed else []
 
     def said(self, name: str, value: Any) -> str:
         """Format one value; an empty one is a dash."""
@@ -361,17 +376,20 @@ class HistoryPage:
     first: date | None  # the day of its first entry, when a past day is asked for
 
 
-def build_history_page(request: PageRequest, rows: "QuerySet[AuditEntry]", *, detailed: bool = True) -> HistoryPage:
+def build_history_page(
+    request: PageRequest, rows: "QuerySet[AuditEntry]", *, detailed: bool = True, teller: ChangeFormatter | None = None
+) -> HistoryPage:
     """Build one page, newest first; as of a past day only what had been done by then, and the values of that day."""
     past = request.on < request.today
     shown = rows.filter(at__lt=end_of_day(request.on)) if past else rows
     part = slice_rows(shown, ("-number",), request.GET)
     everything = list(rows.order_by("-number")[:MOST]) if past else []
-    teller = ChangeFormatter(request, [*part.rows, *everything], detailed=detailed)
+    seal(request, part.rows)
+    teller = teller or ChangeFormatter(request, [*part.rows, *everything], detailed=detailed)
     events = [_event(entry, teller) for entry in part.rows]
     return HistoryPage(
         events=events,
-        then=teller.items(list_items_on(everything, request.on)),
+        then=teller.items(list_items_on(everything, request.on, teller.list_raw)),
         **page_links(request.GET, part),
         past=past,
         first=timezone.localtime(everything[-1].at).date() if everything else None,
@@ -384,7 +402,7 @@ def _event(entry: AuditEntry, teller: ChangeFormatter) -> Event:
         at=entry.at,
         by=by,
         channel=str(CHANNELS[Channel(entry.channel)]) if entry.channel != Channel.WEB else "",
-        what=describe_entry(entry, teller.institutions),
+        what=teller.describe(entry),
         note=reason_of(entry),
         kind="warn" if entry.verb in REMOVALS else "plain",
         on=stated_day(entry),

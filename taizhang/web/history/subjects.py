@@ -19,6 +19,7 @@ from taizhang.domain.orgs.models import PlacedQuerySet
 from taizhang.kernel.errors import Refused
 from taizhang.web.burden.lookups import find_readable_forms
 from taizhang.web.history.entries import subject_label
+from taizhang.web.history.sealed import ENTRY, seal
 from taizhang.web.inspections.lookups import find_visible_plans, find_visible_rounds, find_visible_visits
 from taizhang.web.people.lookups import permissions_over
 from taizhang.web.registers.lookups import find_readable_entries
@@ -126,6 +127,7 @@ SUBJECT_KINDS: Mapping[str, SubjectKind] = {
     "register": SubjectKind(P.REGISTERS_VIEW, model="registers.Register", whole=True),
     "entry": SubjectKind(P.REGISTERS_VIEW, "/registers/entries/{key}/", "registers.Entry", seen=find_readable_entries),
     "steptaken": SubjectKind(P.REGISTERS_VIEW, model="registers.StepTaken", of="entry_id"),
+    "correction": SubjectKind(P.REGISTERS_VIEW, model="registers.Correction", of="entry_id"),
     "deadline": SubjectKind(P.REGISTERS_VIEW, model="registers.Deadline", of="entry_id"),
     "logrow": SubjectKind(P.REGISTERS_VIEW, model="registers.LogRow", of="entry_id"),
     "certificate": SubjectKind(P.PEOPLE_VIEW, model="registers.Certificate", of="person_id"),
@@ -203,12 +205,21 @@ def find_subject(request: PageRequest, key: UUID, kind: str = "") -> Subject:
         )
     if row is None and entry is None:
         raise unknown_history_error()
-    label = subject_label(entry) if entry is not None else str(row)
-    if _may_see(request, kind, key, entry):
-        return Subject(key, kind, label, subject_kind)
-    if entry is None or not policy.may(request.account, Permission.AUDIT_VIEW, on=request.today):
+    may_see = _may_see(request, kind, key, entry)
+    if not may_see and (entry is None or not policy.may(request.account, P.AUDIT_VIEW, on=request.today)):
         raise unknown_history_error()
-    return Subject(key, kind, label, subject_kind._replace(url=""), detailed=False)
+    label = _label(request, kind, entry, row)
+    return Subject(key, kind, label, subject_kind if may_see else subject_kind._replace(url=""), detailed=may_see)
+
+
+def _label(request: PageRequest, kind: str, latest: AuditEntry | None, row: Any) -> str:
+    """Return what a record was last called in the trail, else what it is called."""
+    if latest is None:
+        return str(row)
+    if kind == ENTRY:  # its page of history names it by its own row
+        return ""
+    seal(request, [latest])
+    return subject_label(latest)
 
 
 def find_register(request: PageRequest, name: str) -> Register:

@@ -9,8 +9,13 @@ from django.http import HttpResponse
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.actions.looks import LOOK
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.sealing import is_sealed
 from taizhang.kernel.errors import Refused, _
 from taizhang.web.history.entries import build_history_page
+from taizhang.web.history.registers import EntryFormatter
+from taizhang.web.history.sealed import ENTRY
 from taizhang.web.history.subjects import (
     filter_by_organization,
     filter_by_person,
@@ -21,6 +26,7 @@ from taizhang.web.history.subjects import (
 from taizhang.web.orgs.context import has_permission_over, organization_heading
 from taizhang.web.people.lookups import find_person
 from taizhang.web.people.views import person_heading
+from taizhang.web.registers.lookups import note_look
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
 
@@ -54,7 +60,23 @@ def history(request: PageRequest) -> HttpResponse:
     rows = filter_by_person(subject.key) if subject.kind == "person" else AuditEntry.objects.telling(subject.key)
     dated_url = subject.url if subject.noun.dated else ""
     context = {"name": subject.label, "home": subject.url, "then": dated_url, "detailed": subject.detailed}
+    entry = Entry.objects.select_related("register").filter(pk=subject.key).first() if subject.kind == ENTRY else None
+    if entry is not None:
+        return _render_entry_history(request, entry, rows, context)
     return _render_history(request, "history/history.html", rows, context)
+
+
+def _render_entry_history(
+    request: PageRequest, entry: Entry, rows: "QuerySet[AuditEntry]", context: dict[str, Any]
+) -> HttpResponse:
+    """Render the history of an entry of a register; the many looks at a sealed one stand apart, under ?looks=1."""
+    looks = bool(request.GET.get("looks"))
+    teller = EntryFormatter(request, entry, rows, detailed=context["detailed"])
+    told = build_history_page(request, rows.filter(verb=LOOK) if looks else rows.exclude(verb=LOOK), teller=teller)
+    if context["detailed"]:
+        note_look(request, [entry])
+    more = {"name": teller.name, "told": told, "looks": looks if is_sealed(entry.register_id) else None}
+    return render_page(request, "history/history.html", context | more)
 
 
 @page(signed_in=True)

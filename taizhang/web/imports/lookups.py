@@ -10,6 +10,7 @@ from taizhang.domain.access.policy import Scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused, _
+from taizhang.web.registers.previews import require_open_register
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -34,6 +35,7 @@ def get_import(request: PageRequest, key: UUID) -> ImportRun:
             _("Find it in the list of imports."),
             code="imports.unknown",
         )
+    require_open_register(request, run.answers)
     return run
 
 

@@ -35,6 +35,7 @@ from taizhang.web.imports.shown import (
     show_sums,
     show_tables,
 )
+from taizhang.web.registers.previews import note_preview
 from taizhang.web.ui.forms import FilesField
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
@@ -140,6 +141,7 @@ def show_imports(request: PageRequest, form: UploadForm, status: int = 200) -> H
 
 def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
     """Build the page of one import."""
+    note_preview(request, run)
     stored = read_stored(run)
     tables = show_tables(stored["tables"])
     return {

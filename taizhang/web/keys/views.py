@@ -34,6 +34,13 @@ from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
 DEFAULT_LIFETIME = timedelta(days=90)
+KEY_LABELS = {
+    **PERMISSION_LABELS,
+    Permission.PEOPLE_REVEAL: gettext_lazy(
+        "use registers with personal details (caution: whoever has the key can read them, and each reading is logged "
+        "under your name)"
+    ),
+}
 
 
 class KeyForm(forms.Form):
@@ -59,7 +66,7 @@ class KeyForm(forms.Form):
 
         super().__init__(data, initial={"expires_on": today + DEFAULT_LIFETIME})
         permissions = [one for one in offered_permissions() if policy.may(account, one, on=today)]
-        self.fields["permissions"].choices = [(one.value, PERMISSION_LABELS[one]) for one in permissions]  # type: ignore[attr-defined]
+        self.fields["permissions"].choices = [(one.value, KEY_LABELS[one]) for one in permissions]  # type: ignore[attr-defined]
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +83,7 @@ class KeyRow:
 
 def build_key_row(key: Key, today: date) -> KeyRow:
     """Build the row of a key as of a day."""
-    opens = [str(PERMISSION_LABELS[one]) for one in Permission if one.value in key.permissions]
+    opens = [str(KEY_LABELS[one]) for one in Permission if one.value in key.permissions]
     where = key.organization.code if key.organization else _("everything I have access to")
     return KeyRow(key, opens, where, *key_state(key, today), key.opens(today))
 

@@ -49,7 +49,7 @@ from taizhang.web.people.labels import REGISTRATION_LABELS, SEX_LABELS, SHORT_GR
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.records import labels
 from taizhang.web.records.labels import why
-from taizhang.web.registers.personal import list_entries_about, list_participations
+from taizhang.web.registers.personal import find_looks_at, list_entries_about, list_participations
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
@@ -202,7 +202,6 @@ def _context(request: PageRequest) -> dict[str, Any]:
     person = request.account.person
     membership: Any = Membership.objects.on(request.today).filter(person=person).placed(request.today).first()
     path = membership.org_path if membership is not None else None
-    disclosures = AuditEntry.objects.about(person.pk).filter(verb="people.reveal").order_by("-number")[:LOOKS]
     return {
         "person": person,
         "membership": membership,
@@ -210,7 +209,8 @@ def _context(request: PageRequest) -> dict[str, Any]:
         "entries": list(list_entries_about(person)),
         "clocks": [clock for clock in RETENTION_RULES if clock.own],
         "seers": list(_find_data_viewers(path, request)) if path else [],
-        "looks": list(disclosures),
+        "looks": _find_looks(person),
+        "name_look": name_look,
     }
 
 
@@ -331,10 +331,20 @@ def _list_preferences(person: Person) -> Iterator[Sequence[Any]]:
         yield saved.name, f"{saved.address}?{saved.query}"
 
 
-def _looks(person: Person) -> Iterator[Sequence[Any]]:
+def _find_looks(person: Person) -> list[AuditEntry]:
+    """Find the latest disclosures of masked items, and the latest looks at entries of registers."""
     disclosures = AuditEntry.objects.about(person.pk).filter(verb="people.reveal").order_by("-number")[:LOOKS]
-    for look in disclosures:
-        yield look.at, look.actor_name, look.details.get("what", ""), look.details.get("because", "")
+    return sorted([*disclosures, *find_looks_at(person, LOOKS)], key=lambda look: -look.number)
+
+
+def name_look(look: AuditEntry) -> str:
+    """Return what was looked at: an item, or the titles of registers; never an entry, which may be another's."""
+    return str(look.details.get("what") or look.details.get("registers") or pgettext("list", "Register"))
+
+
+def _looks(person: Person) -> Iterator[Sequence[Any]]:
+    for look in _find_looks(person):
+        yield look.at, look.actor_name, name_look(look), look.details.get("because", "")
 
 
 def _write(file: BytesIO, sheets: Sequence[tuple[str, Sequence[str], Rows]]) -> None:

@@ -14,8 +14,9 @@ from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.measures import keep
-from taizhang.domain.registers.models import EntryQuerySet
+from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.references import find_names
+from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.domain.registers.stored_forms import cast_readable
 from taizhang.web.registers.numbers import NUMBER, EntryNumbers
 from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition, match_number
@@ -98,9 +99,9 @@ def _at_least(field: FieldDefinition) -> Callable[[Any, str], Any]:
 
 
 def build_listing(
-    definition: RegisterDefinition, lang: str, on: date, numbers: EntryNumbers, asked: EntryFilter
+    definition: RegisterDefinition, lang: str, on: date, numbers: EntryNumbers, asked: EntryFilter, shown: list[Entry]
 ) -> Listing:
-    """Build the table of a register: number, fields, step, deadline and light."""
+    """Build the table of a register: number, fields, step, deadline and light; `shown` collects its sealed rows."""
     fields = [_column(each, lang, shown=code in definition.columns) for code, each in definition.fields.items()]
     names = {code: step.label.words(lang) for code, step in definition.steps.items()}
     columns = [
@@ -118,6 +119,8 @@ def build_listing(
         names = find_names(definition.fields.values(), [row.values for row in rows], on)
         for row, state in zip(rows, load_states(rows, on), strict=True):
             row.state, row.names = state, names
+        sealed = find_sealed_versions()
+        shown.extend(row for row in rows if row.register_id in sealed)
 
     table = Table(tuple(columns), order=("-year", "-serial"), head=definition.key, load=load)
     summary = _summarize_steps(definition, lang, numbers, asked)

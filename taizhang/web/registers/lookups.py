@@ -1,64 +1,97 @@
 """Find the registers and entries that a person may see or change."""
 
+from collections.abc import Iterable
 from functools import reduce
 from operator import or_
 from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
-from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.actions import looks
 from taizhang.domain.registers.actions.deadlines import SUBJECT
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, StepTaken
+from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.versions import find_register
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused, _
-from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.pages import READING_METHODS, PageRequest, within
 
 VIEW, WRITE, PUBLISH = Permission.REGISTERS_VIEW, Permission.REGISTERS_WRITE, Permission.REGISTERS_PUBLISH
-REVIEW, REVEAL = Permission.RECORDS_REVIEW, Permission.PEOPLE_REVEAL
+REVIEW, REVEAL, IMPORT = Permission.RECORDS_REVIEW, Permission.PEOPLE_REVEAL, Permission.IMPORTS_RUN
 
 
 def get_register(request: PageRequest, code: str) -> Register:
-    """Return the latest version of a register; a sensitive one only for those who may reveal what is masked."""
+    """Return the latest version of a register; a sealed one only for those who may reveal somewhere."""
     register = find_register(code, request.on, ended=True)
-    if is_sensitive(register) and not policy.may(request.account, REVEAL, on=request.today):
-        raise Refused(
-            _("“{register}” holds personal details that you do not have permission to view."),
-            _("Ask the office above, or the security administrator."),
-            code="registers.sealed",
-            register=register.title,
-        )
+    if is_sealed(register.pk):
+        require_reveal(request, register)
     return register
 
 
-def is_sensitive(register: Register) -> bool:
-    """Whether a register holds personal details; one whose definition cannot be read may do so."""
-    definition = register.readable
-    return definition is None or definition.sensitive
+def require_reveal(request: PageRequest, register: Register, organization_id: UUID | None = None) -> None:
+    """Refuse a sealed register to a person who may not reveal what is masked: in an organisation, or anywhere."""
+    request.no_store = True
+    if policy.may(request.account, REVEAL, organization_id, on=request.today):
+        return
+    raise Refused(
+        _("“{register}” holds personal details that you do not have permission to view."),
+        _("Ask the office above, or the security administrator.")
+        if request.account.key is None
+        else _("Create a key with this permission, or ask the security administrator for the post."),
+        code="registers.sealed",
+        register=register.title,
+    )
 
 
 def find_visible_entries(request: PageRequest, code: str, permission: Permission = VIEW) -> EntryQuerySet:
-    """Return the entries of a register that a person may see, as of the day of the page."""
+    """Return the entries of a register that a person may see, as of the day of the page; see `note_look`."""
     rows: EntryQuerySet = within(request, Entry.objects.of(code).standing(request.on), permission)
+    if code in find_sealed_versions().values():
+        rows, request.no_store = hide_sealed(request, rows), True
     return rows.select_related("register", "organization")
 
 
 def find_readable_entries(request: PageRequest) -> EntryQuerySet:
-    """Return the entries in reach whose history a person may read: sensitive ones as in `get_register`."""
-    rows: EntryQuerySet = within(request, Entry.objects.all(), VIEW)
-    if policy.may(request.account, REVEAL, on=request.today):
+    """Return the entries of all registers that a person may open, removed ones too."""
+    return hide_sealed(request, within(request, Entry.objects.all(), VIEW))
+
+
+def hide_sealed(request: PageRequest, rows: EntryQuerySet) -> EntryQuerySet:
+    """Leave out the entries with personal details of organisations in which a person may not reveal."""
+    if policy.scope(request.account, REVEAL, on=request.today).boundless:
         return rows
-    sensitive = [each.code for each in Register.objects.begun(request.today) if is_sensitive(each)]
-    return rows.exclude(register_code__in=sensitive)
+    reach = policy.reached(request.account, REVEAL, on=request.today)
+    return rows.filter(~Q(register__in=list(find_sealed_versions())) | Q(organization__in=reach))
+
+
+def note_look(request: PageRequest, entries: Iterable[Entry]) -> None:
+    """Record that an answer shows entries, as far as they are sealed, and keep it out of the browser's cache.
+
+    Every page and file that shows entries calls it, after its changes; an entry is noted once a request.
+    """
+    new = [each for each in entries if each.pk not in request.looked_at]
+    versions = find_sealed_versions() if new else {}
+    sealed = {each.pk: each for each in new if each.register_id in versions}
+    if sealed:
+        looks.log_access(entries=list(sealed.values()), by=request.by)
+        request.looked_at.update(sealed)
+        request.no_store = True
+
+
+def note_look_at_all(request: PageRequest, code: str, rows: EntryQuerySet) -> None:
+    """Record a look at all entries of a filter; those of a register that is not sealed are not loaded."""
+    if code in find_sealed_versions().values():
+        found = Entry.objects.filter(pk__in=rows.order_by().values("pk"))
+        note_look(request, found.only("register", "organization", "year", "serial"))
 
 
 def get_entry(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Entry:
-    """Find an entry that a person may see; else 404."""
+    """Find an entry that a person may see; else 404. A request that reads a sealed one is noted as a look."""
     found = within(request, Entry.objects.filter(pk=key), permission).select_related("register", "organization").first()
     if found is None:
         raise Refused(
@@ -67,7 +100,9 @@ def get_entry(request: PageRequest, key: UUID, permission: Permission = VIEW) ->
             code="registers.entry.unknown",
         )
     entry: Entry = found
-    register = get_register(request, entry.register.code)
+    register = find_register(entry.register_code, request.on, ended=True)
+    if is_sealed(entry.register_id):
+        require_reveal(request, register, entry.organization_id)
     if permission is WRITE and register.withdrawn_at is not None:
         raise Refused(
             _("“{register}” was withdrawn on {day}: {because}"),
@@ -77,6 +112,8 @@ def get_entry(request: PageRequest, key: UUID, permission: Permission = VIEW) ->
             day=register.withdrawn_at.date(),
             because=register.withdrawn_because,
         )
+    if request.method in READING_METHODS:
+        note_look(request, [entry])
     return entry
 
 
@@ -106,7 +143,7 @@ def find_waiting_entries(request: PageRequest) -> EntryQuerySet:
     """Return the entries with a step that a person may confirm or return."""
     waiting = _find_waiting_steps(request).exclude(by_person_id=request.account.person_id)
     rows: EntryQuerySet = within(request, Entry.objects.standing().filter(pk__in=waiting.values("entry")), REVIEW)
-    return rows.select_related("register")
+    return hide_sealed(request, rows).select_related("register")
 
 
 def _find_waiting_steps(request: PageRequest) -> QuerySet[StepTaken]:
@@ -118,15 +155,21 @@ def _find_waiting_steps(request: PageRequest) -> QuerySet[StepTaken]:
     return found.filter(pk__in=addressed.values("subject_id"))
 
 
-def find_keepers(request: PageRequest, definition: RegisterDefinition) -> list[tuple[str, str]]:
+def find_keepers(
+    request: PageRequest, definition: RegisterDefinition, permission: Permission = WRITE
+) -> list[tuple[str, str]]:
     """Return the organisations for which a person may add entries: their codes and names."""
-    places = within(request, Placement.objects.filter(kind__in=definition.kept_by), WRITE)
+    places = within(request, Placement.objects.filter(kind__in=definition.kept_by), permission)
+    if definition.sensitive:
+        places = within(request, places, REVEAL)
     return list(places.order_by("path").values_list("organization__code", "name"))
 
 
-def require_keepers(request: PageRequest, definition: RegisterDefinition) -> list[tuple[str, str]]:
+def require_keepers(
+    request: PageRequest, definition: RegisterDefinition, permission: Permission = WRITE
+) -> list[tuple[str, str]]:
     """Return the same; refuse whoever keeps this register for no organisation."""
-    keepers = find_keepers(request, definition)
+    keepers = find_keepers(request, definition, permission)
     if not keepers:
         raise Refused(
             _("None of your organisations keeps this register."),
@@ -136,7 +179,6 @@ def require_keepers(request: PageRequest, definition: RegisterDefinition) -> lis
     return keepers
 
 
-@action
 def log_access(*, entry: Entry, by: Actor) -> None:
     """Record that somebody looked at an entry of a sensitive register."""
-    note(Note("registers.look", entry, by, entry.organization_id))
+    looks.log_access(entries=[entry], by=by)

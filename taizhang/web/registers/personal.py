@@ -6,8 +6,11 @@ from typing import Any
 from django.db.models import Q
 from django.utils import timezone
 
+from taizhang.core.models import AuditEntry, AuditSubject
 from taizhang.domain.orgs.models import Person
+from taizhang.domain.registers.actions.looks import LOOK
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Participation
+from taizhang.domain.registers.sealing import find_sealed_versions
 
 
 def find_entries_about(person: Person) -> EntryQuerySet:
@@ -22,9 +25,22 @@ def list_entries_about(person: Person) -> Iterator[Sequence[Any]]:
         yield entry.register.title_zh, entry.number, entry.opened_on
 
 
+def find_looks_at(person: Person, most: int) -> list[AuditEntry]:
+    """Return the latest looks at the entries that name a person, alone or in a list."""
+    keys = list(find_entries_about(person).values_list("pk", flat=True))
+    if not keys:
+        return []
+    among = AuditSubject.objects.filter(subject_id__in=keys).values("entry")
+    looks = AuditEntry.objects.filter(verb=LOOK).order_by()
+    return list(looks.filter(subject_id__in=keys).union(looks.filter(number__in=among)).order_by("-number")[:most])
+
+
 def list_participations(person: Person) -> Iterator[Sequence[Any]]:
     """Yield the day, the station, and the times."""
-    rows = Participation.objects.filter(person=person).select_related("row__entry").order_by("during")
+    rows = Participation.objects.filter(person=person).select_related("row__entry__register").order_by("during")
+    sealed = find_sealed_versions()
     for each in rows:
+        entry = each.row.entry
+        name = f"{entry.register.title_zh} {entry.number}" if entry.register_id in sealed else entry.name
         begins, ends = (timezone.localtime(moment) for moment in (each.during.lower, each.during.upper))
-        yield each.row.on, each.row.entry.name, f"{begins:%H:%M}", f"{ends:%H:%M}"
+        yield each.row.on, name, f"{begins:%H:%M}", f"{ends:%H:%M}"

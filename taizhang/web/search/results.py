@@ -29,12 +29,13 @@ from taizhang.domain.orgs.spelling import plain_words, search_text
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.web.cases.views.office import find_visible_cases
 from taizhang.web.cases.views.office import search_cases as saying_cases
 from taizhang.web.findings.lists import search_findings
 from taizhang.web.findings.lookups import find_visible_findings
 from taizhang.web.inspections.lookups import find_visible_rounds
-from taizhang.web.registers.lookups import find_readable_entries
+from taizhang.web.registers.lookups import find_readable_entries, note_look
 from taizhang.web.review_meetings.lookups import find_visible_meetings
 from taizhang.web.ui import navigation
 from taizhang.web.ui.formats import format_day, format_period
@@ -97,11 +98,12 @@ class ResultRow(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class ResultRows:
-    """A set of rows, latest first; which of their columns make a ResultRow; and how one is shown."""
+    """A set of rows, latest first; which of their columns make a ResultRow; how one is shown; who is told of all."""
 
     rows: QuerySet[Any, Any]
     columns: tuple[str | Value, ...]
     tell: Callable[[ResultRow], Result]
+    note: Callable[[list[ResultRow]], None] | None = None
 
 
 @dataclass(frozen=True, slots=True)
@@ -138,6 +140,9 @@ def _search_tables(asked: SearchRequest, answers: dict[str, ResultRows]) -> dict
     found: dict[str, list[ResultRow]] = {key: [] for key in answers}
     for key, *values in parts[0].union(*parts[1:], all=True) if parts else ():
         found[key].append(ResultRow(*values))
+    for key, rows in found.items():
+        if rows and (note := answers[key].note):
+            note(rows)
     return {key: [answers[key].tell(row) for row in sorted(rows, reverse=True)] for key, rows in found.items()}
 
 
@@ -216,7 +221,11 @@ def entries(asked: SearchRequest) -> ResultRows:
             row.title, f"{Entry(year=row.year, serial=row.serial).number} {row.where}", f"/registers/entries/{row.id}/"
         )
 
-    return ResultRows(rows, ("year", "serial", "opened_on", "id", "name", "org_name"), told)
+    def note(hits: list[ResultRow]) -> None:
+        sealed = Entry.objects.filter(pk__in=[hit.id for hit in hits], register__in=list(find_sealed_versions()))
+        note_look(asked.request, sealed.select_related("register"))
+
+    return ResultRows(rows, ("year", "serial", "opened_on", "id", "name", "org_name"), told, note)
 
 
 def institutions(asked: SearchRequest) -> Iterator[Result]:

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import wraps
 from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypeVar, cast
+from uuid import UUID
 
 from django.conf import settings
 from django.db.models import F, Q, QuerySet, Value
@@ -14,7 +15,7 @@ from django.http import HttpRequest, HttpResponse, HttpResponseBase, HttpRespons
 from django.middleware.csrf import get_token
 from django.shortcuts import render
 from django.template.loader import get_template
-from django.utils.cache import patch_cache_control, patch_vary_headers
+from django.utils.cache import patch_vary_headers
 from django.utils.formats import date_format
 from django.utils.html import format_html
 from django.utils.translation import get_language, gettext_noop
@@ -56,6 +57,8 @@ class PageRequest(HttpRequest):
     on: date  # the day as of which the page is shown: ?on=YYYY-MM-DD, else today; a form always acts today
     lang: str  # "zh-hans", "zh-hant" or "en"
     permission: Permission | None  # what the page's gate asked for
+    no_store: bool  # the answer holds personal details, of which no browser may keep a copy
+    looked_at: set[UUID]  # records with such details that were noted as seen
     if TYPE_CHECKING:
         htmx: HtmxDetails
 
@@ -67,7 +70,7 @@ def prepare_request(request: HttpRequest, gate: Gate) -> PageRequest:
     moment = clock.now()
     ready.today = moment.date()
     ready.lang = get_language() or "zh-hans"
-    ready.permission = gate.permission
+    ready.permission, ready.no_store, ready.looked_at = gate.permission, False, set()
     account = signed_in_account(request)
     if account is not None:
         ready.account = account
@@ -137,13 +140,20 @@ def page(
                     response = view(prepare_request(request, gate), *args, **values)
             except Refused as refusal:
                 response = refusal_response(request, refusal)
-            if not public and "Cache-Control" not in response.headers:
-                patch_cache_control(response, private=True, no_cache=True)
+            if not public:
+                limit_caching(request, response)
             return response
 
         return respond
 
     return decorate
+
+
+def limit_caching(request: HttpRequest, response: HttpResponseBase) -> None:
+    """Let a browser ask before it shows an answer again, and keep none with personal details."""
+    if getattr(request, "no_store", False):
+        response.headers["Cache-Control"] = "no-store"
+    response.headers.setdefault("Cache-Control", "private, no-cache")
 
 
 def _deny_access(request: HttpRequest, gate: Gate) -> HttpResponseBase | None:

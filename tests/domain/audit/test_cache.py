@@ -8,6 +8,7 @@ from django.db.models import Count
 from taizhang.config.postgres_server import SUPERUSER
 from taizhang.core.cache import cached, cached_rows, per_request, request_cache
 from taizhang.core.models import AuditEntry
+from taizhang.domain.registers.actions.looks import LOOK
 from tests import databases
 from tests.factories.audit import act
 
@@ -37,10 +38,11 @@ def test_a_count_is_made_again_after_an_act_only():
     assert len(made) == 2
 
 
-def test_signing_in_changes_no_count():
+@pytest.mark.parametrize("verb", ["access.sign-in", "people.reveal", LOOK])
+def test_signing_in_and_looking_change_no_count(verb):
     act()
     acts(VERB)
-    act("access.sign-in")
+    act(verb)
     acts(VERB)
     assert len(made) == 1
 

@@ -8,8 +8,7 @@ import pytest
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.web.api.endpoint import Endpoint
-from taizhang.web.api.openapi import offered_permissions
+from taizhang.web.api.endpoint import PERMISSIONS, Endpoint
 from taizhang.web.api.routes import ENDPOINTS
 from tests.web.api.everything import KEEPING
 from tests.web.api.programs import OF_BRANCHES, ROOT, TODAY, new, problem
@@ -87,7 +86,7 @@ def test_a_whole_key_opens_exactly_what_its_person_opens(cast, program, part):
     assert differing == {}
 
 
-@pytest.mark.parametrize("permission", offered_permissions())
+@pytest.mark.parametrize("permission", PERMISSIONS)
 def test_a_key_without_a_permission_opens_none_of_its_calls(cast, program, permission):
     part = next(one for one in HOLDERS if policy.may(cast.reloaded(one), permission, on=TODAY))
     held = [one for one in Permission if one != permission and policy.may(cast.reloaded(part), one, on=TODAY)]

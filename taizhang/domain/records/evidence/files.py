@@ -75,17 +75,18 @@ def _name(name: str | None) -> str:
     return f"{stem[: 200 - len(ending)]}{ending}" or "file"
 
 
-def keep(*, upload: Upload, organization: Organization, draft_id: UUID | None, by: Actor) -> Evidence:
+def keep(*, upload: Upload, organization: Organization, draft_id: UUID | None, label: str = "", by: Actor) -> Evidence:
     """Save a file for a record still being typed: checked by content, stored once, without camera metadata.
 
-    The same file sent twice for the same draft is the same evidence.
+    The same file sent twice for the same draft is the same evidence. `label` stands in the audit trail instead of
+    the name of the file.
     """
     with arrived(upload) as file:
         found = Evidence.objects.filter(draft_id=draft_id, organization=organization, sha256=file.sent.sha256)
         existing = found.first() if draft_id is not None else None
         values = {"name": file.name, "media_type": file.kind.media_type, "size": file.sent.size, "exif": file.notes}
         evidence = existing or Evidence(organization=organization, draft_id=draft_id, **values)
-        return _keep(evidence=evidence, file=file, by=by)
+        return _keep(evidence=evidence, file=file, label=label, by=by)
 
 
 @action
@@ -105,13 +106,13 @@ def discard(*, evidence: Evidence, by: Actor) -> Evidence:
 
 
 @action
-def _keep(*, evidence: Evidence, file: Arrived, by: Actor) -> Evidence:
+def _keep(*, evidence: Evidence, file: Arrived, label: str, by: Actor) -> Evidence:
     """Write the row, then bring the content to its place: when that fails the row is not written either."""
     if evidence._state.adding:
         evidence.sha256, evidence.served_sha256 = file.sent.sha256, file.shown.sha256
         evidence.received_at, evidence.received_by_id, evidence.received_by_name = by.at, by.person_id, by.name
         evidence.save(force_insert=True)
-        note(Note("evidence.keep", evidence, by, evidence.organization_id, details={"sha256": file.sent.sha256}))
+        note(Note("evidence.keep", evidence, by, evidence.organization_id, label, {"sha256": file.sent.sha256}))
     store.put(file.shown)
     store.put(file.sent)
     return evidence

@@ -2,8 +2,9 @@
 
 import json
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, time, timedelta
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -16,11 +17,13 @@ from taizhang.core.actor import Channel
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused, _
 from taizhang.web.access.verbs import CHANNELS, saying, verb_choices
 from taizhang.web.history.entries import item_label
+from taizhang.web.history.sealed import match_withheld, seal
 from taizhang.web.history.subjects import SUBJECT_KINDS
-from taizhang.web.ui.lists.filters import Filter, condition
+from taizhang.web.ui.lists.filters import Filter, condition, match_number
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -53,8 +56,10 @@ def _format_detail(value: object) -> str:
 
 
 def _filter_by_subject(rows: QuerySet[Any], query: str) -> QuerySet[Any]:
-    """Filter by the subject's label or identifier."""
-    found = Q(subject_label__icontains=query)
+    """Filter by the subject's label or identifier; an entry of a sealed register is found by its number only."""
+    found = Q(subject_label__icontains=query) & ~match_withheld()
+    if number := match_number(query.rpartition(" ")[2]):
+        found |= Q(subject_id__in=Entry.objects.filter(number).values("pk"))
     with suppress(ValueError):
         found |= Q(subject_id=UUID(query))
     return rows.filter(found)
@@ -104,7 +109,8 @@ AUDIT = Listing(
 @page(Permission.AUDIT_VIEW)
 def audit(request: PageRequest) -> HttpResponseBase:
     """Show the trail, newest first."""
-    return render_list(request, AUDIT, AuditFilter.from_query(request.GET), AuditEntry.objects.all())
+    listing = replace(AUDIT, table=replace(AUDIT.table, load=partial(seal, request)))
+    return render_list(request, listing, AuditFilter.from_query(request.GET), AuditEntry.objects.all())
 
 
 @page(Permission.AUDIT_VIEW)
@@ -118,6 +124,7 @@ def entry(request: PageRequest, number: int) -> HttpResponse:
             code="access.audit.unknown",
             number=number,
         )
+    seal(request, [found])
     details = [(item_label(name), _format_detail(value)) for name, value in sorted(found.details.items())]
     has_history = found.subject_id is not None and found.subject_kind in SUBJECT_KINDS
     context = {"entry": found, "what": saying(found.verb), "details": details, "has_history": has_history}

@@ -21,6 +21,7 @@ from taizhang.web.api.idempotency import run_once
 from taizhang.web.api.responses import Created
 from taizhang.web.api.schemas import Sent
 from taizhang.web.imports.lookups import get_import, get_own_import, import_scope
+from taizhang.web.registers.previews import note_preview, require_open_register
 from taizhang.web.ui.pages import PageRequest
 
 RUN = Permission.IMPORTS_RUN
@@ -143,23 +144,24 @@ def preview(request: PageRequest) -> Created:
     """
     kind, name = request.GET["kind"], request.GET["name"]
     file: Any = pack_files(split_upload(name, request)) if kind == "district" else request
-    return Created(_told(runs.preview(kind=kind, file=file, name=name, **_given(request)).run))
+    return Created(_told(request, runs.preview(kind=kind, file=file, name=name, **_given(request)).run))
 
 
 @get("imports/{uuid:key}", "import", RUN, Import)
 def one(request: PageRequest, key: UUID) -> Import:
     """Return an import: its errors, its open questions, its result."""
-    return _told(get_import(request, key))
+    return _told(request, get_import(request, key))
 
 
 @post("imports/{uuid:key}/answers", "import_answers", RUN, Import)
 def answers(request: PageRequest, key: UUID, body: AnswersSent) -> Import:
     """Answer what is unclear, and see again what the files would do."""
+    require_open_register(request, body.answers)
     with run_once(request, body) as before:
         run = get_own_import(request, key)
         if not before:
             run = runs.answer(run=run, answers=body.answers, **_given(request)).run
-        return _told(run)
+        return _told(request, run)
 
 
 @post("imports/{uuid:key}/application", "import_application", RUN, Import)
@@ -169,7 +171,7 @@ def application(request: PageRequest, key: UUID, body: Sent) -> Import:
         run = get_own_import(request, key)
         if not before:
             run = apply_in_transaction(run=run, **_given(request))
-        return _told(run)
+        return _told(request, run)
 
 
 @post("imports/{uuid:key}/cancellation", "import_cancellation", RUN, Import)
@@ -177,7 +179,7 @@ def cancellation(request: PageRequest, key: UUID, body: Sent) -> Import:
     """Give an import up; what was sent is deleted."""
     with run_once(request, body) as before:
         run = get_own_import(request, key)
-        return _told(run if before else runs.cancel(run=run, by=request.by))
+        return _told(request, run if before else runs.cancel(run=run, by=request.by))
 
 
 @post("imports/{uuid:key}/undoing", "import_undoing", RUN, Import)
@@ -185,14 +187,15 @@ def undoing(request: PageRequest, key: UUID, body: Sent) -> Import:
     """Undo a whole import within 30 days, as long as nothing was built on it."""
     with run_once(request, body) as before:
         run = get_own_import(request, key)
-        return _told(run if before else undo_import(run=run, by=request.by))
+        return _told(request, run if before else undo_import(run=run, by=request.by))
 
 
 def _given(request: PageRequest) -> dict[str, Any]:
     return {"where": import_scope(request), "by": request.by, "fictional": settings.DEMO}
 
 
-def _told(run: ImportRun) -> Import:
+def _told(request: PageRequest, run: ImportRun) -> Import:
+    note_preview(request, run)
     parts: dict[str, Any] = {name: getattr(run, name) for name in ("rows", "added", "changed", "unchanged")}
     stored = storage.remembered(run)
     parts |= summarize_tables(stored.get("tables", []))

@@ -16,13 +16,14 @@ from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.measures import find_counted_entries
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.registers.values import describe_values
 from taizhang.kernel.errors import Refused, _
 from taizhang.web.api.endpoint import get, post, put, read_filter
 from taizhang.web.api.idempotency import run_once
 from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
 from taizhang.web.api.schemas import Day, OrganizationRef, Sent, Wording, organization_ref
-from taizhang.web.registers.lookups import find_visible_entries, get_entry, get_register
+from taizhang.web.registers.lookups import find_visible_entries, get_entry, get_register, note_look, require_reveal
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.pages import PageRequest, find_organization
 
@@ -165,7 +166,9 @@ def entries(request: PageRequest, code: str) -> Page[RegisterEntryLine]:
         rows = rows.filter(pk__in=find_counted_entries(code, measure, request.on).values("pk"))
 
     def lines(found: Iterable[Any]) -> list[RegisterEntryLine]:
-        return [_entry(state) for state in load_states(list(found), request.on)]
+        shown = list(found)
+        note_look(request, shown)
+        return [_entry(state) for state in load_states(shown, request.on)]
 
     return paginate(request, rows, ("-year", "-serial"), lines)
 
@@ -177,7 +180,9 @@ def entry(request: PageRequest, key: UUID) -> RegisterEntryLine:
 
 
 def _tell(request: PageRequest, key: UUID) -> RegisterEntryLine:
-    return _entry(load_states([get_entry(request, key)], request.on)[0])
+    found = get_entry(request, key)
+    note_look(request, [found])
+    return _entry(load_states([found], request.on)[0])
 
 
 def _entry(state: EntryState) -> RegisterEntryLine:
@@ -201,9 +206,12 @@ def new_entry(request: PageRequest, code: str, body: EntrySent) -> RegisterEntry
     """Add an entry."""
     organization = find_organization(request, body.organization).organization
     given = EntryInput(organization, body.values, body.opened_on, id=body.id)
+    found = get_register(request, code)
+    if is_sealed(found.pk):
+        require_reveal(request, found, organization.pk)
     with run_once(request, body) as before:
         if not before:
-            add_entry(register=get_register(request, code), entry=given, by=request.by)
+            add_entry(register=found, entry=given, by=request.by)
     answer = _tell(request, body.id)
     return answer if before else Created(answer)
 
@@ -214,7 +222,7 @@ def entry_change(request: PageRequest, key: UUID, body: ValuesSent) -> RegisterE
     found = get_entry(request, key, WRITE)
     with run_once(request, body) as before:
         if not before:
-            require_match(request, _tell(request, key))
+            require_match(request, _entry(load_states([get_entry(request, key)], request.on)[0]))
             change_entry(entry=found, values=body.values, by=request.by)
     return _tell(request, key)
 

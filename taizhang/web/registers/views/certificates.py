@@ -12,6 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.registers.actions.certificates import count_hours, find_certificate, issue_certificate
 from taizhang.domain.registers.models import Certificate, Participation, Register
+from taizhang.domain.registers.sealing import name_openly
 from taizhang.domain.registers.versions import find_register
 from taizhang.kernel import trees
 from taizhang.web.people.lookups import find_person, permissions_over
@@ -28,11 +29,12 @@ def hours(request: PageRequest, key: UUID) -> HttpResponse:
     person = find_person(request, key)
     counted = count_hours(key, request.on)
     registers = Register.objects.begun(request.on).filter(code__in=counted)
-    rows = Participation.objects.filter(person=key, row__on__lte=request.on).select_related("row__entry")
+    rows = Participation.objects.filter(person=key, row__on__lte=request.on).select_related("row__entry__register")
     context = {
         "person": person,
         "registers": [(each, counted[each.code]) for each in registers],
         "rows": rows.order_by("-during")[:MOST_SHOWN],
+        "name_openly": name_openly,
         "lang": request.lang,
     }
     return render_page(request, "registers/hours.html", context)

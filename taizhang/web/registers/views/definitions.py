@@ -1,5 +1,6 @@
 """Publish definitions; workbooks are kept until their draft is a register."""
 
+from dataclasses import replace
 from typing import Any
 from uuid import UUID
 
@@ -10,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from taizhang.domain.orgs.imports import runs, storage
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.registers.actions.publishing import find_open_entries, publish_register
+from taizhang.domain.registers.actions.publishing import OpenEntries, find_open_entries, publish_register
 from taizhang.domain.registers.definition_file import RegisterFileRefused, load_definition, parse_definition
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.drafts import draft_register
@@ -20,7 +21,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import decode_text
 from taizhang.packs import REGISTERS
 from taizhang.web.imports.lookups import get_own_import
-from taizhang.web.registers.lookups import PUBLISH, VIEW, get_register
+from taizhang.web.registers.lookups import PUBLISH, VIEW, find_readable_entries, get_register, note_look
 from taizhang.web.registers.views.drafts import answer_for_office, import_rights
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -39,7 +40,7 @@ def publication(request: PageRequest) -> HttpResponse:
         context["text"] = text = _read_text(request, file)
         if text:
             context["definition"] = definition = parse_definition(text.encode(), _("definition"))
-            context["open"] = find_open_entries(definition, request.today)
+            context["open"] = _find_open_entries(request, definition)
             context["hints"] = [hint.sentence(_) for hint in find_hints(definition, request.today)]
             context["repeated"] = list(find_repeated_fields(definition, request.today))
             if "publish" in request.POST:
@@ -51,6 +52,16 @@ def publication(request: PageRequest) -> HttpResponse:
     live = set(Register.objects.on(request.today).values_list("code", flat=True))
     context["shipped"] = [each for each in _list_shipped() if each.code not in live]
     return render_page(request, "registers/publication.html", context, status=422 if context["problems"] else 200)
+
+
+def _find_open_entries(request: PageRequest, definition: RegisterDefinition) -> OpenEntries:
+    """Say what a new version would find; of the values that do not fit, those are named that the person may open."""
+    found = find_open_entries(definition, request.today)
+    readable = find_readable_entries(request).filter(pk__in=[each.entry.pk for each in found.misfits])
+    keys = set(readable.values_list("pk", flat=True))
+    misfits = tuple(each for each in found.misfits if each.entry.pk in keys)
+    note_look(request, [each.entry for each in misfits])
+    return replace(found, misfits=misfits)
 
 
 def _keep_workbook(request: PageRequest, file: "UploadedFile[bytes]") -> ImportRun:

@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from django.db.models import Count, Q, Sum
+from django.db.models import Count, Sum
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -15,10 +15,22 @@ from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import NUMBERS
 from taizhang.domain.registers.measures import find_counted_entries, measure_register
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
+from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.stored_forms import cast_readable
 from taizhang.kernel.trees import ROOT
 from taizhang.web.registers.lists import NOT_BEGUN, build_filter, build_listing, keep_light
-from taizhang.web.registers.lookups import PUBLISH, VIEW, find_keepers, find_visible_entries, get_register
+from taizhang.web.registers.lookups import (
+    IMPORT,
+    PUBLISH,
+    REVEAL,
+    VIEW,
+    find_keepers,
+    find_visible_entries,
+    get_register,
+    hide_sealed,
+    note_look,
+    note_look_at_all,
+)
 from taizhang.web.registers.numbers import NUMBER, calculate_numbers, describe_totals, is_amount, write_number
 from taizhang.web.registers.timeline import build_timeline
 from taizhang.web.ui.http import see_other, show_message
@@ -33,11 +45,12 @@ SHOWN = 12  # entries of a column of the board
 @page(VIEW)
 def register_list(request: PageRequest) -> HttpResponse:
     """Show all registers, those that ended too, with the number of entries that the user may see."""
-    rows = within(request, Entry.objects.standing(request.on))
+    rows = hide_sealed(request, within(request, Entry.objects.standing(request.on)))
     counts = dict(rows.order_by().values_list("register_code").annotate(count=Count("pk")))
     registers = Register.objects.begun(request.on)
     context = {
         "registers": [(each, counts.get(each.code, 0)) for each in registers if not _is_gone(each)],
+        "closed": () if policy.may(request.account, REVEAL, on=request.today) else find_sealed_versions(),
         "may_publish": policy.may(request.account, PUBLISH, on=request.today),
         "lang": request.lang,
     }
@@ -62,24 +75,31 @@ def entries(request: PageRequest, code: str) -> HttpResponseBase:
     if asked.view in VIEWS and (shown := VIEWS[asked.view](request, definition, asked.apply(rows))):
         return render_page(request, TEMPLATES[asked.view], context | shown)
     numbers = calculate_numbers(definition, asked.apply(rows), request.on)
+    may_add = _may_add(request, register)
     context |= {
-        "may_write": _may_add(request, register),
+        "may_write": may_add,
+        "may_import": may_add and _may_import(request, register),
         "may_withdraw": _may_withdraw(request, register),
-        "measures": _measures(request, definition),
+        "measures": _measures(request, register),
         "totals": describe_totals(definition, numbers, request.lang),
         "faults": [fault.sentence(_) for fault in numbers.faults.values()],
     }
-    listing = build_listing(definition, request.lang, request.on, numbers, asked)
-    return render_list(request, listing, asked, rows, options=_options(request, definition), context=context)
+    listed: list[Entry] = []
+    listing = build_listing(definition, request.lang, request.on, numbers, asked, listed)
+    response = render_list(request, listing, asked, rows, options=_options(request, definition), context=context)
+    note_look(request, listed)
+    return response
 
 
 def _render_unreadable(request: PageRequest, register: Register) -> HttpResponse:
     """Show the entries of a register whose definition can no longer be read, and why."""
     rows = find_visible_entries(request, register.code)
+    shown = list(rows.order_by("-year", "-serial")[:MOST_LINES])
+    note_look(request, shown)
     context = {
         "register": register,
         "problems": _list_problems(register),
-        "rows": rows.order_by("-year", "-serial")[:MOST_LINES],
+        "rows": shown,
         "count": rows.count(),
         "may_withdraw": _may_withdraw(request, register),
         "lang": request.lang,
@@ -98,6 +118,12 @@ def _list_problems(register: Register) -> list[str]:
 def _may_add(request: PageRequest, register: Register) -> bool:
     is_open = request.on == request.today and register.withdrawn_at is None
     return is_open and bool(find_keepers(request, register.definition)[:1])
+
+
+def _may_import(request: PageRequest, register: Register) -> bool:
+    """Whether a person may import for an organisation that keeps the register; a branch pastes into the table."""
+    where = policy.scope(request.account, IMPORT, on=request.today)
+    return where.boundless or (bool(where) and bool(find_keepers(request, register.definition, IMPORT)))
 
 
 def _may_withdraw(request: PageRequest, register: Register) -> bool:
@@ -140,9 +166,10 @@ def _narrow(request: PageRequest, definition: RegisterDefinition, asked: Any, ro
     return keep_light(rows, definition, asked.light, request.on) if asked.light else rows
 
 
-def _measures(request: PageRequest, definition: RegisterDefinition) -> list[tuple[str, str, str, str]]:
+def _measures(request: PageRequest, register: Register) -> list[tuple[str, str, str, str]]:
     """Return the measures for a reader of the whole tree: code, name, number, and why it is missing."""
-    if not policy.scope(request.account, VIEW, on=request.today).everything:
+    definition, permission = register.definition, REVEAL if is_sealed(register.pk) else VIEW
+    if not policy.scope(request.account, permission, on=request.today).everything:
         return []
     found = measure_register(definition.code, request.on, ROOT)
     return [
@@ -165,8 +192,9 @@ def _find_timeline(request: PageRequest, definition: RegisterDefinition, rows: E
     """Return the entries with the latest steps; nothing for a register without steps."""
     if not definition.steps:
         return {}
-    shown = rows.exclude(step="").order_by("-step_on", "-id")[:MOST_LINES]
-    return {"timeline": build_timeline(load_states(list(shown), request.on), request.on, request.lang)}
+    shown = list(rows.exclude(step="").order_by("-step_on", "-id")[:MOST_LINES])
+    note_look(request, shown)
+    return {"timeline": build_timeline(load_states(shown, request.on), request.on, request.lang)}
 
 
 def _find_board(request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet) -> dict[str, Any]:
@@ -175,10 +203,11 @@ def _find_board(request: PageRequest, definition: RegisterDefinition, rows: Entr
         return {}
     counts = dict(rows.order_by().values_list("step").annotate(count=Count("pk")))
     labels = {"": _("Not begun"), **{code: step.label.words(request.lang) for code, step in definition.steps.items()}}
-    columns = []
+    columns: list[dict[str, Any]] = []
     for code, label in labels.items():
         shown = load_states(list(rows.filter(step=code).order_by("-step_on", "-id")[:SHOWN]), request.on)
         columns.append({"code": code or NOT_BEGUN, "label": label, "count": counts.get(code, 0), "states": shown})
+    note_look(request, [state.entry for column in columns for state in column["states"]])
     return {"columns": columns}
 
 
@@ -191,7 +220,7 @@ def _find_charts(request: PageRequest, definition: RegisterDefinition, rows: Ent
         if not fields:
             continue
         sums = {f"sum_{code}": Sum(cast_readable(each, NUMBER)) for code, each in fields.items()}
-        found = LogRow.objects.filter(Q(removed_at=None), log=log.code, entry__in=rows.values("pk"))
+        found = LogRow.objects.standing(request.on).filter(log=log.code, entry__in=rows.values("pk"))
         points = list(found.order_by("on").values("on").annotate(**sums))
         series = [
             {
@@ -212,6 +241,8 @@ def _find_charts(request: PageRequest, definition: RegisterDefinition, rows: Ent
             {"key": f"sum_{code}", "label": each.label.words(lang), "align": "end"} for code, each in fields.items()
         ]
         charts.append({"title": log.label.words(lang), "option": option, "columns": columns, "rows": points})
+    if charts:
+        note_look_at_all(request, definition.code, rows)
     return {"charts": charts} if definition.logs else {}
 
 

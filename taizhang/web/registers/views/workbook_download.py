@@ -5,7 +5,7 @@ from django.http import HttpResponseBase
 from taizhang.domain.access import policy
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Layout
-from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register
+from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look_at_all
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.registers.workbooks import RegisterWorkbook, build_default_layout
 from taizhang.web.ui.pages import PageRequest, find_organization, page
@@ -18,7 +18,9 @@ def workbook(request: PageRequest, code: str) -> HttpResponseBase:
     written = RegisterWorkbook(definition, find_layout(request, definition), request.on)
     if "empty" in request.GET:
         return written.respond(None)
-    return written.respond(find_listed_entries(request, definition, find_visible_entries(request, code)))
+    rows = find_listed_entries(request, definition, find_visible_entries(request, code))
+    note_look_at_all(request, code, rows)
+    return written.respond(rows)
 
 
 def find_layout(request: PageRequest, definition: RegisterDefinition) -> Layout:

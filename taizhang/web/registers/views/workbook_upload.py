@@ -14,7 +14,7 @@ from taizhang.domain.orgs.imports import runs
 from taizhang.kernel.errors import Refused
 from taizhang.web.imports.lookups import import_scope
 from taizhang.web.registers.forms import FileForm
-from taizhang.web.registers.lookups import find_keepers, get_register
+from taizhang.web.registers.lookups import get_register, require_keepers
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -33,7 +33,7 @@ def _read_files(request: PageRequest) -> MultiValueDict[str, UploadedFile[bytes]
 def upload(request: PageRequest, code: str) -> HttpResponse:
     """Read a workbook into a register; the page of imports shows what it would change."""
     definition = get_register(request, code).definition
-    keepers = find_keepers(request, definition)
+    keepers = require_keepers(request, definition, Permission.IMPORTS_RUN)
     form = FileForm(request.POST or None, _read_files(request) if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():
         file = form.cleaned_data["file"]

@@ -21,6 +21,7 @@ from taizhang.domain.inspections.models import Finding, Visit
 from taizhang.domain.orgs.queries import matches_words
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.sealing import find_sealed_versions, name_openly
 from taizhang.domain.reports.files import LARGEST_REPORT, find_differences, report_file, verify_file
 from taizhang.domain.reports.models import Citation, Report
 from taizhang.domain.reports.typesetting.measurements import measure_docx, measure_pdf
@@ -28,6 +29,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.errors import _ as mark
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.history.subjects import SUBJECT_KINDS
+from taizhang.web.registers.lookups import hide_sealed, note_look
 from taizhang.web.reports import labels
 from taizhang.web.reports.lookups import find_report
 from taizhang.web.scores import labels as scores
@@ -131,9 +133,7 @@ def _duty_label(row: Duty, request: PageRequest) -> str:
 
 
 def _entry_label(row: Entry, request: PageRequest) -> str:
-    definition = row.register.readable
-    is_open = definition is not None and not definition.sensitive
-    return row.name if is_open else f"{row.register.title.words(request.lang)} {row.number}"
+    return name_openly(row, request.lang)
 
 
 def _result_label(row: Result, request: PageRequest) -> str:
@@ -168,9 +168,18 @@ def number_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
         SUBJECT_KINDS[cited.noun],
     )
     visible = within(request, source.rows.filter(pk__in=cited.keys), subject_kind.permission)
+    if cited.noun == "entry":
+        visible = _open_entries(request, visible)
     context = {"cited": cited, "report": report, "hidden": cited.count - visible.count(), "address": subject_kind.url}
     listing = Listing(cited.what, _row_table(request, source), "reports/number.html")
     return render_list(request, listing, RowFilter.from_query(request.GET), visible, context=context)
+
+
+def _open_entries(request: PageRequest, rows: Any) -> Any:
+    """Return the entries that the reader may open, and note the look at the sealed ones."""
+    visible = hide_sealed(request, rows)
+    note_look(request, visible.filter(register__in=list(find_sealed_versions())))
+    return visible
 
 
 def _row_table(request: PageRequest, source: RowSource) -> Table:

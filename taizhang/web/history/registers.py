@@ -1,0 +1,85 @@
+"""Tell the history of an entry of a register in the words of its definition."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from datetime import datetime
+from itertools import pairwise
+from typing import Any
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.references import find_names
+from taizhang.domain.registers.sealing import is_sealed, name_openly
+from taizhang.web.access.verbs import saying
+from taizhang.web.history.entries import Change, ChangeFormatter, RawChange
+from taizhang.web.registers.showing import show_masked, show_value
+from taizhang.web.ui.formats import NOTHING
+from taizhang.web.ui.pages import PageRequest
+
+VERBS, CORRECTION = "registers.", "registers.change"
+Values = dict[str, Any]
+
+
+class EntryFormatter(ChangeFormatter):
+    """Says what was done to one entry; without `detailed` neither its values nor, of a sealed one, its name."""
+
+    def __init__(self, request: PageRequest, entry: Entry, rows: QuerySet[AuditEntry], *, detailed: bool) -> None:
+        self.detailed, self.institutions, self._lang = detailed, {}, request.lang
+        self.name = entry.name if detailed else name_openly(entry, request.lang)
+        definition = entry.register.readable
+        self._fields = definition.typed_fields if definition else {}
+        self._steps, self._logs = (definition.steps, definition.logs) if definition else ({}, {})
+        self._show = show_masked if is_sealed(entry.register_id) else show_value
+        self._corrected = _match_corrections(entry, rows) if detailed else {}
+        values = [each for pair in self._corrected.values() for each in pair]
+        self._names = find_names(self._fields.values(), values, request.on) if values else {}
+
+    def describe(self, entry: AuditEntry) -> str:
+        """Say what was done to this entry, though one act may have been about many."""
+        if not entry.verb.startswith(VERBS):
+            return super().describe(entry)
+        return f"{saying(entry.verb)}{gettext(': ')}{gettext(', ').join(self._name_parts(entry.details)) or self.name}"
+
+    def _name_parts(self, details: Values) -> Iterator[str]:
+        """Yield the labels of the steps and logs that an act was about."""
+        for parts, one, many in ((self._steps, "step", "steps"), (self._logs, "log", "logs")):
+            for code in [details[one]] if one in details else details.get(many, ()):
+                yield parts[code].label.words(self._lang) if code in parts else code
+
+    def changes(self, entry: AuditEntry) -> list[Change]:
+        """List the corrected fields; of one whose earlier value was not kept, the label alone."""
+        if entry.number in self._corrected:
+            return super().changes(entry)
+        return [Change(self.label(code), "", "") for code in entry.details.get("fields", ())]
+
+    def list_raw(self, entry: AuditEntry) -> Iterable[RawChange]:
+        """Return the values before and after a correction."""
+        if entry.number not in self._corrected:
+            return ()
+        before, after = self._corrected[entry.number]
+        return [RawChange(code, before.get(code), after.get(code)) for code in entry.details["fields"]]
+
+    def label(self, name: str) -> str:
+        """Return the label of a field; one that the register no longer has keeps its code."""
+        return self._fields[name].label.words(self._lang) if name in self._fields else name
+
+    def said(self, name: str, value: Any) -> str:
+        """Format a value as the page of the entry does, which shows none of a field that is gone."""
+        field = self._fields.get(name)
+        return (field and self._show(field, value, self._lang, self._names)) or NOTHING
+
+
+def _match_corrections(entry: Entry, rows: QuerySet[AuditEntry]) -> dict[int, tuple[Values, Values]]:
+    """Return all values before and after each correction, by the number of its audit entry."""
+    corrections = list(entry.corrections.all())
+    if not corrections:
+        return {}
+    states: Sequence[Values] = [*(each.before for each in corrections), entry.values]
+    made: dict[tuple[datetime, frozenset[str]], list[tuple[Values, Values]]] = defaultdict(list)
+    for correction, pair in zip(corrections, pairwise(states), strict=True):
+        made[correction.at, frozenset(correction.fields)].append(pair)
+    acts = rows.filter(verb=CORRECTION).order_by("-number").values_list("number", "at", "details__fields")
+    return {number: pairs.pop() for number, at, fields in acts if (pairs := made[at, frozenset(fields or ())])}

@@ -1,0 +1,88 @@
+"""Keep what sealed registers hold out of the audit trail, for readers who may not open them.
+
+The trail cannot be changed, and it has reasons as they were typed, names of papers and, in earlier entries, names.
+"""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q
+from django.utils.translation import gettext
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.registers.actions.deadlines import SUBJECT
+from taizhang.domain.registers.models import Deadline, Entry, StepTaken
+from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed, name_openly
+from taizhang.web.registers.lookups import find_readable_entries, note_look
+from taizhang.web.ui.pages import PageRequest
+
+ENTRY, PAPER, SUBMISSION = "entry", "evidence", "submission"  # kinds of subjects
+LAPSE = "duties.drop"
+OPEN_DETAILS = frozenset(
+    {
+        *("count", "days", "fields", "files", "key", "kind", "log", "logs", "on", "registers", "step", "steps"),
+        *("institution", "occurrence", "subject"),
+    }
+)
+
+
+def seal(request: PageRequest, entries: Sequence[AuditEntry]) -> None:
+    """Take names and typed words out of loaded audit entries that tell of what the reader may not open."""
+    keys = _find_concerned(entries)
+    if not keys or not find_sealed_versions():
+        return
+    rows = Entry.objects.select_related("register").in_bulk(set(keys.values()))
+    sealed = [each for each in rows.values() if is_sealed(each.register_id)]
+    readable = find_readable_entries(request).filter(pk__in=[each.pk for each in sealed])
+    opened = set(readable.values_list("pk", flat=True))
+    note_look(request, [each for each in sealed if each.pk in opened])
+    for entry in entries:
+        key = keys.get(entry.number)
+        if key is None or key in opened:
+            continue
+        if key not in rows:  # its import was undone, so nothing tells in which register it was
+            _withhold(entry, gettext("An entry that no longer exists"))
+        elif is_sealed(rows[key].register_id):
+            _withhold(entry, name_openly(rows[key], request.lang))
+
+
+def match_withheld() -> Q:
+    """Return a condition for the audit entries whose labels are withheld, so that no search finds them by these."""
+    sealed = list(find_sealed_versions())
+    if not sealed:
+        return Q(pk__in=[])
+    papers = StepTaken.objects.filter(entry__register__in=sealed, files__isnull=False).values("files")
+    unsealed = Entry.objects.exclude(register__in=sealed).values("pk")
+    return (Q(subject_kind=ENTRY) & ~Q(subject_id__in=unsealed)) | Q(subject_kind=PAPER, subject_id__in=papers)
+
+
+def _withhold(entry: AuditEntry, label: str) -> None:
+    if entry.subject_kind in (ENTRY, PAPER) or entry.details.get("kind") == SUBJECT:
+        entry.subject_label = label
+    entry.details = {name: value for name, value in entry.details.items() if name in OPEN_DETAILS or "sha256" in name}
+
+
+def _find_concerned(entries: Sequence[AuditEntry]) -> dict[int, UUID]:
+    """Return by their numbers of which entry of a register audit entries tell: itself, a step, a paper or a duty."""
+    papers = {each.number: each.subject_id for each in entries if each.subject_kind == PAPER}
+    duties = {each.number: each.subject_id for each in entries if each.verb == LAPSE}
+    steps = {
+        each.number: UUID(each.details["subject"])
+        for each in entries
+        if each.subject_kind == SUBMISSION and each.details.get("kind") == SUBJECT
+    }
+    deadlines = _follow(duties, Duty.objects.exclude(source_id=None), "pk", "source_id")
+    return {
+        **{each.number: each.subject_id for each in entries if each.subject_kind == ENTRY and each.subject_id},
+        **_follow(papers, StepTaken.objects, "files", "entry_id"),
+        **_follow(steps, StepTaken.objects, "pk", "entry_id"),
+        **_follow(deadlines, Deadline.objects, "pk", "entry_id"),
+    }
+
+
+def _follow(keys: dict[int, Any], rows: Any, column: str, to: str) -> dict[int, UUID]:
+    """Replace identifiers in one column of some rows by those in another; without any there is no query."""
+    found = dict(rows.filter(**{f"{column}__in": list(keys.values())}).values_list(column, to))
+    return {number: found[key] for number, key in keys.items() if key in found}
