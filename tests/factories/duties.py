@@ -14,13 +14,14 @@ from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
-from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.duties.explanations import DutySubmission, Explanation
 from taizhang.domain.duties.models import Duty, Fulfilment, Pack, ProgrammeItem, Seal, Standard, Waiver
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack, load_pack_file
 from taizhang.domain.duties.seals import JudgedScope
 from taizhang.domain.duties.seals import seal_duties as close_books
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
+from taizhang.domain.reviews.actions.submit import submit
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.snapshots import once_built
@@ -151,3 +152,11 @@ def explanation(of: Duty | None = None) -> Explanation:
     found = of or duty()
     after = datetime.combine(found.grace_until + timedelta(days=1), time(9), UTC)
     return explain_duties(duty=found, words="一月没有开，现在补不了", by=actor(at=after))
+
+
+def duty_submission(of: Duty | None = None) -> DutySubmission:
+    """Something that was handed in for a duty, and is no record."""
+    found = of or duty()
+    places = {"organization_id": found.organization_id, "reviewer_id": found.organization_id}
+    handed_in = submit(subject_kind="register_step", subject_id=found.pk, **places, by=actor())
+    return DutySubmission.objects.create(duty=found, submission=handed_in)

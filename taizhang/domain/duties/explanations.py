@@ -73,6 +73,16 @@ class Explanation(BaseModel):
         return self.words
 
 
+class DutySubmission(BaseModel):
+    """Something other than a record that was handed in for a duty, such as a step of a register."""
+
+    duty = models.ForeignKey("duties.Duty", models.PROTECT, related_name="submissions")
+    submission = models.OneToOneField(Submission, models.PROTECT, related_name="+")
+
+    def __str__(self) -> str:
+        return str(self.submission)
+
+
 def explained(on: date) -> Q:
     """Return the condition that an organisation has explained by the end of a day why it cannot meet a duty."""
     return Q(Exists(Explanation.objects.filter(duty=OuterRef("pk")).accepted_on(on)))
@@ -115,7 +125,8 @@ def handed_in(on: date) -> Q:
     waits = _records().waiting_on(on)
     standing = _records().known_on(on).filter(state__in=(State.SUBMITTED, State.APPROVED))
     count = standing.order_by().values(DUTY).annotate(count=Count("pk")).values("count")
-    return Q(Exists(waits)) & (Q(needed=1) | Q(needed__lte=Subquery(count)))
+    others = DutySubmission.objects.filter(submission__in=Submission.objects.waiting_on(on)).values("duty")
+    return Q(Exists(waits)) & (Q(needed=1) | Q(needed__lte=Subquery(count))) | Q(pk__in=others)
 
 
 def accounted_for(on: date) -> Q:

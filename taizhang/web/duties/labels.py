@@ -112,7 +112,7 @@ def describe_state(duty: Duty, on: date) -> tuple[str, str]:
     if row.stood:
         return row.stood, str(STATE_LABELS[row.stood])
     if row.submitted:
-        return "submitted", describe_submission(parse_last_submission(row.last), on)
+        return "submitted", describe_submission(parse_last_submission(row.last), on) or _("Waiting for confirmation")
     return describe_explanation(row.explained, on) if row.explained else _unfinished(duty, on)
 
 

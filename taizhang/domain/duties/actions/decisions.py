@@ -5,14 +5,20 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
+from django.db.models import F
+
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many, update_many
 from taizhang.domain.duties.actions.fulfil import hold
 from taizhang.domain.duties.actions.waivers import LONGEST_REASON
+from taizhang.domain.duties.explanations import DutySubmission
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
+from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused, _
 
 WARNED = timedelta(days=3)  # before the day a decision is due
+REVISED = ("title", "first_on", "last_on", "starts_on", "warn_on", "due_on", "grace_until", "closes_on")
 BOOKS_CLOSE = (3, 31)  # of the following year, with its annual assessment, as for every duty
 
 
@@ -41,6 +47,29 @@ def from_decisions(*, decisions: Sequence[Decided], by: Actor) -> list[Duty]:
     for duty in duties + _restore_lapsed(existing, by):
         note(_note("duties.decide", duty, by))
     return existing + duties
+
+
+@action
+def revise_decisions(*, decisions: Sequence[Decided], by: Actor) -> None:
+    """Let the duties of decisions follow a new text and, unless they are met, a new day."""
+    wanted = {each.decision_id: _duty(each, by) for each in decisions}
+    changed = []
+    for duty in Duty.objects.filter(source_id__in=list(wanted)).annotate(met=F("fulfilment")):
+        names = REVISED[:1] if duty.met else REVISED
+        values = {name: getattr(wanted[duty.source_id], name) for name in names}
+        if any(getattr(duty, name) != value for name, value in values.items()):
+            before = duty.due_on.isoformat()
+            vars(duty).update(values)
+            changed.append(duty)
+            note(_note("duties.revise", duty, by, before=before))
+    update_many(Duty, changed, REVISED)
+
+
+@action
+def await_review(*, decision_id: UUID, submission: Submission) -> None:
+    """Let the duty of a decision, if there is one, wait for the review of what was handed in for it."""
+    duties = Duty.objects.filter(source_id=decision_id)
+    insert_many(DutySubmission, [DutySubmission(duty=duty, submission=submission) for duty in duties])
 
 
 @action

@@ -1,0 +1,91 @@
+"""Admit people to the Party, and undo a change of a membership that was entered by mistake."""
+
+from datetime import date
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.domain.orgs.actions.people import check_accepts_members, check_person
+from taizhang.domain.orgs.fields import ONE_DAY, require_past, require_reason
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.periods import add_years
+
+LEAST_AGE = 18  # years (the Party's constitution, article 1)
+
+
+def require_of_age(name: str, born_on: date | None, on: date) -> None:
+    """Refuse somebody who is too young to be a member on a day."""
+    if born_on is not None and on < add_years(born_on, LEAST_AGE):
+        raise Refused(
+            _("{name} is not yet {age} years old on {day}, and cannot be a member."),
+            _("Check the date of birth."),
+            code="orgs.under-age",
+            name=name,
+            age=LEAST_AGE,
+            day=on,
+        )
+
+
+@action
+def admit_person(*, person: Person, organization: Organization, on: date, by: Actor) -> Membership:
+    """Make somebody who belongs nowhere a probationary member from a day on, which is the day of joining."""
+    require_past(on, by.on)
+    person = Person.objects.select_for_update().get(pk=person.pk)
+    require_of_age(person.name, person.born_on, on)
+    if Membership.objects.filter(person=person).exclude(ends_on__lt=on).exists():
+        raise Refused(_("{name} is already a member."), _("Correct the entry."), code="orgs.member", name=person.name)
+    check_accepts_members(
+        organization, list(Placement.objects.filter(organization=organization).order_by("starts_on")), on
+    )
+    person.joined_on, person.joined_month_only, person.confirmed_on = on, False, None
+    check_person(person, by.on)
+    person.save()
+    standing = Standing.PROBATIONARY.value
+    admitted: Membership = Membership.objects.create(
+        person=person, organization=organization, standing=standing, starts_on=on
+    )
+    note(Note("people.admit", person, by, organization.pk, details={"on": on}))
+    return admitted
+
+
+@action
+def undo_membership_change(*, person: Person, on: date, because: str, by: Actor) -> None:
+    """Undo the last change of a membership, that of a day: joining, confirmation, transfer or departure.
+
+    Posts and roles that ended with it stay ended.
+    """
+    because = require_reason(because)
+    person = Person.objects.select_for_update().get(pk=person.pk)
+    rows: list[Membership] = list(Membership.objects.filter(person=person).order_by("starts_on"))
+    begun = next((row for row in rows if row.starts_on == on), None)
+    ended = next((row for row in rows if row.ends_on == on - ONE_DAY), None)
+    _require_last(person, on, begun or ended, rows[-1] if rows else None)
+    if begun is not None:
+        begun.delete()
+        _forget_days(person, on, begun, ended)
+    if ended is not None:
+        Membership.objects.filter(pk=ended.pk).update(ends_on=None)
+    home = (ended or rows[-1]).organization_id
+    note(Note("people.undo-change", person, by, home, details={"on": on, "because": because}))
+
+
+def _require_last(person: Person, on: date, changed: Membership | None, last: Membership | None) -> None:
+    """Refuse to undo a change on which another one, or a post, was built."""
+    is_last = changed is not None and changed == last and (changed.ends_on is None or changed.starts_on < on)
+    if not is_last or Post.objects.filter(person=person, starts_on__gte=on).exists():
+        raise Refused(
+            _("The membership or the posts of {name} have changed again since {day}."),
+            _("Enter what is right now on the person’s page."),
+            code="orgs.later-membership",
+            name=person.name,
+            day=on,
+        )
+
+
+def _forget_days(person: Person, on: date, begun: Membership, ended: Membership | None) -> None:
+    """Empty the day of joining or of confirmation that came with a membership."""
+    if ended is None and person.joined_on == on:
+        Person.objects.filter(pk=person.pk).update(joined_on=None)
+    elif ended is not None and ended.standing != begun.standing:
+        Person.objects.filter(pk=person.pk).update(confirmed_on=None)
