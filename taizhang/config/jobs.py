@@ -19,6 +19,7 @@ from taizhang.domain.notices.deliveries import deliver
 from taizhang.domain.notices.digests import make_digests
 from taizhang.domain.notices.retention import delete_old_notices
 from taizhang.domain.points.actions.entries import post_missed_duties
+from taizhang.domain.registers.actions.upkeep import follow_registers
 from taizhang.domain.reviews.actions.transitions import reassign_reviewers
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Kind, Period
@@ -47,6 +48,13 @@ def readdress_reviews(timestamp: int) -> None:
     """Reassign reviews, every night, from an office that is no longer above the organisation to the one that is."""
     moment = now()
     log.info("readdressed: %s", reassign_reviewers(on=moment.date(), by=system_actor(moment, Channel.JOB)))
+
+
+@app.periodic(cron="15 16 * * *")
+@app.task(queueing_lock="follow_registers")
+def update_registers(timestamp: int) -> None:
+    """Let registers follow the holidays and the floating members, every night."""
+    follow_registers(by=system_actor(now(), Channel.JOB))
 
 
 @app.periodic(cron="25 16 * * *")

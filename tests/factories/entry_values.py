@@ -1,11 +1,12 @@
 """Values for the entries of any register, of the kind that offices have and programs spoil."""
 
 from collections.abc import Mapping
+from decimal import Decimal
 from typing import Any
 
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from tests.factories.orgs import DAY
 
 TRICKY: Mapping[FieldType, tuple[Any, ...]] = {
@@ -74,4 +75,15 @@ def choose(field: FieldDefinition, of: Organization, variant: int) -> Any:
         one, other = people[variant % len(people)], people[(variant + 1) % len(people)]
         return one if field.type is FieldType.PERSON else [one, other]
     samples = TRICKY[field.type]
-    return samples[variant % len(samples)]
+    return fit(field, samples[variant % len(samples)])
+
+
+def fit(field: FieldDefinition, sample: Any) -> Any:
+    """A sample that a field may hold: within its limits, and as a birthday that of an adult."""
+    if field.code == "born_on":
+        return "1990" + sample[4:]
+    if field.type in NUMBERS and field.least is not None and Decimal(sample) < field.least:
+        return str(field.least)
+    return (
+        str(field.most) if field.type in NUMBERS and field.most is not None and Decimal(sample) > field.most else sample
+    )

@@ -47,7 +47,9 @@ def correction(of: Entry | None = None) -> Correction:
 
 def step_taken(of: Entry | None = None, step: str = "signed", on: date | None = None) -> StepTaken:
     """A step on a day."""
-    return take_step(entry=of or entry(), step=step, on=on or SEED.on, by=SEED)
+    found = of or entry()
+    needs_papers = any(each.needs_papers for code, each in found.register.definition.steps.items() if code == step)
+    return take_step(entry=found, step=step, on=on or SEED.on, words="见档案" if needs_papers else "", by=SEED)
 
 
 def deadline(of: Entry | None = None) -> Deadline:

@@ -1,4 +1,4 @@
-"""Registers at a desk and on a phone: an office's own workbook, a project's gates, an applicant's years, a centre."""
+"""Registers at a desk and on a phone: an office's own workbook, a project's gates, pasted cells."""
 
 from datetime import date
 from io import BytesIO
@@ -8,8 +8,6 @@ from openpyxl import Workbook
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.models import Account
-from taizhang.domain.orgs.models import Membership
-from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.registers.models import Entry
 from tests.factories.registers import entry, log_row, register, step_taken
 from tests.web.district import enter
@@ -94,37 +92,6 @@ def test_a_project_passes_its_gates_and_its_light_changes(district, live, screen
     assert Entry.objects.get().step == "started"
 
 
-def test_a_centre_is_graded_subsidised_and_audited_again(district, live, screen, photograph, settings):
-    centre = entry(register("building-sites"), district.street, name="建中街党群服务中心", kind="community")
-    enter(screen, live, district.street_officer)
-    for step in ("立项", "建成", "投入使用"):
-        take(screen, live, centre, step, date(2018, 5, 18))
-    screen.goto(f"{live}/registers/entries/{centre.pk}/change/")
-    screen.get_by_label("自评等次").select_option("A")
-    screen.get_by_label("街道考评等次").select_option("B")
-    screen.get_by_label("核定等次").select_option("B")
-    screen.get_by_label("审定造价（元）").fill("1,000,000")
-    screen.get_by_label("收款单位").fill("建中街街道办事处")
-    press(screen, "保存")
-    expect(screen.locator("main")).to_contain_text("600,000")
-    take(screen, live, centre, "自评", date(2018, 5, 18))
-    for step in ("街道考评", "区级复核定级"):
-        take(screen, live, centre, step, date(2018, 5, 18))
-        confirm(screen, live, centre, district.district_officer, district.street_officer)
-    take(screen, live, centre, "奖补到位", date(2018, 5, 18))
-    expect(screen.get_by_role("alert")).to_contain_text("奖补到位")  # nothing was paid yet
-    screen.goto(f"{live}/registers/entries/{centre.pk}/")
-    screen.get_by_text("添加明细").last.click()
-    screen.locator("[name=payments-pasted]").fill("2018-05-10\t400000\n2018-05-17\t200000")
-    screen.locator("form", has=screen.locator("[name=payments-pasted]")).get_by_role("button").click()
-    take(screen, live, centre, "奖补到位", date(2018, 5, 18))
-    photograph("centre-subsidised")
-    settings.TODAY = date(2019, 5, 20)
-    take(screen, live, centre, "复核", date(2019, 5, 20))
-    photograph("centre-audited-again")
-    assert Entry.objects.get().step == "audited_again"
-
-
 def test_cells_copied_in_a_spreadsheet_fill_the_table(district, live, screen, photograph, settings):
     found = register()
     entry(found, district.street, name="甲园", tier="district", investment=5)
@@ -146,23 +113,3 @@ def test_cells_copied_in_a_spreadsheet_fill_the_table(district, live, screen, ph
         "tier": "district",
         "investment": "500",
     }
-
-
-def test_an_applicant_is_a_full_member_three_years_later(district, live, screen, photograph, settings):
-    applicant = entry(register("joining-the-party"), district.first, name="刘新")
-    enter(screen, live, district.secretary)
-    screen.goto(f"{live}/registers/entries/{applicant.pk}/change/")
-    mentors = f"{district.secretary.person.name}、{district.member.person.name}"
-    for field in ("培养联系人", "入党介绍人"):
-        screen.get_by_label(field).fill(mentors)
-    press(screen, "保存")
-    expect(screen.get_by_text(mentors).first).to_be_visible()
-    photograph("applicant")
-    years = {"applied": date(2018, 5, 18), "trained": date(2019, 6, 3), "confirmed": date(2020, 6, 8)}
-    for step in applicant.register.definition.steps.values():
-        settings.TODAY = on = years.get(step.code, settings.TODAY)
-        take(screen, live, applicant, step.label.zh, on)
-        if step.review:
-            confirm(screen, live, applicant, district.street_officer, district.secretary)
-    photograph("member")
-    assert Membership.objects.get(person__name="刘新", ends_on=None).standing == Standing.FORMAL

@@ -11,7 +11,14 @@ from taizhang.domain.registers.definition_fields import FormulaNames
 from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
 from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.fillers import read_filler
-from taizhang.domain.registers.step_definitions import NEAREST, Change, Interval, MembershipChange, StepDefinition
+from taizhang.domain.registers.step_definitions import (
+    FLOATING,
+    NEAREST,
+    Change,
+    Interval,
+    MembershipChange,
+    StepDefinition,
+)
 from taizhang.kernel.errors import _
 from taizhang.kernel.formulas import FLAG
 
@@ -140,4 +147,5 @@ def _read_membership(
         to = asked.at("to").choice(_find_codes(fields, FieldType.ORGANIZATION))
     elif change is Change.LEAVES:
         to = _read_choice(asked.at("to"), _find_codes(fields, FieldType.TEXT))
-    return replace(step, membership=MembershipChange(change, since, who, to))
+    review = step.review or ("" if change in FLOATING else NEAREST)
+    return replace(step, review=review, membership=MembershipChange(change, since, who, to))

@@ -141,6 +141,11 @@ class RegisterDefinition:
         return {code: each for code, each in self.fields.items() if each.typed}
 
     @cached_property
+    def is_guarded(self) -> bool:
+        """Whether it matters who changes an entry: a step is confirmed, or a field is somebody's."""
+        return any(step.review for step in self.steps.values()) or any(each.filled_by for each in self.fields.values())
+
+    @cached_property
     def order(self) -> tuple[str, ...]:
         """The codes of the steps in their order."""
         return tuple(self.steps)

@@ -145,7 +145,9 @@ class Entry(BaseModel):
         ]
 
     def __str__(self) -> str:
-        return self.name
+        """Its label in the audit trail, from which no name of a person could ever be deleted."""
+        definition = self.register.readable
+        return self.name if definition and not definition.sensitive else f"{self.register.title_zh} {self.number}"
 
     @property
     def number(self) -> str:

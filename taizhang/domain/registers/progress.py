@@ -14,22 +14,60 @@ from taizhang.kernel.workdays import Calendar
 
 if TYPE_CHECKING:
     from taizhang.domain.registers.calculation import EntryState
+    from taizhang.domain.registers.models import StepTaken
 
 MOST_EXTENSION = 120  # months
 
 
+def name_step(state: EntryState, code: str) -> str:
+    """Return what a step of an entry is called where others read it too: in duties, queues and notices."""
+    return f"{state.public_name} · {state.definition.steps[code].label.zh}"
+
+
 def find_next_steps(state: EntryState) -> list[StepDefinition]:
     """Return the steps that can be taken now: the next of the order first, then those outside it."""
-    if state.waiting or state.closed:
-        return []
-    left = [step for step in state.definition.steps.values() if step.code not in state.taken]
-    aside = [step for step in left if step.between and _is_between(state, step)]
+    ahead = [] if state.waiting else find_steps_ahead(state)
     if state.definition.any_order:
-        free = [step for step in left if not step.between]
-        return [step for step in (*free, *aside) if step.requires is None or step.requires.holds(state)]
-    line = [step for step in state.definition.steps.values() if not step.between]
-    last = max((place for place, step in enumerate(line) if step.code in state.taken), default=-1)
-    return [*line[last + 1 : last + 2], *aside]
+        return [step for step in ahead if step.requires is None or step.requires.holds(state)]
+    return [*[step for step in ahead if not step.between][:1], *(step for step in ahead if step.between)]
+
+
+def find_steps_ahead(state: EntryState) -> list[StepDefinition]:
+    """Return the steps that may still come; those that an old book left out do not."""
+    if state.closed:
+        return []
+    steps = state.definition.steps.values()
+    line = [step for step in steps if not step.between]
+    passed = [] if state.definition.any_order else [at for at, step in enumerate(line, 1) if step.code in state.taken]
+    aside = [step for step in steps if step.between and _is_between(state, step)]
+    return [step for step in (*line[max(passed, default=0) :], *aside) if step.code not in state.taken]
+
+
+def find_last_step(definition: RegisterDefinition, taken: Iterable[StepTaken]) -> StepTaken | None:
+    """Return the step at which an entry stands: its end, else the last of the order."""
+    steps = definition.steps
+    counted = [
+        each for each in taken if each.step in steps and (steps[each.step].closes or not steps[each.step].between)
+    ]
+    return max(counted, key=lambda each: (steps[each.step].closes, each.place), default=None)
+
+
+def find_undoable(state: EntryState) -> list[StepTaken]:
+    """Return the steps on which no later one was built, the latest first."""
+    steps = state.definition.steps
+    standing = [each for each in state.steps if each.step in steps]
+    if state.definition.any_order:
+        named = {name for each in standing for name in _list_needed(state.definition, steps[each.step])}
+        return sorted((each for each in standing if each.step not in named), key=lambda each: each.at, reverse=True)
+    order = sorted(standing, key=lambda each: (steps[each.step].closes, each.on, each.at, each.place))
+    line = [each for each in standing if not steps[each.step].between]
+    return order[-1:] if order and steps[order[-1].step].between else line[-1:]
+
+
+def _list_needed(definition: RegisterDefinition, step: StepDefinition) -> set[str]:
+    """Return the steps without which one could not have been taken."""
+    asked = definition.sources_of(step.requires) if step.requires else ()
+    return {*asked, *step.between[:1]} - {step.code}
 
 
 def _is_between(state: EntryState, step: StepDefinition) -> bool:

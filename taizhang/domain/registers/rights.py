@@ -13,7 +13,6 @@ from taizhang.domain.access.roles import ROLES, Permission
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.fillers import ABOVE, OWN, Filler
-from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused, Word, _
 
 LEVELS = {OWN: _("the organisation itself"), ABOVE: _("an office above")}
@@ -28,11 +27,11 @@ class Rights:
     places: Mapping[UUID, tuple[str, str]] = field(default_factory=dict)  # path and kind, by organisation
 
     @classmethod
-    def of(cls, by: Actor, organizations: Iterable[UUID]) -> Rights:
-        """Load them, with three queries for any number of organisations."""
+    def of(cls, by: Actor, organizations: Iterable[UUID], account: Account | None = None) -> Rights:
+        """Load them, with three queries for any number of organisations; with one where the account is given."""
         if by.channel in policy.OPERATOR_CHANNELS or by.person_id is None:
             return cls(operator=True)
-        account = Account.objects.filter(person_id=by.person_id).first()
+        account = account or Account.objects.filter(person_id=by.person_id).first()
         held = policy.held(account, by.on) if account else ()
         grants = tuple(each for each in held if Permission.REGISTERS_WRITE in ROLES[each.role].permissions)
         wanted = {*organizations, *(each.organization_id for each in grants)}
@@ -49,8 +48,16 @@ class Rights:
 
     def acts_for(self, office_id: UUID) -> bool:
         """Whether the person has a post at an office, or at one above it."""
+        return self.find_office(office_id, Permission.REGISTERS_WRITE) is not None
+
+    def find_office(self, office_id: UUID, permission: Permission) -> UUID | None:
+        """Return the nearest office, from one upwards, at which the person holds a permission."""
+        if self.operator:
+            return office_id
         path = self._find_place(office_id)[0]
-        return self.operator or any(trees.under(path, each.part.path) for each in self.grants)
+        held = [each for each in self.grants if permission in ROLES[each.role].permissions]
+        reaching = [each for each in held if each.organization_id == office_id or each.part.covers(path)]
+        return max(reaching, key=lambda each: len(each.part.path)).organization_id if reaching else None
 
     def _is_among(self, grant: policy.Held, filler: Filler, organization_id: UUID) -> bool:
         levels = {

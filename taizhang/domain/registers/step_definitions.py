@@ -43,6 +43,9 @@ class Change(StrEnum):
     RETURNS = "returns"
 
 
+FLOATING = (Change.LEAVES, Change.RETURNS)  # the branch knows it; every other change of a membership is confirmed
+
+
 @dataclass(frozen=True, slots=True)
 class MembershipChange:
     """What a step changes in the register of members, as of the day of the step `since`.

@@ -1,6 +1,6 @@
 # 流动党员：外出六个月以上、没有转走组织关系的，每半年至少联系一次。
 register: floating-members
-version: 1
+version: 2
 title: {zh: 流动党员联系, en: Floating members}
 basis: {document: 中国共产党党员教育管理工作条例, clause: 第三十二条、第三十四条}
 source: {zh: "条例文本（转载）。", en: "Text of the regulation (copy)."}
@@ -14,8 +14,8 @@ fields:
   member: {type: person, required: true, label: {zh: 外出党员, en: Member}}
   where: {type: text, label: {zh: 外出地点, en: Where}}
 steps:
-  left: {label: {zh: 外出, en: Left}}
-  back: {label: {zh: 返回, en: Back}, closes: true, expected: false}
+  left: {label: {zh: 外出, en: Left}, membership: {change: leaves, to: where}}
+  back: {label: {zh: 返回, en: Back}, membership: {change: returns}, closes: true, expected: false}
 logs:
   contacts:
     label: {zh: 联系记录, en: Contacts}

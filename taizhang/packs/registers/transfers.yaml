@@ -1,10 +1,10 @@
 # 组织关系转接：对方接收以前，由转出支部负责。介绍信有效期各地规定不一，这里按三个月，可改。
 register: transfers
-version: 1
+version: 2
 title: {zh: 组织关系转接, en: Transfers}
 basis: {document: 中国共产党党员教育管理工作条例, clause: 第二十五条}
 source: {zh: "条例文本（转载）；介绍信有效期各地不一，三个月是上限。", en: "Text of the regulation (copy). Letters are valid for different times; three months is the longest."}
-note: {zh: "收到回执以前，转出党支部继续负责；无正当理由不得拒收。", en: "Until the receipt is there, the old branch stays responsible. Nobody may refuse a member without a reason."}
+note: {zh: "区内转接由接收支部确认，转出本区的由上级凭回执确认；在此以前，转出党支部继续负责。无正当理由不得拒收。介绍信过期的，重新开具。", en: "The receiving branch confirms, or the office above by the receipt if the member leaves the district. Until then the old branch stays responsible. Nobody may refuse a member without a reason. An expired letter is issued anew."}
 valid: {from: 2018-01-01, to: 2028-12-31}
 of: organization
 kept_by: [branch, joint_branch, temporary_branch]
@@ -24,11 +24,15 @@ steps:
     requires: done(letter)
     earliest: {after: letter}
     within: {after: letter, months: 3}
+    latest: {after: letter, months: 3}
+    review: true
+    if_returned: refused
     evidence: [{zh: 介绍信回执, en: Receipt}]
     membership: {change: moves, person: member, to: branch}
     closes: true
   refused: {label: {zh: 对方不接收, en: Refused}, requires: done(letter), earliest: {after: letter}, evidence: [{zh: 书面理由, en: Reason in writing}], closes: true, expected: false}
+  expired: {label: {zh: 介绍信过期作废, en: Letter expired}, requires: done(letter), earliest: {after: letter, months: 3, days: 1}, closes: true, expected: false}
 lights:
   red: {if: late(days=0)}
 measures:
-  open: {label: {zh: 未收到回执, en: Without a receipt}, count: true, where: done(letter) and not done(received) and not done(refused)}
+  open: {label: {zh: 未收到回执, en: Without a receipt}, count: true, where: done(letter) and not done(received) and not done(refused) and not done(expired)}

@@ -42,12 +42,13 @@ TOLERANCE = (
 )
 
 
-def _applicants(_random: Random) -> Histories:
+def _applicants(random: Random) -> Histories:
     codes = load_definition(REGISTERS / "joining-the-party.yaml").order
     for (branch, _name), (name, applied_on, pauses) in zip(list_places(Kind.BRANCH)[::7], APPLICANTS, strict=False):
         days = [applied_on + timedelta(days=count) for count in accumulate((0, *pauses))]
         mentors = [str(person.pk) for person in _list_members(branch)[:2]]
-        values = {"contacts": mentors} if len(days) > 4 else {}
+        values: dict[str, object] = {"born_on": date(1990, 1, 1) + timedelta(days=random.randrange(2000))}
+        values |= {"contacts": mentors} if len(days) > 4 else {}
         values |= {"sponsors": mentors} if len(days) > 8 else {}
         yield EntryHistory(entry_of(branch, applied_on, name=name, **values), steps_on(codes, days))
 

@@ -141,7 +141,8 @@ def get_waiting_step(request: PageRequest, key: UUID) -> StepTaken:
 
 def find_waiting_entries(request: PageRequest) -> EntryQuerySet:
     """Return the entries with a step that a person may confirm or return."""
-    waiting = _find_waiting_steps(request).exclude(by_person_id=request.account.person_id)
+    own = Submission.objects.waiting().filter(subject_kind=SUBJECT, submitted_by_id=request.account.person_id)
+    waiting = _find_waiting_steps(request).exclude(pk__in=own.values("subject_id"))
     rows: EntryQuerySet = within(request, Entry.objects.standing().filter(pk__in=waiting.values("entry")), REVIEW)
     return hide_sealed(request, rows).select_related("register")
 

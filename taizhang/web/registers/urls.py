@@ -3,6 +3,7 @@
 from django.urls import path
 
 from taizhang.web.registers.views import (
+    arrivals,
     certificates,
     definitions,
     drafts,
@@ -25,6 +26,9 @@ urlpatterns = [
     path("certificates/", certificates.certificate_search, name="certificate_search"),
     path("certificates/<str:code>/", certificates.certificate, name="certificate"),
     path("registers/steps/", steps.waiting_steps, name="waiting"),
+    path("registers/steps/arrivals/", arrivals.arrivals, name="arrivals"),
+    path("registers/steps/<uuid:key>/receiving/", arrivals.receiving, name="receiving"),
+    path("registers/steps/<uuid:key>/refusal/", arrivals.refusal, name="refusal"),
     path("registers/entries/<uuid:key>/", entries.entry_page, name="entry"),
     path("registers/entries/<uuid:key>/change/", entries.entry_change, name="changing"),
     path("registers/entries/<uuid:key>/removal/", entries.entry_removal, name="removal"),

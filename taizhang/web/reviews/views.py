@@ -25,6 +25,7 @@ from taizhang.kernel.workflow import Move, State
 from taizhang.web.records import labels
 from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.lookups import record_not_found
+from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
 from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
 from taizhang.web.reviews.lists import (
@@ -48,7 +49,7 @@ def reviews(request: PageRequest) -> HttpResponseBase:
     """List what waits for the office, longest first; several may be selected at once."""
     queue = QueueFilter.from_query(request.GET)
     rows, offered = find_addressed(request, queue), filter_choices(request, queue)
-    context = {"queue": queue, "steps": find_waiting_entries(request).count()}
+    context = {"queue": queue, "steps": find_waiting_entries(request).count() + len(find_waiting_rows(request))}
     return render_list(request, LISTING, queue, rows, options=offered, context=context)
 
 

@@ -3,11 +3,12 @@
 from typing import Any
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.steps import SUBJECT
+from taizhang.domain.registers.actions.deadlines import SUBJECT
 from taizhang.domain.registers.models import Certificate, Entry, LogRow, Register, StepTaken
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State
+from taizhang.packs import REGISTERS
 from tests.authorization import nouns
 from tests.authorization.matrix import rows
 from tests.authorization.world import DAY, MOMENT, World
@@ -44,7 +45,7 @@ def entry(world: World, at: Organization) -> Keys:
 
     def make() -> Entry:
         values = {"values": {"thing": "雨伞"}, "opened_on": DAY, "added_at": MOMENT, "year": 2018}
-        found = Register.objects.get()
+        found = Register.objects.get(code="umbrellas")
         serial = Entry.objects.count() + 1
         return Entry.objects.create(register=found, organization=at, name="雨伞", serial=serial, **values)
 
@@ -63,6 +64,27 @@ def step(world: World, at: Organization) -> Keys:
         return taken
 
     return {"key": world.once("register step", at, make).pk}
+
+
+def arrival(world: World, at: Organization) -> Keys:
+    """A member who waits to be received."""
+
+    def make_register() -> Register:
+        days = {"starts_on": DAY.replace(month=1, day=1), "ends_on": DAY.replace(month=12), "published_at": MOMENT}
+        text = (REGISTERS / "transfers.yaml").read_text("utf-8")
+        return Register.objects.create(code="transfers", version=1, title_zh="转接", text=text, **days)
+
+    def make() -> StepTaken:
+        values = {"name": "1号", "member": str(nouns.person(world, at)["key"]), "branch": at.code}
+        number = {"year": 2018, "serial": Entry.objects.count() + 1, "opened_on": DAY, "added_at": MOMENT}
+        transfers = world.once("transfers", world.cast.district, make_register)
+        letter = Entry.objects.create(register=transfers, organization=world.cast.joint, values=values, **number)
+        taken = StepTaken.objects.create(entry=letter, step="received", place=1, on=DAY, confirmed=False, at=MOMENT)
+        submitted = {"subject_id": taken.pk, "state": State.SUBMITTED, "submitted_at": MOMENT}
+        Submission.objects.create(subject_kind=SUBJECT, organization=letter.organization, reviewer=at, **submitted)
+        return taken
+
+    return {"key": world.once("arrival", at, make).pk}
 
 
 def paper(world: World, at: Organization) -> Keys:
@@ -127,6 +149,8 @@ rows("registers.publish", "registers:publication")
 rows("registers.publish", "registers:withdrawal", keys=register, over="whole")
 rows("registers.publish", "registers:draft", keys=nouns.import_run, over="whole", never="O")
 rows("records.review", "registers:waiting")
+rows("people.edit", "registers:arrivals")
+rows("people.edit", "registers:receiving", "registers:refusal", keys=arrival)
 rows("registers.view", "registers:entry", "api:register_entry", keys=entry)
 rows("registers.write", "registers:changing", "registers:removal", "registers:restoring", "registers:steps",
      keys=entry)  # fmt: skip

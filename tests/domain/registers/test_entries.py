@@ -158,7 +158,7 @@ def test_measures_count_what_was_known_on_a_day():
 
 def grade(centre: Entry) -> None:
     """Take a centre through its grading: it says its grade, the street checks it, the district decides."""
-    change_entry(entry=centre, values={"self_grade": "A", "street_grade": "A"}, by=SEED)
+    change_entry(entry=centre, values={"self_grade": "A", "street_grade": "A", "payee": "社区"}, by=SEED)
     for step in ("planned", "built", "in_use", "self_graded", "checked", "graded"):
         taken = step_taken(centre, step)
         if not taken.confirmed:

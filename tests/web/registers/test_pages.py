@@ -130,7 +130,7 @@ def test_the_exported_workbook_can_be_imported_again(town, officer):
 
 
 def test_whoever_may_not_see_personal_details_learns_no_name_of_an_applicant(town):
-    made = entry(register("joining-the-party"), town.first, name="刘新")
+    made = entry(register("joining-the-party"), town.first, name="刘新", born_on="1995-03-04")
     step_taken(made, "applied")
     duty = Duty.objects.get(title__endswith="党组织派人谈话")
     assert duty.title == "发展党员 2018-0001 · 党组织派人谈话"

@@ -14,6 +14,7 @@ from taizhang.domain.registers.field_definitions import CHOICE_TYPES, FieldType
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.tables.limits import MOST_ROWS
 from taizhang.packs import REGISTERS
+from tests.factories.entry_values import fit
 from tests.factories.orgs import SEED, branch, organization, person
 from tests.factories.registers import entry, register, step_taken
 from tests.web.district import actor, browser_of
@@ -62,7 +63,7 @@ def test_the_workbook_of_each_register_comes_back_without_a_change(town, officer
     samples = SAMPLES | {FieldType.PERSON: person(town.first, name="郑明").name, FieldType.PEOPLE: several}
     samples |= {FieldType.ORGANIZATION: branch(town.street).code}
     values = {
-        field.code: next(iter(field.options)) if field.type in CHOICE_TYPES else samples[field.type]
+        field.code: next(iter(field.options)) if field.type in CHOICE_TYPES else fit(field, samples[field.type])
         for field in found.definition.typed_fields.values()
     }
     made = entry(found, place, **values)

@@ -1,27 +1,39 @@
 """Refuse a change after which an entry no longer keeps the rules of its register."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.definitions import Check
 from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.refusals import EntriesRefused
 from taizhang.kernel.errors import Refused, _
 
 
-def require_checks(register: Register, entries: Sequence[Entry], by: Actor) -> None:
-    """Refuse a change that breaks a rule, naming all its entries; called after it, so that all of it is undone."""
-    if not register.definition.checks:
-        return
-    faults = {state.entry.pk: fault for state in load_states(entries, by.on) if (fault := _find_fault(state))}
+def require_checks(
+    register: Register, entries: Sequence[Entry], by: Actor, touched: Collection[str] | None = None
+) -> None:
+    """Refuse a change that breaks a rule, naming all its entries; called after it, so that all of it is undone.
+
+    With `touched` fields, logs and steps, only the rules that read one of them count: what else is wrong with an entry
+    does not keep anybody from mending this.
+    """
+    definition = register.definition
+    checks = [
+        check
+        for check in definition.checks
+        if touched is None or not definition.sources_of(check.refuse_if).isdisjoint(touched)
+    ]
+    states = load_states(entries, by.on) if checks else ()
+    faults = {state.entry.pk: fault for state in states if (fault := _find_fault(state, checks))}
     if faults:
         raise EntriesRefused(faults)
 
 
-def _find_fault(state: EntryState) -> Refused | None:
+def _find_fault(state: EntryState, checks: Sequence[Check]) -> Refused | None:
     """Return the first rule that an entry breaks."""
-    for check in state.definition.checks:
+    for check in checks:
         if check.refuse_if.holds(state):
             return Refused(
                 _("“{entry}” would break a rule of this register: {check}."),

@@ -1,27 +1,42 @@
 """Bring the deadlines of steps to the home pages and calendars, as duties."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from uuid import UUID, uuid5
 
 from taizhang.core.actor import Actor
 from taizhang.core.row_log import watch
-from taizhang.domain.duties.actions.decisions import Decided, drop_decisions, from_decisions
+from taizhang.domain.duties.actions.decisions import Decided, drop_decisions, from_decisions, revise_decisions
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
-from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.models import Deadline, Entry
+from taizhang.domain.registers.progress import find_steps_ahead, name_step
 
 SUBJECT = "register_step"  # of submissions and fulfilments
 
 
-def issue_deadlines(found: Sequence[tuple[EntryState, str, date]], by: Actor) -> None:
-    """Create the duty to take a step by a day, once for each entry and step."""
-    rows = [Deadline(id=_find_key(state.entry, step), entry=state.entry, step=step) for state, step, _due in found]
-    _watch_duties([row.pk for row in rows])
-    watch(Deadline.objects.filter(pk__in=[row.pk for row in rows]), new=True)
-    Deadline.objects.bulk_create(rows, ignore_conflicts=True, batch_size=1000)
-    from_decisions(decisions=[_build_decision(state, step, due) for state, step, due in found], by=by)
+def issue_deadlines(states: Sequence[EntryState], by: Actor) -> set[UUID]:
+    """Create the duty for each step that is ahead and has a last day, once; return the deadlines."""
+    found = [
+        (state, step.code, due) for state in states for step in find_steps_ahead(state) if (due := state.due_on(step))
+    ]
+    rows = [
+        Deadline(id=find_deadline_key(state.entry, step), entry=state.entry, step=step) for state, step, _due in found
+    ]
+    if rows:
+        _watch_duties([row.pk for row in rows])
+        watch(Deadline.objects.filter(pk__in=[row.pk for row in rows]), new=True)
+        Deadline.objects.bulk_create(rows, ignore_conflicts=True, batch_size=1000)
+        from_decisions(decisions=[_build_decision(state, step, due) for state, step, due in found], by=by)
+    return {row.pk for row in rows}
+
+
+def issue_first_deadlines(entries: Sequence[Entry], by: Actor) -> None:
+    """Give new entries their deadlines; without a step taken, only a field can name one."""
+    timed = [each for each in entries if each.step or any(step.due for step in each.register.definition.steps.values())]
+    if timed:
+        issue_deadlines(load_states(timed, by.on), by)
 
 
 def _watch_duties(deadlines: Sequence[UUID]) -> None:
@@ -32,26 +47,23 @@ def _watch_duties(deadlines: Sequence[UUID]) -> None:
 
 
 def follow_deadlines(states: Sequence[EntryState], by: Actor) -> None:
-    """Bring the duties of entries in line with their steps: new, lapsed or fulfilled."""
-    due = [
-        (state, step.code, day)
-        for state in states
-        for step in state.definition.steps.values()
-        if (day := state.due_on(step)) and (step.code in state.taken or not state.closed)
-    ]
-    issue_deadlines(due, by)
-    owed = {(state.entry.pk, code) for state, code, _day in due}
-    without = {
-        _find_key(state.entry, code): state
-        for state in states
-        for code in state.definition.steps
-        if (state.entry.pk, code) not in owed
-    }
-    _watch_duties([_find_key(state.entry, code) for state in states for code in state.definition.steps])
-    standing = Duty.objects.filter(source_id__in=list(without), waiver=None).values_list("source_id", flat=True)
-    for key in standing:
-        drop_decisions(decision_ids=[key], because=without[key].public_name, by=by)
+    """Bring the duties of entries in line with their steps and values: new, renamed, moved, lapsed or fulfilled."""
+    by_entry = {state.entry.pk: state for state in states}
+    rows = Deadline.objects.filter(entry__in=list(by_entry)).values_list("pk", "entry_id", "step")
+    earlier = {key: (by_entry[entry], step) for key, entry, step in rows}
+    _watch_duties(list(earlier))
+    ahead = issue_deadlines(states, by)
+    kept = {key: each for key, each in earlier.items() if key in ahead or each[1] in each[0].taken}
+    dated = ((state, code, state.due_on(state.definition.steps[code])) for state, code in _defined(kept.values()))
+    revise_decisions(decisions=[_build_decision(state, code, due) for state, code, due in dated if due], by=by)
+    owed = Duty.objects.filter(source_id__in=list(earlier.keys() - kept.keys()), waiver=None, fulfilment=None)
+    for key in owed.values_list("source_id", flat=True):
+        drop_decisions(decision_ids=[key], because=earlier[key][0].public_name, by=by)
     _fulfil(states, by)
+
+
+def _defined(deadlines: Iterable[tuple[EntryState, str]]) -> Iterator[tuple[EntryState, str]]:
+    return ((state, code) for state, code in deadlines if code in state.definition.steps)
 
 
 def end_deadlines(entries: Sequence[Entry], because: str, by: Actor) -> None:
@@ -60,24 +72,26 @@ def end_deadlines(entries: Sequence[Entry], because: str, by: Actor) -> None:
     _watch_duties(keys)
     owed = Duty.objects.filter(source_id__in=keys, waiver=None, fulfilment=None).values_list("source_id", flat=True)
     if lapsed := list(owed):
+        if sealed := next((each for each in entries if each.register.definition.sensitive), None):
+            because = sealed.register.title_zh  # duties are read by people who may not read what was typed here
         drop_decisions(decision_ids=lapsed, because=because, by=by)
 
 
 def _fulfil(states: Sequence[EntryState], by: Actor) -> None:
     """Fulfil the duties of the steps that were taken."""
-    taken = {_find_key(state.entry, step): row for state in states for step, row in state.taken.items()}
+    taken = {find_deadline_key(state.entry, step): row for state in states for step, row in state.taken.items()}
     duties = Duty.objects.filter(source_id__in=list(taken)).values_list("pk", "source_id")
     steps = ((duty, taken[source]) for duty, source in duties if source)
     fulfil(claims=[Claimed(duty, 1, SUBJECT, step.pk, step.on, by.at) for duty, step in steps], by=by)
 
 
 def _build_decision(state: EntryState, code: str, due: date) -> Decided:
-    step = state.definition.steps[code]
-    start = state.taken[step.within.after].on if step.within else due
-    title = f"{state.public_name} · {step.label.zh}"[:200]
-    return Decided(_find_key(state.entry, code), state.entry.organization_id, title, None, start, due)
+    within = state.definition.steps[code].within
+    start = state.taken[within.after].on if within and within.after in state.taken else state.entry.opened_on
+    key, title = find_deadline_key(state.entry, code), name_step(state, code)[:200]
+    return Decided(key, state.entry.organization_id, title, None, min(start, due), due)
 
 
-def _find_key(entry: Entry, step: str) -> UUID:
+def find_deadline_key(entry: Entry, step: str) -> UUID:
     """Return the identifier of a deadline, which its duty names as its source."""
     return uuid5(entry.pk, step)

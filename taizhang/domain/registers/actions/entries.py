@@ -1,11 +1,13 @@
 """Add, correct and remove entries."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
+
+from django.db.models import Q
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -13,13 +15,17 @@ from taizhang.core.bulk import insert_many, lock_series, next_serial, update_man
 from taizhang.core.row_log import watch
 from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.domain.registers.actions.checks import require_checks
-from taizhang.domain.registers.actions.deadlines import end_deadlines, follow_deadlines
+from taizhang.domain.registers.actions.confirmed import protect_entries, protect_values, reopen_steps
+from taizhang.domain.registers.actions.deadlines import end_deadlines, follow_deadlines, issue_first_deadlines
+from taizhang.domain.registers.actions.floating import follow_floating
 from taizhang.domain.registers.actions.presence import recount_people
+from taizhang.domain.registers.actions.reviewing import withdraw_waiting_steps
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.models import Correction, Entry, Participation, Register
+from taizhang.domain.registers.models import Correction, Entry, Participation, Register, StepTaken
 from taizhang.domain.registers.refusals import EntriesRefused
-from taizhang.domain.registers.values import Place, read_values
+from taizhang.domain.registers.rights import Rights, not_yours
+from taizhang.domain.registers.values import Place, missing, read_values
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.ids import uuid7
 
@@ -57,8 +63,7 @@ def insert_entries(*, register: Register, entries: Sequence[EntryInput], by: Act
     rows = build_entries(register, entries, by)
     refuse_doubles(register, rows)
     insert_many(Entry, rows)
-    require_checks(register, rows, by)
-    note_entries(rows, by)
+    complete_entries(register, rows, by)
     return rows
 
 
@@ -66,6 +71,7 @@ def build_entries(register: Register, entries: Sequence[EntryInput], by: Actor) 
     """Return new rows with their numbers; others who add entries wait until this action ends."""
     _require_open(register, by.on)
     _require_keepers(register.definition, entries, by.on)
+    _require_fillers(register.definition, entries, by)
     lock_series(f"register {register.code}")
     year = by.on.year
     first = next_serial(Entry.objects.of(register.code).filter(year=year))
@@ -76,8 +82,11 @@ def build_entries(register: Register, entries: Sequence[EntryInput], by: Actor) 
     ]
 
 
-def note_entries(rows: Sequence[Entry], by: Actor) -> None:
-    """Record that entries were added."""
+def complete_entries(register: Register, rows: Sequence[Entry], by: Actor) -> None:
+    """Check entries that were inserted, record it, and let deadlines and members follow."""
+    require_checks(register, rows, by)
+    issue_first_deadlines(rows, by)
+    follow_floating(rows, by)
     if rows:
         first, others = rows[0], [each.pk for each in rows[1:]]
         details = {"count": len(rows)}
@@ -99,7 +108,7 @@ def _build_entry(register: Register, given: EntryInput, by: Actor, number: tuple
         register=register,
         register_code=register.code,
         organization=given.organization,
-        person_id=given.values[register.definition.key] if register.definition.of_person else None,
+        person_id=UUID(given.values[register.definition.key]) if register.definition.of_person else None,
         year=number[0],
         serial=number[1],
         name=name,
@@ -137,6 +146,21 @@ def _require_keepers(definition: RegisterDefinition, entries: Sequence[EntryInpu
     places = Placement.objects.on(on).filter(organization__in=organizations).exclude(kind__in=definition.kept_by)
     names = dict(places.values_list("organization_id", "short_name"))
     refuse_entries({each.id: _no_keeper(names[key]) for each in entries if (key := each.organization.pk) in names})
+
+
+def _require_fillers(definition: RegisterDefinition, entries: Sequence[EntryInput], by: Actor) -> None:
+    """Refuse values that others fill in."""
+    fillers = [(field, field.filled_by) for field in definition.typed_fields.values() if field.filled_by]
+    given = [(each, field, filler) for each in entries for field, filler in fillers if field.code in each.values]
+    if given:
+        rights = Rights.of(by, {each.organization.pk for each in entries})
+        refuse_entries(
+            {
+                each.id: not_yours(field.label, filler)
+                for each, field, filler in given
+                if not rights.may_fill(filler, each.organization.pk)
+            }
+        )
 
 
 def _no_keeper(name: str) -> Refused:
@@ -195,29 +219,70 @@ def change_entry(*, entry: Entry, values: Mapping[str, Any], by: Actor) -> Entry
 def change_entries(*, changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> None:
     """Correct values that `read_values` returned, None for an emptied one; all or none.
 
-    The history of each entry names the fields and keeps their earlier values, personal ones excepted.
+    What a confirmed step rests on is closed for those below its office, and reopens the step for the others.
     """
-    changed, corrections = [], []
-    for row in lock_entries(changes):
-        before, row.values = row.values, drop_empty({**row.values, **changes[row.pk]})
-        if fields := [
-            code for code in row.register.definition.typed_fields if before.get(code) != row.values.get(code)
-        ]:
-            changed.append(row)
-            corrections.append(
-                Correction(
-                    entry=row, before=before, fields=fields, at=by.at, by_person_id=by.person_id, by_name=by.name
-                )
-            )
-            earlier = {} if row.register.definition.sensitive else {code: before.get(code) for code in fields}
-            details = {"fields": fields, "before": earlier}
-            note(Note("registers.change", row, by, row.organization_id, details=details))
+    rows = lock_entries(changes)
+    changed = {row.pk: fields for row in rows if (fields := _find_changed(row, changes[row.pk]))}
+    rows = [row for row in rows if row.pk in changed]
+    reopenings = protect_values(rows, changed, by)
+    _require_kept(rows, changes)
+    _write_values(rows, changes, by)
+    reopen_steps(reopenings, by)
+
+
+def _find_changed(entry: Entry, values: Mapping[str, Any]) -> list[str]:
+    fields = entry.register.definition.typed_fields
+    return [code for code in fields if code in values and values[code] != entry.values.get(code)]
+
+
+def _require_kept(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]]) -> None:
+    """Refuse to empty a value that a step needed."""
+    emptied = {
+        (row.pk, field.required_from): field
+        for row in rows
+        for code in _find_changed(row, changes[row.pk])
+        if changes[row.pk][code] is None and (field := row.register.definition.fields[code]).required_from
+    }
+    taken = StepTaken.objects.standing().filter(entry__in={key for key, _step in emptied}).values_list("entry", "step")
+    refuse_entries({key: missing(emptied[key, step]) for key, step in taken if (key, step) in emptied})
+
+
+def _write_values(rows: Sequence[Entry], changes: Mapping[UUID, Mapping[str, Any]], by: Actor) -> None:
+    """Store corrections with the values before them; the trail has these too, personal ones excepted."""
+    corrections, touched = [], set[str]()
+    for row in rows:
+        before, fields = row.values, _find_changed(row, changes[row.pk])
+        row.values = drop_empty({**before, **changes[row.pk]})
+        touched.update(fields)
+        who = {"at": by.at, "by_person_id": by.person_id, "by_name": by.name}
+        corrections.append(Correction(entry=row, before=before, fields=fields, **who))
+        earlier = {} if row.register.definition.sensitive else {code: before.get(code) for code in fields}
+        note(Note("registers.change", row, by, row.organization_id, details={"fields": fields, "before": earlier}))
     insert_many(Correction, corrections)
-    for register, rows in group_by_register(changed):
-        _rename(register.definition, rows)
-        refuse_doubles(register, rows)
-        update_many(Entry, rows, ("values", "name", "person"))
-        require_checks(register, rows, by)
+    for register, each in group_by_register(rows):
+        _rename(register.definition, each)
+        refuse_doubles(register, each)
+        update_many(Entry, each, ("values", "name", "person"))
+        require_checks(register, each, by, touched)
+        if any(step.within or step.due for step in register.definition.steps.values()):
+            follow_deadlines(load_states(each, by.on), by)
+    follow_floating(rows, by)
+
+
+def take_back_corrections(entry: Entry, basis: Collection[str], since: datetime, by: Actor) -> None:
+    """Give fields the values that they had before a moment; refuse where rows of logs were changed since."""
+    if entry.log_rows.filter(Q(at__gte=since) | Q(removed_at__gte=since), log__in=basis).exists():
+        raise Refused(
+            _("Rows were changed too, and these cannot be returned."),
+            _("Correct the rows, then confirm the step."),
+            code="registers.rows-changed",
+        )
+    first = entry.corrections.filter(at__gte=since).first()
+    values = (
+        {code: first.before.get(code) for code in basis if code in entry.register.definition.fields} if first else {}
+    )
+    if _find_changed(entry, values):
+        _write_values([entry], {entry.pk: values}, by)
 
 
 def drop_empty(values: Mapping[str, Any]) -> dict[str, Any]:
@@ -251,6 +316,8 @@ def remove_entry(*, entry: Entry, because: str, by: Actor) -> None:
 def remove_entries(*, keys: Iterable[UUID], because: str, by: Actor) -> None:
     """Take entries out of their register, likewise."""
     found, because = lock_entries(keys), clean_reason(because)
+    protect_entries(found, by)
+    withdraw_waiting_steps(found, because, by)
     counted = Participation.objects.filter(row__entry__in=found)
     watch(counted)
     counted.delete()
@@ -259,17 +326,20 @@ def remove_entries(*, keys: Iterable[UUID], because: str, by: Actor) -> None:
         note(Note("registers.remove", row, by, row.organization_id, details={"because": because}))
     update_many(Entry, found, ("removed_at", "removed_because"))
     end_deadlines(found, because, by)
+    follow_floating(found, by)
 
 
 @action
 def restore_entry(*, entry: Entry, by: Actor) -> None:
     """Put an entry back that was taken out by mistake."""
     found = Entry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
+    protect_entries([found], by)
     refuse_doubles(found.register, [found])
     found.removed_at, found.removed_because = None, ""
     found.save(update_fields=["removed_at", "removed_because"])
     recount_people(found)
     follow_deadlines(load_states([found], by.on), by)
+    follow_floating([found], by)
     note(Note("registers.restore", found, by, found.organization_id))
 
 

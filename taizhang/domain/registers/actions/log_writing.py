@@ -11,6 +11,7 @@ from taizhang.core.row_log import log_rows, watch
 from taizhang.domain.notices.actions.notifications import Notification, notify_many
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.registers.actions.checks import require_checks
+from taizhang.domain.registers.actions.confirmed import protect_rows
 from taizhang.domain.registers.actions.entries import group_by_register
 from taizhang.domain.registers.actions.presence import count_people
 from taizhang.domain.registers.log_changes import RowChange, build_log_rows
@@ -58,9 +59,13 @@ def take_effect(rows: Sequence[LogRow], by: Actor) -> None:
 
 
 def require_log_rules(rows: Sequence[LogRow], by: Actor) -> None:
-    """Refuse rows that have just taken effect, if a check of the register no longer holds."""
+    """Refuse rows that have just taken effect, if a check no longer holds or a confirmed step rests on them."""
     for register, entries in group_by_register(dict.fromkeys(row.entry for row in rows)):
-        require_checks(register, entries, by)
+        require_checks(register, entries, by, {row.log for row in rows})
+    days: defaultdict[tuple[Entry, str], set[date]] = defaultdict(set)
+    for row in rows:
+        days[row.entry, row.log] |= {row.on, (row.replaces or row).on}
+    protect_rows(days, by)
 
 
 def _try_waiting(rows: Sequence[LogRow], by: Actor) -> None:

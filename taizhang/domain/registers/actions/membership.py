@@ -1,79 +1,112 @@
-"""Change memberships when a step says so: a person joins, is confirmed, or moves to another branch."""
+"""Change memberships when a step says so: a person joins, is confirmed, moves to another branch, or is out."""
 
 from datetime import date
 from uuid import UUID, uuid5
 
+from django.db.models import Q
+
 from taizhang.core.actor import Actor
+from taizhang.domain.orgs.actions.admissions import admit_person, require_of_age, undo_membership_change
 from taizhang.domain.orgs.actions.memberships import confirm_member, end_membership, transfer_member
-from taizhang.domain.orgs.actions.people import PersonEntry, register_person
-from taizhang.domain.orgs.models import Organization, Person
-from taizhang.domain.orgs.models.person import Standing
-from taizhang.domain.registers.calculation import EntryState, typed_value
-from taizhang.domain.registers.field_definitions import FieldType
-from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.step_definitions import Change, MembershipChange, StepDefinition
+from taizhang.domain.orgs.actions.people import PersonEntry, check_accepts_members, register_person
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.closures import find_receiver
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.step_definitions import FLOATING, Change, MembershipChange, StepDefinition
+from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused, _
 
 JOINED = "member"  # from it and the entry the identifier of the person follows
 BIRTH = "born_on"  # the field that goes into the register of members with the name
 
 
-def change_membership(state: EntryState, step: StepDefinition, by: Actor) -> None:
-    """Do what a step that counts from now on changes in the register of members."""
+def require_membership(state: EntryState, step: StepDefinition, on: date) -> None:
+    """Refuse a step of a day whose change of a membership cannot be: when it is handed in, and again when confirmed."""
     asked = step.membership
-    if asked is None:
+    if asked is None or asked.change in FLOATING:
         return
-    on = (state.taken.get(asked.since) or state.taken[step.code]).on
+    on = _find_day(state, asked, on)
     if asked.change is Change.BEGINS:
-        _join(state.entry, on, by)
-    elif asked.change is Change.CONFIRMED:
-        confirm_member(person=_require_person(state.entry, state.entry.person_id), on=on, by=by)
-    else:
-        _move(state, asked, on, by)
+        require_of_age(state.entry.name, _find_birthday(state), on)
+        return
+    _require_own_member(state, _get_person(state, asked), on)
+    if code := find_receiver(state, step):
+        to = Organization.objects.get(code=code)
+        if to.pk == state.entry.organization_id:
+            rule, remedy = _("{name} already belongs to this organisation."), _("Choose another organisation.")
+            raise Refused(rule, remedy, code="orgs.belongs-there", name=_get_person(state, asked).name)
+        check_accepts_members(to, list(Placement.objects.filter(organization=to).order_by("starts_on")), on)
 
 
-def refuse_undoing(step: StepDefinition) -> None:
-    """Refuse to undo a step that changed a membership."""
-    if step.membership is not None:
+def _require_own_member(state: EntryState, person: Person, on: date) -> None:
+    """Refuse somebody who is no member of the entry's organisation, or of one below it; the name is not said."""
+    home = Membership.objects.on(on).filter(person=person).values("organization")
+    places = Placement.objects.on(on).values_list("path", flat=True)
+    here, there = places.filter(organization=state.entry.organization_id).first(), places.filter(organization__in=home)
+    if here is None or not any(trees.under(path, here) for path in there):
         raise Refused(
-            _("“{step}” changed a membership and cannot be undone here."),
-            _("Correct the membership on the person’s page."),
-            code="registers.membership",
-            step=step.label,
+            _("The person of “{entry}” is no member of this organisation on {day}."),
+            _("Correct the entry, or the day."),
+            code="registers.no-member",
+            entry=state.entry.name,
+            day=on,
         )
 
 
-def _join(entry: Entry, on: date, by: Actor) -> None:
-    """Make the person of an entry a probationary member; a known person belongs to the branch again."""
-    birth = entry.register.definition.fields.get(BIRTH)
-    born_on = typed_value(birth, entry.values.get(BIRTH)) if birth and birth.type is FieldType.DAY else None
-    about = PersonEntry(
-        id=uuid5(entry.pk, JOINED),
-        name=entry.name,
-        organization=entry.organization,
-        standing=Standing.PROBATIONARY,
-        starts_on=on,
-        joined_on=on,
-        born_on=born_on if isinstance(born_on, date) else None,
-    )
-    entry.person = register_person(entry=about, by=by)
-    entry.save(update_fields=["person"])
-
-
-def _move(state: EntryState, asked: MembershipChange, on: date, by: Actor) -> None:
-    """Move a member to the organisation that the entry names, or out of the tree."""
-    person = _require_person(state.entry, state.entry.values.get(asked.person))
-    code = state.entry.values.get(asked.to)
-    if code is None:
-        end_membership(person=person, on=on, because=str(state.entry), by=by)
+def change_membership(state: EntryState, step: StepDefinition, by: Actor) -> None:
+    """Do what a step that counts from now on changes in the register of members."""
+    asked = step.membership
+    if asked is None or asked.change in FLOATING:
+        return
+    on, because = _find_day(state, asked, state.taken[step.code].on), state.public_name
+    require_membership(state, step, on)
+    if asked.change is Change.BEGINS:
+        _join(state, on, by)
+    elif asked.change is Change.CONFIRMED:
+        confirm_member(person=_get_person(state, asked), on=on, by=by)
+    elif code := find_receiver(state, step):
+        to = Organization.objects.get(code=code)
+        transfer_member(person=_get_person(state, asked), to=to, on=on, because=because, by=by)
     else:
-        transfer_member(person=person, to=Organization.objects.get(code=code), on=on, because=str(state.entry), by=by)
+        end_membership(person=_get_person(state, asked), on=on, because=because, by=by)
 
 
-def _require_person(entry: Entry, key: UUID | str | None) -> Person:
+def undo_membership(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Take back what a step changed in the register of members; one of an old book changed nothing."""
+    asked = state.definition.steps[taken.step].membership
+    if asked is None or asked.change in FLOATING or not (asked.person or state.entry.person_id):
+        return
+    person, on = _get_person(state, asked), _find_day(state, asked, taken.on)
+    if Membership.objects.filter(Q(starts_on=on) | Q(ends_on=on - ONE_DAY), person=person).exists():
+        undo_membership_change(person=person, on=on, because=state.public_name, by=by)
+
+
+def _find_day(state: EntryState, asked: MembershipChange, otherwise: date) -> date:
+    return state.taken[asked.since].on if asked.since in state.taken else otherwise
+
+
+def _find_birthday(state: EntryState) -> date | None:
+    born_on = state.value(BIRTH)
+    return born_on if isinstance(born_on, date) else None
+
+
+def _join(state: EntryState, on: date, by: Actor) -> None:
+    """Make the person of an entry a probationary member."""
+    entry = state.entry
+    if entry.person is None:
+        about = PersonEntry(id=uuid5(entry.pk, JOINED), name=entry.name, born_on=_find_birthday(state))
+        entry.person = register_person(entry=about, by=by)
+        entry.save(update_fields=["person"])
+    admit_person(person=entry.person, organization=entry.organization, on=on, by=by)
+
+
+def _get_person(state: EntryState, asked: MembershipChange) -> Person:
+    key: UUID | str | None = state.entry.values.get(asked.person) if asked.person else state.entry.person_id
     person: Person | None = Person.objects.filter(pk=key).first() if key else None
     if person is None:
         raise Refused(
-            _("“{entry}” names no member."), _("Correct the entry."), code="registers.no-member", entry=entry.name
+            _("“{entry}” names no member."), _("Correct the entry."), code="registers.no-member", entry=state.entry.name
         )
     return person

@@ -3,28 +3,32 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import groupby
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.actions.checks import require_checks
-from taizhang.domain.registers.actions.deadlines import issue_deadlines
 from taizhang.domain.registers.actions.entries import (
     EntryInput,
     build_entries,
+    complete_entries,
     group_by_register,
     lock_entries,
-    note_entries,
     refuse_doubles,
     refuse_entries,
 )
 from taizhang.domain.registers.actions.events import StepState, report_steps
 from taizhang.domain.registers.actions.log_writing import store_log_rows, write_log_rows
 from taizhang.domain.registers.actions.steps import follow_entries
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.closures import Reviewers
 from taizhang.domain.registers.log_changes import LogInput, RowChange
 from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.domain.registers.progress import find_last_step
+from taizhang.domain.registers.rights import Rights, not_yours
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.domain.registers.values import Place, read_values
 from taizhang.kernel.errors import Refused, _
@@ -69,18 +73,14 @@ def insert_histories(*, register: Register, entries: Sequence[EntryHistory], by:
     """
     made = build_entries(register, [each.entry for each in entries], by)
     steps = _build_all_steps([(row, each.steps, {}) for row, each in zip(made, entries, strict=True)], by)
-    last = {step.entry_id: step for step in steps}  # in the order of the steps
-    for row in made:
-        if row.pk in last:
-            row.step, row.step_on = last[row.pk].step, last[row.pk].on
+    for _key, each in groupby(steps, key=lambda step: step.entry_id):
+        if last := find_last_step(register.definition, each):
+            last.entry.step, last.entry.step_on = last.step, last.on
     refuse_doubles(register, made)
     insert_many(Entry, made)
     insert_many(StepTaken, steps)
     store_log_rows(_list_changes([(row, each.rows) for row, each in zip(made, entries, strict=True)]), by)
-    require_checks(register, made, by)
-    note_entries(made, by)
-    if steps:
-        _issue_next_deadlines(made, by)
+    complete_entries(register, made, by)
     return made
 
 
@@ -92,13 +92,16 @@ def take_over_progress(*, changes: Mapping[UUID, EntryProgress], by: Actor) -> N
     for key, step, on in StepTaken.objects.standing().filter(entry__in=found).values_list("entry_id", "step", "on"):
         taken[key][step] = on
     made = _build_all_steps([(row, changes[row.pk].steps, taken[row.pk]) for row in found], by)
+    undone = set(StepTaken.objects.filter(entry__in=found).exclude(removed_at=None).values_list("entry", "step"))
+    for each in made:
+        each.since = by.at if (each.entry_id, each.step) in undone else None
     insert_many(StepTaken, made)
     report_steps(made, StepState.TAKEN, by)
     write_log_rows(_list_changes([(row, changes[row.pk].rows) for row in found]), by)
-    for register, changed in group_by_register(found):
-        require_checks(register, changed, by)
-    stepped = {step.entry_id for step in made}
-    follow_entries([row for row in found if row.pk in stepped], by)
+    stepped = list(dict.fromkeys(step.entry for step in made))
+    for register, changed in group_by_register(stepped):
+        require_checks(register, changed, by, {step.step for step in made})
+    follow_entries(stepped, by)
     _note_steps(found, made, by)
 
 
@@ -116,17 +119,6 @@ def _list_changes(given: Sequence[tuple[Entry, Rows]]) -> list[RowChange]:
     return [RowChange(entry, log, row) for entry, logs in given for log, rows in logs.items() for row in rows]
 
 
-def _issue_next_deadlines(entries: Sequence[Entry], by: Actor) -> None:
-    """Give the steps that are still ahead their deadlines."""
-    deadlines = [
-        (state, step.code, due)
-        for state in load_states(entries, by.on)
-        for step in state.next_steps
-        if (due := state.due_on(step)) is not None
-    ]
-    issue_deadlines(deadlines, by)
-
-
 def _build_all_steps(
     given: Sequence[tuple[Entry, Mapping[str, date], Mapping[str, date]]], by: Actor
 ) -> list[StepTaken]:
@@ -138,7 +130,36 @@ def _build_all_steps(
         except Refused as refused:
             faults[entry.pk] = refused
     refuse_entries(faults)
+    _require_takers(made, by)
     return made
+
+
+def _require_takers(steps: Sequence[StepTaken], by: Actor) -> None:
+    """Refuse steps that others take, and those that an office confirms for which the importer does not act."""
+    asked = [(each, each.entry.register.definition.steps[each.step]) for each in steps]
+    asked = [(each, step) for each, step in asked if step.review or step.filled_by]
+    if not asked:
+        return
+    states = {each.entry_id: EntryState(each.entry, each.entry.register.definition, by.on) for each, _step in asked}
+    reviewers = Reviewers(states.values(), by.on)
+    offices = {each.pk: reviewers.find(states[each.entry_id], step) for each, step in asked if step.review}
+    rights, faults = Rights.of(by, {*(each.entry.organization_id for each, _step in asked), *offices.values()}), {}
+    for each, step in asked:
+        if step.review and not rights.find_office(offices[each.pk], Permission.RECORDS_REVIEW):
+            faults[each.entry_id] = not_importable(step)
+        elif step.filled_by and not step.review and not rights.may_fill(step.filled_by, each.entry.organization_id):
+            faults[each.entry_id] = not_yours(step.label, step.filled_by)
+    refuse_entries(faults)
+
+
+def not_importable(step: StepDefinition) -> Refused:
+    """Return the refusal of a step that a file cannot bring."""
+    return Refused(
+        _("“{step}” cannot be imported."),
+        _("Take it on the page of the entry, and leave this cell empty."),
+        code="registers.not-imported",
+        step=step.label,
+    )
 
 
 def _build_steps(entry: Entry, steps: Mapping[str, date], by: Actor) -> Iterator[StepTaken]:
@@ -156,10 +177,12 @@ def _build_steps(entry: Entry, steps: Mapping[str, date], by: Actor) -> Iterator
         day = steps.get(code)
         if day is None:
             continue
-        if day > by.on or (day < before and not definition.any_order):
+        in_order = not (definition.any_order or definition.steps[code].between)
+        if day > by.on or (day < before and in_order):
             raise _impossible_day(definition.steps[code], day, before, by.on)
-        before = day
-        yield StepTaken(entry=entry, step=code, place=place, on=day, confirmed=True, at=by.at, by_name=by.name)
+        before = day if in_order else before
+        who = {"at": by.at, "by_person_id": by.person_id, "by_name": by.name}
+        yield StepTaken(entry=entry, step=code, place=place, on=day, confirmed=True, **who)
 
 
 def _impossible_day(step: StepDefinition, day: date, first: date, last: date) -> Refused:

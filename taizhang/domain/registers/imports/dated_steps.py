@@ -7,10 +7,11 @@ from uuid import UUID
 from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
+from taizhang.domain.registers.actions.takeover import not_importable
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.matching import Matter, StoredEntries
 from taizhang.domain.registers.imports.reading import EntryReading
-from taizhang.domain.registers.step_definitions import NEAREST, StepDefinition
+from taizhang.domain.registers.step_definitions import FLOATING, NEAREST, StepDefinition
 from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.cells import ShownMonth
@@ -48,13 +49,9 @@ class DatedSteps:
 
     def _require_importable(self, step: StepDefinition, path: str) -> None:
         """Refuse a step that changes a membership, or that an office confirms which the importer does not reach."""
-        if step.membership or (step.review and not self._where.covers(self._find_reviewer(step, path))):
-            raise Refused(
-                _("“{step}” cannot be imported."),
-                _("Take it on the page of the entry, and leave this cell empty."),
-                code="registers.not-imported",
-                step=step.label,
-            )
+        moves = step.membership is not None and step.membership.change not in FLOATING
+        if moves or (step.review and not self._where.covers(self._find_reviewer(step, path))):
+            raise not_importable(step)
 
     def _find_reviewer(self, step: StepDefinition, path: str) -> str:
         """Return the path of the office that confirms a step."""

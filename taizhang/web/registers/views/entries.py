@@ -1,16 +1,17 @@
 """One entry: its values, its steps and its logs."""
 
+from collections.abc import Sequence
 from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import prefetch_related_objects
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.actions.confirmed import find_locked_fields
 from taizhang.domain.registers.actions.entries import (
     EntryInput,
     add_entry,
@@ -18,13 +19,15 @@ from taizhang.domain.registers.actions.entries import (
     remove_entry,
     restore_entry,
 )
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.references import find_names
+from taizhang.domain.registers.rights import Rights, not_yours
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.web.registers.forms import EntryForm, StepForm, ValuesForm
+from taizhang.web.registers.forms import EntryForm, ValuesForm
 from taizhang.web.registers.log_cards import list_logs
 from taizhang.web.registers.lookups import (
     REVIEW,
@@ -33,7 +36,7 @@ from taizhang.web.registers.lookups import (
     find_waiting_entries,
     get_entry,
     get_register,
-    log_access,
+    note_look,
     require_keepers,
 )
 from taizhang.web.registers.showing import (
@@ -44,6 +47,7 @@ from taizhang.web.registers.showing import (
     show_masked,
     show_value,
 )
+from taizhang.web.registers.step_card import StepCard
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -59,15 +63,12 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
     """Render the page of an entry; `forms` are those that were refused."""
     state = load_states([entry], request.on)[0]
     definition, account, today = state.definition, request.account, request.today
-    if definition.sensitive:
-        log_access(entry=entry, by=request.by)
+    note_look(request, [entry])
     may_write = entry.removed_at is None and policy.may(account, WRITE, entry.organization_id, on=today)
     may_write = may_write and request.on == today
     show = partial(
         show_masked if definition.sensitive else show_value, lang=request.lang, names=find_entry_names(state)
     )
-    step_form = forms.get("step") or _next_form(state, request)
-    prefetch_related_objects(state.steps, "files")
     context = {
         "entry": entry,
         "state": state,
@@ -81,8 +82,7 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
         "shown": show,
         "may_write": may_write,
         "may_review": state.waiting is not None and _may_review(request, entry),
-        "step_form": step_form if may_write else None,
-        "files": {each.step: each.files.all() for each in state.steps},
+        "steps": StepCard(request, state, may_write=may_write, refused=forms.get("step")),
         "logs": list_logs(request, state, forms),
     }
     return render_page(request, "registers/entry.html", context, status=422 if forms else 200)
@@ -94,10 +94,23 @@ def _may_review(request: PageRequest, entry: Entry) -> bool:
     return may and find_waiting_entries(request).filter(pk=entry.pk).exists()
 
 
-def _next_form(state: EntryState, request: PageRequest) -> StepForm | None:
-    """Return the form for the next step, or for one of those that are possible."""
-    following = state.next_steps
-    return StepForm(following, request.lang, initial={"on": request.today}) if following else None
+def _find_others_fields(
+    request: PageRequest, definition: RegisterDefinition, keepers: Sequence[tuple[str, str]]
+) -> dict[str, str]:
+    """Return the fields that the reader fills in for none of these organisations, and who does."""
+    fillers = [(field, field.filled_by) for field in definition.typed_fields.values() if field.filled_by]
+    if not fillers:
+        return {}
+    keys = list(Organization.objects.filter(code__in=[code for code, _name in keepers]).values_list("pk", flat=True))
+    rights = Rights.of(request.by, keys, request.account)
+    others = ((field, filler) for field, filler in fillers if not any(rights.may_fill(filler, key) for key in keys))
+    return {field.code: not_yours(field.label, filler).sentence(_) for field, filler in others}
+
+
+def _lock(request: PageRequest, entry: Entry) -> dict[str, str]:
+    """Return the fields of an entry that the reader cannot change, and why."""
+    locked = find_locked_fields(load_states([entry], request.today), request.by)[entry.pk]
+    return {code: refused.sentence(_) for code, refused in locked.items()}
 
 
 @page(WRITE, methods=("GET", "POST"))
@@ -106,7 +119,8 @@ def new_entry(request: PageRequest, code: str) -> HttpResponse:
     register = get_register(request, code)
     keepers = require_keepers(request, register.definition)
     initial = {"id": uuid7(), "opened_on": request.today, "organization": keepers[0][0]}
-    form = EntryForm(register.definition, request.lang, request.POST or None, keepers, initial=initial)
+    locked = _find_others_fields(request, register.definition, keepers)
+    form = EntryForm(register.definition, request.lang, request.POST or None, keepers, initial=initial, locked=locked)
     if request.method == "POST" and form.is_valid():
         organization = Organization.objects.get(code=form.cleaned_data["organization"])
         given = EntryInput(organization, form.values, form.cleaned_data["opened_on"], id=form.cleaned_data["id"])
@@ -131,7 +145,13 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
     initial = build_initial(
         entry, request.lang, find_names(definition.typed_fields.values(), [entry.values], request.on)
     )
-    form = ValuesForm(definition.typed_fields.values(), request.lang, request.POST or None, initial=initial)
+    form = ValuesForm(
+        definition.typed_fields.values(),
+        request.lang,
+        request.POST or None,
+        initial=initial,
+        locked=_lock(request, entry),
+    )
     if request.method == "POST" and form.is_valid():
         try:
             change_entry(entry=entry, values={code: form.values[code] for code in form.changed_data}, by=request.by)

@@ -18,6 +18,7 @@ from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Regis
 from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.stored_forms import cast_readable
 from taizhang.kernel.trees import ROOT
+from taizhang.web.registers.arrivals import find_arrivals
 from taizhang.web.registers.lists import NOT_BEGUN, build_filter, build_listing, keep_light
 from taizhang.web.registers.lookups import (
     IMPORT,
@@ -52,6 +53,7 @@ def register_list(request: PageRequest) -> HttpResponse:
         "registers": [(each, counts.get(each.code, 0)) for each in registers if not _is_gone(each)],
         "closed": () if policy.may(request.account, REVEAL, on=request.today) else find_sealed_versions(),
         "may_publish": policy.may(request.account, PUBLISH, on=request.today),
+        "arrivals": find_arrivals(request),
         "lang": request.lang,
     }
     return render_page(request, "registers/registers.html", context)

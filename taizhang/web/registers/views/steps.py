@@ -8,10 +8,11 @@ from django.utils.translation import gettext as _
 
 from taizhang.domain.records.evidence import served
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
-from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.remarks import list_remarks
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.errors import _ as mark
-from taizhang.web.registers.forms import StepForm
+from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import (
     REVIEW,
     VIEW,
@@ -20,7 +21,9 @@ from taizhang.web.registers.lookups import (
     get_entry,
     get_step,
     get_waiting_step,
+    note_look,
 )
+from taizhang.web.registers.step_card import build_step_form
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import file_response, see_other, show_message
@@ -35,7 +38,14 @@ def waiting_steps(request: PageRequest) -> HttpResponse:
     rows = [each for each in find_waiting_entries(request)[:MOST_WAITING] if each.register.readable]
     waiting = [each for each in load_states(rows, request.today) if each.waiting]
     states = sorted(waiting, key=lambda each: each.waiting.at if each.waiting else request.by.at)
-    return render_page(request, "registers/waiting.html", {"states": states, "lang": request.lang})
+    note_look(request, [each.entry for each in states])
+    marked = {state.entry.pk for state in states if _has_remarks(state)}
+    context = {"states": states, "marked": marked, "rows": find_waiting_rows(request), "lang": request.lang}
+    return render_page(request, "registers/waiting.html", context)
+
+
+def _has_remarks(state: EntryState) -> bool:
+    return any(list_remarks(state, taken) for taken in state.steps if taken.step in state.definition.steps)
 
 
 @page(WRITE, methods=("POST",))
@@ -46,8 +56,8 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
     asked = steps.get(request.POST.get("step", ""))
     if asked is None:
         raise Refused(mark("This step cannot be taken now."), mark("Open the entry again."), code="registers.step")
-    possible = load_states([entry], request.today)[0].next_steps
-    form = StepForm(possible if asked in possible else [asked], request.lang, request.POST, files=request.FILES)
+    expected = [step for step in load_states([entry], request.today)[0].next_steps if step.expected]
+    form = build_step_form(expected if asked in expected else [asked], request.lang, request.POST, files=request.FILES)
     if form.is_valid():
         given = form.cleaned_data
         files = [each for each in given["papers"] if each]
@@ -59,7 +69,7 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
             add_refusal(form, refused)
         else:
             label = asked.label.words(request.lang)
-            said = _("“%(step)s” is done.") if taken.confirmed else _("“%(step)s” is waiting for the office above.")
+            said = _("“%(step)s” is done.") if taken.confirmed else _("“%(step)s” is waiting for confirmation.")
             show_message(request, said % {"step": label})
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, step=form)

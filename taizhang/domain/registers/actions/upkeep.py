@@ -1,0 +1,49 @@
+"""Let registers follow what changed elsewhere: the holidays, and who floats by the list of members."""
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.registers.actions.deadlines import follow_deadlines
+from taizhang.domain.registers.actions.entries import EntryInput
+from taizhang.domain.registers.actions.floating import find_step
+from taizhang.domain.registers.actions.takeover import EntryHistory, insert_histories
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
+from taizhang.domain.registers.step_definitions import Change, StepDefinition
+
+
+@action
+def follow_registers(*, by: Actor) -> None:
+    """Bring every register up to date; it is safe to repeat."""
+    for register in Register.objects.on(by.on):
+        definition = register.readable
+        if definition is None:
+            continue
+        if any(step.within and step.within.working_days for step in definition.steps.values()):
+            follow_deadlines(load_states(list(_find_open(register)), by.on), by)
+        if left := find_step(definition, Change.LEAVES):
+            _add_floating(register, left, by)
+
+
+def _find_open(register: Register) -> EntryQuerySet:
+    closing = [step.code for step in register.definition.steps.values() if step.closes]
+    return Entry.objects.of(register.code).standing().exclude(step__in=closing).select_related("register")
+
+
+def _add_floating(register: Register, left: StepDefinition, by: Actor) -> None:
+    """Add the floating members who have no open entry, where the definition asks for nothing else."""
+    definition = register.definition
+    place = left.membership.to if left.membership else ""
+    if any(field.required for code, field in definition.typed_fields.items() if code != definition.key):
+        return
+    keepers = Placement.objects.on(by.on).filter(kind__in=definition.kept_by).values("organization")
+    floating = Membership.objects.on(by.on).filter(person__floating_since__isnull=False, organization__in=keepers)
+    histories = []
+    for row in floating.exclude(person__in=_find_open(register).values("person")).select_related(
+        "person", "organization"
+    ):
+        where = {place: row.person.floating_to} if place and row.person.floating_to else {}
+        entry = EntryInput(row.organization, {definition.key: str(row.person_id), **where}, row.person.floating_since)
+        histories.append(EntryHistory(entry, {left.code: row.person.floating_since}))
+    if histories:
+        insert_histories(register=register, entries=histories, by=by)

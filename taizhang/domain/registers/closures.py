@@ -1,0 +1,144 @@
+"""What the steps that an office confirms rest on, and for whom that is closed."""
+
+from collections.abc import Collection, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.names import REVIEWING, not_standing, reviewers_of
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.step_definitions import NEAREST, Change, StepDefinition
+from taizhang.kernel import trees
+from taizhang.kernel.errors import Refused, _
+
+
+@dataclass(frozen=True, slots=True)
+class Closure:
+    """A step that an office has confirmed or is asked to, with the fields and logs that it rests on."""
+
+    taken: StepTaken
+    step: StepDefinition
+    basis: frozenset[str]
+    office_id: UUID
+    office_name: str
+    office_path: str
+
+    @property
+    def was_confirmed(self) -> bool:
+        """Whether it counts, or did until a correction."""
+        return self.taken.confirmed or self.taken.reopens_id is not None
+
+    @property
+    def settled(self) -> bool:
+        """Whether it moves a member: nobody corrects who and where to, the step is undone instead."""
+        return self.step.membership is not None and self.step.membership.change is Change.MOVES
+
+    def refusal(self, what: object) -> Refused:
+        """Return the refusal of a change by somebody below the office."""
+        values = {"what": what, "step": self.step.label, "office": self.office_name}
+        if self.was_confirmed and self.settled:
+            rule = _("“{what}” is closed: {office} confirmed “{step}” on this basis.")
+            return Refused(rule, _("They must undo that step first."), code="registers.closed", **values)
+        if self.was_confirmed:
+            rule = _("“{what}” is closed: {office} confirmed “{step}” on this basis.")
+            return Refused(rule, _("Ask {office} to correct it."), code="registers.closed", **values)
+        rule = _("“{what}” is closed while “{step}” is waiting for {office}.")
+        return Refused(
+            rule, _("Undo that step first, and take it again afterwards."), code="registers.closed", **values
+        )
+
+
+def find_basis(definition: RegisterDefinition, step: StepDefinition) -> frozenset[str]:
+    """Return the fields and logs that must be filled in for a step and those before it, or that their conditions read.
+
+    The name of an entry is among them only where it says who is meant.
+    """
+    steps = _list_steps_up_to(definition, step)
+    codes = {each.code for each in steps}
+    fields = definition.typed_fields
+    found = {code for code, each in fields.items() if each.required or each.required_from in codes}
+    if not (definition.of_person or any(each.membership for each in definition.steps.values())):
+        found.discard(definition.key)
+    for each in steps:
+        found |= {*each.rests_on, *(definition.sources_of(each.requires) if each.requires else ())}
+        found |= {each.membership.person, each.membership.to} if each.membership else set()
+    for code in found & definition.fields.keys():
+        found |= definition.sources_of(formula) if (formula := definition.fields[code].formula) else set()
+    return frozenset(found & {*fields, *definition.logs})
+
+
+def _list_steps_up_to(definition: RegisterDefinition, step: StepDefinition) -> list[StepDefinition]:
+    if definition.any_order:
+        return [step]
+    last = definition.order.index(step.between[0] if step.between else step.code)
+    return [*(each for each in list(definition.steps.values())[: last + 1] if not each.between), step]
+
+
+def find_closures(states: Sequence[EntryState], on: date) -> dict[UUID, list[Closure]]:
+    """Return the closures of entries, the deciding one first: of the highest office, and there the latest."""
+    reviewed = [
+        (state, taken, step)
+        for state in states
+        for taken in state.steps
+        if (step := state.definition.steps.get(taken.step)) and (step.review or taken.confirmed_for_id)
+    ]
+    if not reviewed:
+        return {}
+    reviewers = Reviewers([state for state, _taken, _step in reviewed], on)
+    offices = [taken.confirmed_for_id or reviewers.find(state, step) for state, taken, step in reviewed]
+    places = Placement.objects.filter(organization__in=set(offices), starts_on__lte=on).order_by("starts_on")
+    named = {key: (name, path) for key, name, path in places.values_list("organization_id", "short_name", "path")}
+    found: dict[UUID, list[Closure]] = {}
+    for (state, taken, step), office in zip(reviewed, offices, strict=True):
+        closure = Closure(taken, step, find_basis(state.definition, step), office, *named[office])
+        found.setdefault(state.entry.pk, []).append(closure)
+    return {key: sorted(each, key=_rank) for key, each in found.items()}
+
+
+def _rank(closure: Closure) -> tuple[bool, int, int]:
+    return not closure.was_confirmed, trees.depth(closure.office_path), -closure.taken.place
+
+
+def list_offices(closures: Mapping[UUID, Iterable[Closure]]) -> set[UUID]:
+    """Return the offices behind closures."""
+    return {closure.office_id for each in closures.values() for closure in each}
+
+
+class Reviewers:
+    """Who confirms the steps of some entries on a day; the queries do not grow with their number."""
+
+    def __init__(self, states: Collection[EntryState], on: date) -> None:
+        self._organizations, self._on = {state.entry.organization_id for state in states}, on
+        self._by_kind: dict[str, Mapping[UUID, UUID]] = {}
+        self._receivers: dict[str, UUID] = {}
+        codes = {find_receiver(state, step) for state in states for step in state.definition.steps.values()} - {""}
+        if codes:
+            self._receivers = dict(Organization.objects.filter(code__in=codes).values_list("code", "pk"))
+
+    def find(self, state: EntryState, step: StepDefinition) -> UUID:
+        """Return the organisation that receives a member, else the office above."""
+        if receiver := self._receivers.get(find_receiver(state, step)):
+            return receiver
+        if step.review not in self._by_kind:
+            kinds = REVIEWING if step.review == NEAREST else (step.review,)
+            self._by_kind[step.review] = reviewers_of(self._organizations, self._on, kinds)
+        return self._by_kind[step.review].get(state.entry.organization_id) or self._find_top(state)
+
+    def _find_top(self, state: EntryState) -> UUID:
+        """Return the top of the tree in which an organisation stood last."""
+        places = Placement.objects.filter(starts_on__lte=self._on).order_by("-starts_on")
+        last = places.filter(organization=state.entry.organization_id).values_list("path", flat=True).first()
+        top = places.filter(path=(*trees.above(last), last)[0]).first() if last else None
+        if top is None:
+            raise not_standing(state.entry.organization_id, self._on)
+        key: UUID = top.organization_id
+        return key
+
+
+def find_receiver(state: EntryState, step: StepDefinition) -> str:
+    """Return the code of the organisation to which a step moves a member, if it does."""
+    moves = step.membership is not None and step.membership.change is Change.MOVES
+    return str(state.entry.values.get(step.membership.to) or "") if moves and step.membership else ""

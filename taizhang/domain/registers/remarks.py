@@ -1,0 +1,30 @@
+"""What a reviewer should know of the day of a step: entered long afterwards, overdue, or early."""
+
+from datetime import date, timedelta
+
+from django.utils import timezone
+
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.progress import find_end
+from taizhang.kernel.errors import Refused, _
+
+LONG_PAST = timedelta(days=30)
+
+
+def find_day_of_entry(taken: StepTaken) -> date | None:
+    """Return the day on which a step was entered, if its own day was long past by then."""
+    entered_on = timezone.localtime(taken.at).date()
+    return entered_on if entered_on - taken.on > LONG_PAST else None
+
+
+def list_remarks(state: EntryState, taken: StepTaken) -> list[Refused]:
+    """Return what is unusual about the day of a step, as sentences; none of it blocks."""
+    step, found = state.definition.steps[taken.step], []
+    if entered_on := find_day_of_entry(taken):
+        found.append(Refused(_("Entered afterwards, on {day}."), day=entered_on))
+    if (due := state.due_on(step)) and taken.on > due:
+        found.append(Refused(_("It was due by {day}."), day=due))
+    if (first := find_end(state, step.earliest)) and taken.on < first:
+        found.append(Refused(_("It was not expected before {day}."), day=first))
+    return found

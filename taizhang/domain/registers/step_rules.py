@@ -1,0 +1,161 @@
+"""When a step cannot be taken, confirmed or undone, and why."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.closures import find_basis, find_closures, find_receiver, list_offices
+from taizhang.domain.registers.formula_words import FormulaWords
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.progress import find_end, find_undoable
+from taizhang.domain.registers.rights import Rights
+from taizhang.domain.registers.step_definitions import Interval, StepDefinition
+from taizhang.domain.registers.values import missing, missing_from
+from taizhang.kernel.errors import Refused, _
+
+
+def require_possible(state: EntryState, step: str) -> StepDefinition:
+    """Return the definition of a step that can be taken now; no step is skipped."""
+    possible = state.next_steps
+    found = next((each for each in possible if each.code == step), None)
+    if found is not None:
+        return found
+    if state.waiting is not None:
+        label = state.definition.steps[state.waiting.step].label
+        raise Refused(
+            _("“{step}” is waiting for confirmation by the office above."),
+            _("Continue when it has been confirmed."),
+            code="registers.waiting",
+            step=label,
+        )
+    raise Refused(
+        _("This step cannot be taken now."),
+        _("Possible now: {known}.") if possible else _("Nothing is left to do here."),
+        code="registers.step",
+        known=[each.label for each in possible],
+    )
+
+
+def require_day(state: EntryState, step: StepDefinition, on: date) -> None:
+    """Refuse a day in the future, before the last step, or outside the days that block."""
+    last = max((each.on for each in state.taken.values()), default=date.min)
+    if on > state.on or (on < last and not state.definition.any_order):
+        raise Refused(
+            _("“{step}” cannot have been on {day}."),
+            _("Enter a day from {first} to {last}.") if last > date.min else _("Enter a day up to {last}."),
+            code="registers.day",
+            step=step.label,
+            day=on,
+            first=last,
+            last=state.on,
+        )
+    first, final = find_end(state, step.earliest), find_end(state, step.latest)
+    if step.earliest and step.earliest.blocks and first and on < first:
+        rule = _("“{step}” is possible from {first} at the earliest, counted from “{after}” on {day}.")
+        values = _name_time(state, step, step.earliest)
+        raise Refused(rule, _("Wait until then."), code="registers.early", first=first, **values)
+    if step.latest and final and on > final:
+        rule = _("“{step}” was possible until {last}, counted from “{after}” on {day}.")
+        values = _name_time(state, step, step.latest)
+        raise Refused(rule, _("“{after}” must be done again first."), code="registers.late", last=final, **values)
+
+
+def _name_time(state: EntryState, step: StepDefinition, interval: Interval) -> dict[str, Any]:
+    after = state.definition.steps[interval.after]
+    return {"step": step.label, "after": after.label, "day": state.taken[after.code].on}
+
+
+def require_values(state: EntryState, step: StepDefinition) -> None:
+    """Refuse a step while a value that it needs is missing, or its condition does not hold."""
+    after = frozenset({*state.taken, step.code})
+    empty = missing_from(state.definition.typed_fields.values(), state.entry.values, after)
+    if empty:
+        raise missing(empty[0])
+    if step.requires is not None and not step.requires.holds(state):
+        raise Refused(
+            _("“{step}” is not possible yet. It needs that {condition}."),
+            _("Complete the values and the logs first."),
+            code="registers.requires",
+            step=step.label,
+            condition=FormulaWords(step.requires, state),
+        )
+
+
+def require_papers(step: StepDefinition, given: bool) -> None:
+    """Refuse a step without its papers: as files, or as a note on where they are kept."""
+    if step.needs_papers and not given:
+        raise Refused(
+            _("“{step}” needs its papers: {papers}."),
+            _("Attach them, or write in the note which paper it is and where it is kept."),
+            code="registers.papers",
+            step=step.label,
+            papers=list(step.evidence) or [step.label],
+        )
+
+
+def require_office(state: EntryState, step: StepDefinition, reviewer_id: UUID, by: Actor) -> UUID:
+    """Return the office for which somebody confirms or returns a step: the one asked, or one above it."""
+    permission = Permission.PEOPLE_EDIT if find_receiver(state, step) else Permission.RECORDS_REVIEW
+    office_id = Rights.of(by, [reviewer_id]).find_office(reviewer_id, permission)
+    if office_id is None:
+        raise Refused(
+            _("Another office confirms this step."),
+            _("The review queue shows what is waiting for you."),
+            code="registers.reviewer",
+        )
+    return office_id
+
+
+def require_second_person(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Refuse whoever entered a value on which a step rests, and which nobody has confirmed since."""
+    authors = find_authors(state, taken)
+    if by.person_id is not None and (own := [code for code, author in authors.items() if author == by.person_id]):
+        raise Refused(
+            _("You entered {fields} yourself, so you cannot confirm “{step}”."),
+            _("Another reviewer in the office must do this."),
+            code="reviews.own",
+            fields=[state.definition.fields[code].label for code in own],
+            step=state.definition.steps[taken.step].label,
+        )
+
+
+def find_authors(state: EntryState, taken: StepTaken) -> dict[str, UUID | None]:
+    """Return who last entered each value that the confirmation of a step is the first to cover."""
+    definition, entry = state.definition, state.entry
+    corrections = entry.corrections.all()
+    fields = find_basis(definition, definition.steps[taken.step]) & definition.fields.keys()
+    authors: dict[str, UUID | None] = {}
+    if taken.reopens_id:
+        corrections = corrections.filter(at__gte=taken.since)
+    else:
+        confirmed = (step for code, step in definition.steps.items() if step.review and code in state.taken)
+        fields = fields.difference(*(find_basis(definition, step) for step in confirmed))
+        authors = dict.fromkeys(fields & entry.values.keys(), entry.added_by_person_id)
+    for changed, person_id in corrections.values_list("fields", "by_person_id"):
+        authors |= dict.fromkeys(fields.intersection(changed), person_id)
+    return {code: authors[code] for code in definition.fields if code in authors}
+
+
+def require_undoable(state: EntryState, taken: StepTaken, by: Actor) -> None:
+    """Refuse to undo a step before the last, a confirmed one below its office, and any by those who do not take it."""
+    if taken not in find_undoable(state):
+        raise Refused(
+            _("Only the last step can be undone."), _("Undo the later ones first."), code="registers.last-step"
+        )
+    step, organization_id = state.definition.steps[taken.step], state.entry.organization_id
+    closures = find_closures([state], by.on)
+    rights = Rights.of(by, {organization_id, *list_offices(closures)})
+    closure = next((each for each in closures.get(state.entry.pk, ()) if each.taken == taken), None)
+    if closure is None or not closure.was_confirmed:
+        rights.require(step.filled_by, organization_id, step.label)
+    elif not rights.acts_for(closure.office_id):
+        raise Refused(
+            _("{office} confirmed “{step}”, and only they can undo it."),
+            _("Ask {office} to correct it."),
+            code="registers.confirmed",
+            office=closure.office_name,
+            step=step.label,
+        )

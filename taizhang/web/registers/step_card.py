@@ -1,0 +1,120 @@
+"""The steps of an entry as its page shows them: what is done, what the reader can do, what a reviewer must know."""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.db.models import prefetch_related_objects
+from django.utils.translation import gettext as _
+
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.closures import Closure, find_closures, list_offices
+from taizhang.domain.registers.field_definitions import FieldDefinition
+from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.progress import find_steps_ahead, find_undoable
+from taizhang.domain.registers.remarks import list_remarks
+from taizhang.domain.registers.rights import Rights, not_yours
+from taizhang.domain.registers.step_definitions import StepDefinition
+from taizhang.web.registers.forms import StepForm
+from taizhang.web.ui.pages import PageRequest
+
+Show = Callable[[FieldDefinition, Any], Any]
+
+
+@dataclass(frozen=True, slots=True)
+class StepLine:
+    """A step with its state, as the list of duties names them."""
+
+    step: StepDefinition
+    taken: StepTaken | None
+    state: str
+    due_on: date | None
+    remarks: list[str]
+
+
+class StepCard:
+    """The steps of an entry for one reader."""
+
+    def __init__(self, request: PageRequest, state: EntryState, *, may_write: bool, refused: StepForm | None) -> None:
+        self._request, self._state, self._may_write, self._refused = request, state, may_write, refused
+        self._closures, self._rights = list[Closure](), Rights(operator=True)
+        definition, entry = state.definition, state.entry
+        prefetch_related_objects(state.steps, "files")
+        if may_write and (definition.is_guarded or any(step.filled_by for step in definition.steps.values())):
+            closures = find_closures([state], request.today)
+            self._closures = closures.get(entry.pk, [])
+            self._rights = Rights.of(request.by, {entry.organization_id, *list_offices(closures)}, request.account)
+
+    def list_lines(self) -> list[StepLine]:
+        """Return the steps that were taken, and those of the order that are ahead."""
+        state = self._state
+        standing, ahead = {each.step: each for each in state.steps}, find_steps_ahead(state)
+        steps = state.definition.steps.values()
+        shown = [step for step in steps if step.code in standing or (step in ahead and not step.between)]
+        return [self._build_line(step, standing.get(step.code)) for step in shown]
+
+    def _build_line(self, step: StepDefinition, taken: StepTaken | None) -> StepLine:
+        due = self._state.due_on(step)
+        if taken is not None:
+            remarks = [each.sentence(_) for each in list_remarks(self._state, taken)]
+            return StepLine(step, taken, "done" if taken.confirmed else "submitted", due, remarks)
+        is_next = step.expected and step in self._state.next_steps
+        return StepLine(
+            step, None, "overdue" if due and due < self._state.on else "soon" if is_next else "open", due, []
+        )
+
+    def list_forms(self) -> list[StepForm]:
+        """Return one form for the expected steps that the reader can take, and one for each other."""
+        possible = [step for step in self._state.next_steps if self._may_write and self._may_take(step)]
+        expected = [step for step in possible if step.expected]
+        groups = [*([expected] if expected else []), *([step] for step in possible if not step.expected)]
+        forms = [self._build_form(steps) for steps in groups]
+        return forms if self._refused is None or self._refused in forms else [self._refused, *forms]
+
+    def _build_form(self, steps: list[StepDefinition]) -> StepForm:
+        if self._refused is not None and list(self._refused.steps) == steps:
+            return self._refused
+        return build_step_form(steps, self._request.lang, initial={"on": self._request.today})
+
+    def _may_take(self, step: StepDefinition) -> bool:
+        return self._rights.may_fill(step.filled_by, self._state.entry.organization_id)
+
+    def list_others(self) -> list[str]:
+        """Say who takes the expected steps that the reader cannot."""
+        steps = [step for step in self._state.next_steps if step.expected and not self._may_take(step)]
+        return [not_yours(step.label, step.filled_by).sentence(_) for step in steps if step.filled_by]
+
+    def list_undoable(self) -> list[StepTaken]:
+        """Return the steps that the reader can undo."""
+        return [taken for taken in find_undoable(self._state) if self._may_write and self._may_undo(taken)]
+
+    def _may_undo(self, taken: StepTaken) -> bool:
+        closure = next((each for each in self._closures if each.taken == taken and each.was_confirmed), None)
+        step = self._state.definition.steps[taken.step]
+        return self._rights.acts_for(closure.office_id) if closure else self._may_take(step)
+
+    @property
+    def may_remove(self) -> bool:
+        """Whether the reader can take the entry out."""
+        confirmed = (each for each in self._closures if each.was_confirmed)
+        return self._may_write and all(self._rights.acts_for(each.office_id) for each in confirmed)
+
+    def find_returned(self) -> StepTaken | None:
+        """Return the next step, if it was sent back or undone: its reason is what there is to do."""
+        codes = [step.code for step in self._state.next_steps if step.review]
+        earlier = self._state.entry.steps_taken.filter(step__in=codes, removed_at__isnull=False)
+        return earlier.order_by("removed_at", "id").last() if codes and self._may_write else None
+
+    def list_corrections(self, show: Show) -> list[tuple[FieldDefinition, Any, Any]]:
+        """Return the values that were corrected since a step was reopened, before and now."""
+        waiting, entry = self._state.waiting, self._state.entry
+        first = entry.corrections.filter(at__gte=waiting.since).first() if waiting and waiting.reopens_id else None
+        fields = self._state.definition.typed_fields.items() if first else ()
+        pairs = ((field, first.before.get(code), entry.values.get(code)) for code, field in fields if first)
+        return [(field, show(field, before), show(field, now)) for field, before, now in pairs if before != now]
+
+
+def build_step_form(steps: list[StepDefinition], lang: str, data: Any = None, **options: Any) -> StepForm:
+    """Return the form of steps; that of one which may never come has identifiers of its own, beside the others."""
+    return StepForm(steps, lang, data, auto_id="id_%s" if steps[0].expected else f"id_{steps[0].code}_%s", **options)

@@ -1,0 +1,110 @@
+"""Deadlines of steps as duties: from a field, in working days, and with the entry whatever becomes of it."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.calendar import seed_calendar
+from taizhang.domain.registers.actions.entries import change_entry, remove_entry, restore_entry
+from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step
+from taizhang.domain.registers.actions.upkeep import follow_registers
+from taizhang.domain.registers.remarks import list_remarks
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.errors import Refused
+from tests.domain.registers.test_entries import at, state
+from tests.factories.orgs import DAY, SEED, street
+from tests.factories.registers import entry, register, step_taken
+
+pytestmark = pytest.mark.django_db
+JULY = date(2018, 7, 2)
+PROBLEMS = """
+register: problems
+version: 1
+title: {zh: 问题整改}
+basis: {document: 整改办法}
+valid: {from: 2018-01-01, to: 2018-12-31}
+of: organization
+kept_by: [street]
+key: name
+fields:
+  name: {type: text, required: true, label: {zh: 问题}}
+  deadline: {type: day, label: {zh: 整改时限}}
+steps:
+  found: {label: {zh: 发现}}
+  answered:
+    label: {zh: 答复}
+    within: {after: found, working_days: 5}
+    earliest: {after: found, days: 2, blocks: false}
+  mended: {label: {zh: 整改}, due: deadline, review: true, closes: true, latest: {after: found, months: 6}}
+  dropped: {label: {zh: 不属实}, between: [found], closes: true}
+"""
+
+
+def problem(**values):
+    return entry(register(text=PROBLEMS), street(), date(2018, 1, 2), name="路灯不亮", **values)
+
+
+def owed():
+    return list(Duty.objects.unfinished().values_list("title", "due_on"))
+
+
+def test_the_day_in_the_row_is_a_duty_that_follows_name_and_day_and_ends_with_the_entry():
+    found = problem(deadline="2018-06-30")
+    assert owed() == [("路灯不亮 · 整改", date(2018, 6, 30))]
+    change_entry(entry=found, values={"name": "楼道灯不亮", "deadline": "2018-07-15"}, by=SEED)
+    assert owed() == [("楼道灯不亮 · 整改", date(2018, 7, 15))]
+    change_entry(entry=found, values={"deadline": ""}, by=SEED)
+    assert owed() == []
+    change_entry(entry=found, values={"deadline": "2017-12-01"}, by=SEED)
+    assert owed() == [("楼道灯不亮 · 整改", date(2017, 12, 1))]
+    remove_entry(entry=found, because="重复", by=SEED)
+    assert owed() == []
+    restore_entry(entry=found, by=SEED)
+    step_taken(found, "found")
+    assert len(owed()) == 2
+    step_taken(found, "dropped")
+    assert (owed(), state(found).entry.step) == ([], "dropped")
+
+
+def test_working_days_count_as_the_holidays_have_them_also_when_these_come_later():
+    step_taken(problem(), "found", date(2018, 4, 3))
+    assert owed() == [("路灯不亮 · 答复", date(2018, 4, 10))]
+    seed_calendar(first_year=2018, last_year=2018, by=SEED)  # 5 to 7 April are free, Sunday the 8th is worked
+    follow_registers(by=SEED)
+    assert owed() == [("路灯不亮 · 答复", date(2018, 4, 11))]
+
+
+def test_what_waits_for_the_office_above_is_not_overdue():
+    found = problem(deadline="2018-06-10")
+    for step in ("found", "answered"):
+        step_taken(found, step)
+    assert Duty.objects.overdue(JULY).count() == 1
+    return_step(step=step_taken(found, "mended"), because="仍然不亮", by=SEED)
+    assert Duty.objects.overdue(JULY).count() == 1
+    waiting = step_taken(found, "mended")
+    assert (Duty.objects.overdue(JULY).count(), len(owed())) == (0, 1)
+    confirm_step(step=waiting, by=at(JULY))
+    assert owed() == []
+
+
+def test_a_removed_entry_waits_for_nobody():
+    found = problem()
+    for step in ("found", "answered", "mended"):
+        step_taken(found, step)
+    remove_entry(entry=found, because="重复", by=SEED)
+    assert not Submission.objects.waiting().exists()
+
+
+def test_days_block_where_the_definition_says_so_and_are_marked_where_it_does_not():
+    found = problem(deadline="2018-02-01")
+    step_taken(found, "found", date(2018, 1, 2))
+    early = take_step(entry=found, step="answered", on=date(2018, 1, 3), by=at(date(2018, 1, 3)))
+    with pytest.raises(Refused, match="was possible until July 2, 2018"):
+        take_step(entry=found, step="mended", on=date(2018, 7, 3), by=at(date(2018, 7, 3)))
+    late = step_taken(found, "mended", date(2018, 3, 1))
+    assert [str(each) for each in list_remarks(state(found), early)] == ["It was not expected before January 4, 2018."]
+    assert [str(each) for each in list_remarks(state(found), late)] == [
+        f"Entered afterwards, on May {DAY.day}, 2018.",
+        "It was due by February 1, 2018.",
+    ]
