@@ -5,6 +5,7 @@ from importlib import import_module
 from pathlib import Path
 from typing import Any
 
+from django.conf import settings
 from django.http import HttpRequest, HttpResponse
 from django.utils.module_loading import autodiscover_modules
 from django.utils.translation import gettext
@@ -113,7 +114,7 @@ OF_CHANGES = (409, 411, 413, 415)
 OF_VERSIONS = (412, 428)
 SECURITY = {
     "key": {"type": "http", "scheme": "bearer", "description": "A key made on the page of one's keys"},
-    "session": {"type": "apiKey", "in": "cookie", "name": "sessionid"},
+    "session": {"type": "apiKey", "in": "cookie", "name": settings.SESSION_COOKIE_NAME},
 }
 JSON = "application/json"
 SCHEMAS = "#/components/schemas/"

@@ -37,6 +37,9 @@ from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, redir
 EARLIEST = date(1921, 7, 1)
 AHEAD = timedelta(days=366)
 READING_METHODS = ("GET", "HEAD")  # nothing is ever changed as of another day
+# Nearly every page names members, and offices share computers: a browser keeps only these.
+STORABLE_PATHS = ("/organizations/", "/wall/", "/me/filters/")
+ABOUT_PEOPLE = (Permission.PEOPLE_VIEW, Permission.PEOPLE_EDIT, Permission.PEOPLE_REVEAL, Permission.RECORDS_VIEW)
 
 
 @dataclass(frozen=True, slots=True)
@@ -153,7 +156,11 @@ def limit_caching(request: HttpRequest, response: HttpResponseBase) -> None:
     """Let a browser ask before it shows an answer again, and keep none with personal details."""
     if getattr(request, "no_store", False):
         response.headers["Cache-Control"] = "no-store"
-    response.headers.setdefault("Cache-Control", "private, no-cache")
+    if request.path.startswith("/api/"):
+        is_storable = getattr(request, "permission", None) not in ABOUT_PEOPLE
+    else:
+        is_storable = request.path in STORABLE_PATHS
+    response.headers.setdefault("Cache-Control", "private, no-cache" if is_storable else "no-store")
 
 
 def _deny_access(request: HttpRequest, gate: Gate) -> HttpResponseBase | None:
