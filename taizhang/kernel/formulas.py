@@ -1,33 +1,47 @@
 """Read formulas over the values of one thing, such as `total(progress.actual) / investment`, and calculate them.
 
-A formula is a small, safe part of Python's expressions. What it may name and call is given by the caller. A value that
-is not known makes the whole formula unknown, unless it is an empty amount of a sum; a comparison with it does not hold.
+A formula is a small, safe part of Python's expressions. What it may name and call is given by the caller.
 """
 
 from __future__ import annotations
 
 import ast
-import difflib
-import operator
-from collections.abc import Callable, Collection, Mapping
-from dataclasses import dataclass, field
+from collections.abc import Callable, Collection, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
-from typing import Any, Protocol, TypeAlias
+from functools import cached_property
+from typing import Any
 
-from taizhang.kernel.conditions import DEEPEST, LONGEST, parse_expression
+from taizhang.kernel import formula_text
+from taizhang.kernel.conditions import LONGEST
 from taizhang.kernel.errors import Refused, Word, _
+from taizhang.kernel.formula_text import ALLOWED, IF, FormulaText
+from taizhang.kernel.terms import CALL, LITERAL, NAME, Scope, Term, Value
 
-Value: TypeAlias = Decimal | str | bool | date
-NUMBER, TEXT, FLAG, DAY = Decimal, str, bool, date
+NUMBER, TEXT, FLAG, DAY, SEVERAL = Decimal, str, bool, date, list
+DEEPEST = 40  # each further summand is a level
+TYPES = {NUMBER: _("a number"), TEXT: _("some text"), FLAG: _("yes or no"), DAY: _("a day"), SEVERAL: _("a list")}
+ARITHMETIC: Mapping[type[ast.AST], str] = {ast.Add: "+", ast.Sub: "-", ast.Mult: "*", ast.Div: "/"}
+COMPARISONS: Mapping[type[ast.AST], str] = {
+    ast.Lt: "<",
+    ast.LtE: "<=",
+    ast.Gt: ">",
+    ast.GtE: ">=",
+    ast.Eq: "==",
+    ast.NotEq: "!=",
+}
+BUILT_IN = ("min", "max", "days", "years", "contains", "if")
+OF_SPREADSHEETS = {"sum": "total", "isblank": "empty", "len": "count", "datedif": "days", "now": "today"}
 
 
 @dataclass(frozen=True, slots=True)
 class Variable:
-    """Something that a formula may name: the type of its value, and its codes where it has a list of them."""
+    """Something that a formula may name: the type of its value, its codes where it has some, and its label."""
 
     kind: type
     codes: Collection[str] = ()
+    label: str = ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +49,7 @@ class Function:
     """Something that a formula may call.
 
     With `names`, one of these stands in the brackets (`done(signed)`), and whole numbers for the `options` behind it
-    (`late(days=30)`); otherwise numbers and codes do.
+    (`late(days=30)`); otherwise numbers and codes do. One that takes nothing needs no brackets (`today`).
     """
 
     kind: type
@@ -43,44 +57,23 @@ class Function:
     options: Collection[str] = ()
 
 
-class Scope(Protocol):
-    """The thing whose values a formula reads."""
-
-    def value(self, name: str) -> Value | None:
-        """Return a value, None when it is not known."""
-
-    def value_in_sum(self, name: str) -> Value | None:
-        """Return a value that is added or subtracted: an empty amount counts as nought, as spreadsheets count it."""
-
-    def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
-        """Return what a function gives."""
-
-
-Calculate = Callable[[Scope], Value | None]
-
-
-@dataclass(frozen=True, slots=True)
-class _Part:
-    """A part of a formula: the type of its value, how to calculate it, and its codes."""
-
-    kind: type
-    of: Calculate
-    codes: Collection[str] = ()
-
-
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True)
 class Formula:
-    """A formula that was read, and the names that it uses."""
+    """A formula that was read."""
 
     text: str
-    kind: type
-    names: frozenset[str]
-    tree: ast.expr = field(repr=False, compare=False)
-    _of: Calculate = field(repr=False, compare=False)
+    term: Term = field(repr=False, compare=False)
 
     @classmethod
-    def parse(cls, text: str, names: Mapping[str, Variable], functions: Mapping[str, Function], kind: type) -> Formula:
-        """Read a formula that gives a value of a type; refuse, with the column, whatever it may not contain."""
+    def parse(
+        cls,
+        text: str,
+        names: Mapping[str, Variable],
+        functions: Mapping[str, Function],
+        kind: type,
+        codes: Collection[str] = (),
+    ) -> Formula:
+        """Read a formula that gives a value of a type, or one of some codes; refuse a mistake with its column."""
         text = text.strip()
         if len(text) > LONGEST:
             raise Refused(
@@ -90,268 +83,248 @@ class Formula:
                 limit=LONGEST,
                 length=len(text),
             )
-        reader = _Reader(text, names, functions)
-        tree = parse_expression(text)
-        part = reader.read(tree, 1)
-        if part.kind is not kind:
+        source = FormulaText(text)
+        term = _Reader(source, names, functions).read(source.parse(), Variable(kind, codes))
+        if term.kind is not kind:
             raise Refused(
                 _("The formula “{text}” gives {given}, but {wanted} is needed here."),
                 _("Correct the formula."),
                 code="formulas.type",
                 text=text,
-                given=Word(_TYPES[part.kind]),
-                wanted=Word(_TYPES[kind]),
+                given=Word(TYPES[term.kind]),
+                wanted=Word(TYPES[kind]),
             )
-        return cls(text, part.kind, frozenset(reader.used), tree, part.of)
+        return cls(text, term)
 
-    @property
+    @cached_property
+    def names(self) -> frozenset[str]:
+        """The names that it uses; one in the brackets of a function as “done:signed”."""
+        named = [term for term in self.term.walk() if term.operator == NAME or term.target]
+        return frozenset(f"{term.value}:{term.target}" if term.target else term.value for term in named)
+
+    @cached_property
     def mentions(self) -> frozenset[str]:
         """All that it names, in the brackets of functions too; of “log.field” the log."""
         return frozenset(name.rpartition(":")[2].partition(".")[0] for name in self.names)
 
-    @property
+    @cached_property
     def calls(self) -> frozenset[str]:
-        """The functions that it calls."""
-        return frozenset(ast.unparse(node.func) for node in ast.walk(self.tree) if isinstance(node, ast.Call))
+        """The caller's functions that it calls."""
+        return frozenset(term.value for term in self.term.walk() if term.operator == CALL)
 
     def value(self, scope: Scope) -> Value | None:
-        """Calculate it for one thing."""
-        return self._of(scope)
+        """Calculate it for one thing; a result that is too large is not known."""
+        return self.term.find_value(scope)
 
     def holds(self, scope: Scope) -> bool:
         """Whether a test is true; what is not known is not."""
-        return self._of(scope) is True
+        return self.value(scope) is True
 
 
-_TYPES = {NUMBER: _("a number"), TEXT: _("a code"), FLAG: _("yes or no"), DAY: _("a day")}
-_ARITHMETIC: Mapping[type[ast.operator], Callable[[Any, Any], Any]] = {
-    ast.Add: operator.add,
-    ast.Sub: operator.sub,
-    ast.Mult: operator.mul,
-    ast.Div: operator.truediv,
-}
-_COMPARISONS: Mapping[type[ast.cmpop], Callable[[Any, Any], bool]] = {
-    ast.Lt: operator.lt,
-    ast.LtE: operator.le,
-    ast.Gt: operator.gt,
-    ast.GtE: operator.ge,
-    ast.Eq: operator.eq,
-    ast.NotEq: operator.ne,
-}
-_SMALLEST: Mapping[str, Callable[..., Any]] = {"min": min, "max": max}
+Like = Variable | Term | None  # what a part is compared with or stands for: that tells codes and days from texts
 
 
-def count_years(first: date, last: date) -> Decimal:
-    """Return the whole years from one day to another, as an age is counted."""
-    if last < first:
-        return -count_years(last, first)
-    return Decimal(last.year - first.year - ((last.month, last.day) < (first.month, first.day)))
-
-
-class _Text:
-    """The text of a formula, whose mistakes are told with their column."""
-
-    def __init__(self, text: str) -> None:
-        self._line = text.encode()
-
-    def whole(self, node: ast.expr) -> int:
-        """Return the whole number that stands there."""
-        if isinstance(node, ast.Constant) and type(node.value) is int:
-            return node.value
-        raise self.refused(node, _("A whole number is needed at column {column}."), _("Enter it in digits."))
-
-    def constant(self, node: ast.Constant) -> _Part:
-        """Return the number, text or flag that stands there."""
-        if not isinstance(node.value, bool | int | float | str):
-            raise self.refused(node, _("A formula cannot contain what stands at column {column}."), ALLOWED)
-        value: Any = Decimal(str(node.value)) if type(node.value) in (int, float) else node.value
-        return _Part(type(value), lambda _scope: value)
-
-    def reference(self, node: ast.expr, known: Collection[str]) -> str:
-        """Return the name of a step, of a log, or of one of its fields that stands there."""
-        name = ast.unparse(node)
-        if name not in known:
-            raise self.unknown(node, name, known)
-        return name
-
-    def unknown(self, node: ast.expr, name: str, known: Collection[str]) -> Refused:
-        """Build the error for a name that is not known, with the nearest that is."""
-        near = difflib.get_close_matches(name, known, n=1)
-        return self.refused(
-            node,
-            _("“{name}” at column {column} is not known here."),
-            _("Did you mean “{near}”?") if near else _("Available: {known}."),
-            name=name,
-            near="".join(near),
-            known=sorted(known),
-        )
-
-    def refused(self, node: ast.expr, rule: str, remedy: str, **values: object) -> Refused:
-        """Build an error with the column, counted in characters from 1."""
-        column = len(self._line[: node.col_offset].decode(errors="ignore")) + 1
-        return Refused(rule, remedy, code="formulas.unreadable", column=column, **values)
-
-
+@dataclass(frozen=True)
 class _Reader:
-    """Turns Python's syntax tree into parts that can be calculated."""
+    """Turns Python's syntax tree into terms, and checks their types."""
 
-    def __init__(self, text: str, names: Mapping[str, Variable], functions: Mapping[str, Function]) -> None:
-        self._text = _Text(text)
-        self._names, self._functions = names, functions
-        self.used: set[str] = set()
+    text: FormulaText
+    names: Mapping[str, Variable]
+    functions: Mapping[str, Function]
+    depth: int = 1
 
-    def read(self, node: ast.expr, depth: int) -> _Part:
+    def read(self, node: ast.expr, like: Like = None) -> Term:
         """Read one part, by its kind."""
-        kinds: Mapping[type[ast.expr], Callable[[Any, int], _Part]] = {
-            ast.Constant: lambda node, _depth: self._text.constant(node),
-            ast.Name: self._name,
-            ast.UnaryOp: self._unary,
-            ast.BinOp: self._arithmetic,
-            ast.BoolOp: self._joined,
-            ast.Compare: self._comparison,
-            ast.Call: self._call,
-        }
-        if type(node) not in kinds or depth > DEEPEST:
-            raise self._text.refused(node, _("A formula cannot contain what stands at column {column}."), ALLOWED)
-        return kinds[type(node)](node, depth + 1)
+        if self.depth > DEEPEST:
+            rule = _("The formula has more than {limit} levels of nesting at column {column}.")
+            raise self.text.refused(node, rule, _("Calculate a part of it in a field of its own."), limit=DEEPEST)
+        if type(node) not in _READERS:
+            raise self.text.not_allowed(node)
+        return _READERS[type(node)](replace(self, depth=self.depth + 1), node, like)
 
-    def _name(self, node: ast.Name, _depth: int) -> _Part:
-        variable, name = self._names.get(node.id), node.id
-        if variable is None:
-            raise self._text.unknown(node, name, self._names)
-        self.used.add(name)
-        return _Part(variable.kind, lambda scope: scope.value(name), variable.codes)
-
-    def _unary(self, node: ast.UnaryOp, depth: int) -> _Part:
-        if isinstance(node.op, ast.Not):
-            flag = self._of_type(node.operand, FLAG, depth).of
-            return _Part(FLAG, lambda scope: flag(scope) is not True)
-        if not isinstance(node.op, ast.USub):
-            raise self._text.refused(node, _("A formula cannot contain what stands at column {column}."), ALLOWED)
-        number: Callable[[Scope], Any] = self._summand(node.operand, depth)
-        return _Part(NUMBER, lambda scope: None if (found := number(scope)) is None else -found)
-
-    def _arithmetic(self, node: ast.BinOp, depth: int) -> _Part:
-        if type(node.op) not in _ARITHMETIC:
-            raise self._text.refused(node, _("A formula cannot contain what stands at column {column}."), ALLOWED)
-        calculate = _ARITHMETIC[type(node.op)]
-        is_sum = isinstance(node.op, ast.Add | ast.Sub)
-        read = self._summand if is_sum else lambda node, depth: self._of_type(node, NUMBER, depth).of
-        left, right = read(node.left, depth), read(node.right, depth)
-
-        def of(scope: Scope) -> Value | None:
-            one, other = left(scope), right(scope)
-            if one is None or other is None or (calculate is operator.truediv and other == 0):
-                return None
-            result: Decimal = calculate(one, other)
-            return result
-
-        return _Part(NUMBER, of)
-
-    def _summand(self, node: ast.expr, depth: int) -> Calculate:
-        """Read a number that is added or subtracted."""
-        part = self._of_type(node, NUMBER, depth)
-        if not isinstance(node, ast.Name):
-            return part.of
-        name = node.id
-        return lambda scope: scope.value_in_sum(name)
-
-    def _joined(self, node: ast.BoolOp, depth: int) -> _Part:
-        parts = [self._of_type(each, FLAG, depth).of for each in node.values]
-        combine = all if isinstance(node.op, ast.And) else any
-        return _Part(FLAG, lambda scope: combine(part(scope) is True for part in parts))
-
-    def _comparison(self, node: ast.Compare, depth: int) -> _Part:
-        if len(node.ops) > 1:
-            rule, remedy = _("Column {column} compares more than two values."), _("Join two with “and”.")
-            raise self._text.refused(node, rule, remedy)
-        left, sign, other = self.read(node.left, depth), node.ops[0], node.comparators[0]
-        if isinstance(sign, ast.In | ast.NotIn):
-            codes = {self._code(each, left) for each in other.elts} if isinstance(other, ast.Tuple) else None
-            codes = {self._code(other, left)} if codes is None else codes  # one code in brackets is no tuple
-            inside = isinstance(sign, ast.In)
-            return _Part(FLAG, lambda scope: (found := left.of(scope)) is not None and (found in codes) is inside)
-        compare = _COMPARISONS.get(type(sign))
-        if compare is None:
-            raise self._text.refused(node, _("A formula cannot contain what stands at column {column}."), ALLOWED)
-        right = self._compared(other, left, depth)
-
-        def of(scope: Scope) -> bool:
-            one, two = left.of(scope), right(scope)
-            return one is not None and two is not None and compare(one, two)
-
-        return _Part(FLAG, of)
-
-    def _compared(self, node: ast.expr, left: _Part, depth: int) -> Calculate:
-        """Read what something is compared with: one of its codes, or a value of the same type."""
-        if left.codes:
-            code = self._code(node, left)
-            return lambda _scope: code
-        return self._of_type(node, left.kind, depth).of
-
-    def _code(self, node: ast.expr, among: _Part) -> str:
-        """Read a code, with or without quotation marks."""
-        code = node.id if isinstance(node, ast.Name) else getattr(node, "value", None)
-        if not isinstance(code, str) or code not in among.codes:
-            raise self._text.unknown(node, str(code), among.codes)
-        return code
-
-    def _call(self, node: ast.Call, depth: int) -> _Part:
-        name = node.func.id if isinstance(node.func, ast.Name) else ""
-        if name in _SMALLEST and name not in self._functions:
-            return self._smallest(node, _SMALLEST[name], depth)
-        if name == "years" and name not in self._functions:
-            return self._years(node, depth)
-        function = self._functions.get(name)
-        if function is None:
-            raise self._text.unknown(node, name, [*self._functions, *_SMALLEST])
-        options = {each.arg or "": self._text.whole(each.value) for each in node.keywords}
-        for option in options.keys() - set(function.options):
-            raise self._text.unknown(node, option, function.options)
-        if function.names is not None:
-            arguments = tuple(self._text.reference(each, function.names) for each in node.args)
-            if len(arguments) != bool(function.names):
-                raise self._text.refused(node, _("The brackets at column {column} must contain one name."), ALLOWED)
-            self.used.update(f"{name}:{each}" for each in arguments)
-            return _Part(function.kind, lambda scope: scope.call(name, arguments, options))
-        parts = [self.read(each, depth).of for each in node.args]
-        return _Part(function.kind, lambda scope: scope.call(name, tuple(part(scope) for part in parts), options))
-
-    def _smallest(self, node: ast.Call, choose: Callable[..., Any], depth: int) -> _Part:
-        """Read the smallest or the largest of several numbers."""
-        parts = [self._of_type(each, NUMBER, depth).of for each in node.args]
-        if len(parts) < 2 or node.keywords:
-            raise self._text.refused(node, _("The brackets at column {column} must contain two numbers."), ALLOWED)
-
-        def of(scope: Scope) -> Value | None:
-            found = [part(scope) for part in parts]
-            return None if None in found else choose(found)
-
-        return _Part(NUMBER, of)
-
-    def _years(self, node: ast.Call, depth: int) -> _Part:
-        parts = [self._of_type(each, DAY, depth).of for each in node.args]
-        if len(parts) != 2 or node.keywords:
-            raise self._text.refused(node, _("The brackets at column {column} must contain two days."), ALLOWED)
-
-        def of(scope: Scope) -> Value | None:
-            days: list[Any] = [part(scope) for part in parts]
-            return None if None in days else count_years(*days)
-
-        return _Part(NUMBER, of)
-
-    def _of_type(self, node: ast.expr, wanted: type, depth: int) -> _Part:
+    def require(self, node: ast.expr, like: Variable | Term) -> Term:
         """Read a part that must have a value of a type."""
-        part = self.read(node, depth)
-        if part.kind is not wanted:
-            raise self._text.refused(
+        return self.check(node, self.read(node, like), like.kind)
+
+    def check(self, node: ast.expr, term: Term, *kinds: type) -> Term:
+        """Refuse a part that has none of these types."""
+        if term.kind not in kinds:
+            raise self.text.refused(
                 node,
                 _("Column {column} gives {given}, but {wanted} is needed there."),
                 _("Correct the formula."),
-                given=Word(_TYPES[part.kind]),
-                wanted=Word(_TYPES[wanted]),
+                given=Word(TYPES[term.kind]),
+                wanted=Word(TYPES[kinds[0]]),
             )
-        return part
+        return term
+
+    def list_meanings(self) -> dict[str, str]:
+        """Return what to write for a label, and for a name that stands in the brackets of functions only."""
+        calls = {name: f"{code}({name})" for code, function in self.functions.items() for name in function.names or ()}
+        return calls | {variable.label: name for name, variable in self.names.items()}
 
 
-ALLOWED = _("Use numbers, names, + - * /, comparisons, and, or, not, and the functions listed in the guide.")
+def _read_constant(reader: _Reader, node: ast.Constant, like: Like) -> Term:
+    value, written = node.value, reader.text.quote(node)
+    if isinstance(value, bool):
+        return Term(LITERAL, FLAG, value=value)
+    if isinstance(value, int | float) and (number := Decimal(str(value))).is_finite():
+        return Term(LITERAL, NUMBER, value=number)
+    if not isinstance(value, str):
+        raise reader.text.not_allowed(node)
+    if not value:  # nothing, as spreadsheets write it
+        return Term(LITERAL, like.kind if like else TEXT)
+    if formula_text.DAY.fullmatch(written) or (like and like.kind is DAY):
+        return Term(LITERAL, DAY, value=reader.text.day(node, value))
+    if like and like.codes and value not in like.codes:
+        raise reader.text.unknown(node, value, like.codes)
+    return Term(LITERAL, TEXT, value=value)
+
+
+def _read_name(reader: _Reader, node: ast.Name, like: Like) -> Term:
+    name, codes = node.id, like.codes if like else ()
+    variable, function = reader.names.get(name), reader.functions.get(name)
+    if name in codes:
+        return Term(LITERAL, TEXT, value=name)
+    if variable is not None:
+        return Term(NAME, variable.kind, value=name, codes=variable.codes)
+    if function is not None and function.names == () and not function.options:
+        return Term(CALL, function.kind, value=name)
+    if name.lower() in ("true", "false"):
+        return Term(LITERAL, FLAG, value=name.lower() == "true")
+    texts = {name: f'"{name}"'} if like and like.kind is TEXT and not codes and not name.isascii() else {}
+    raise reader.text.unknown(node, name, codes or reader.names, texts | reader.list_meanings())
+
+
+def _read_attribute(reader: _Reader, node: ast.Attribute, _like: Like) -> Term:
+    """Refuse “log.field” outside the brackets of a function."""
+    name, meanings = ast.unparse(node), reader.list_meanings()
+    raise reader.text.unknown(node, name, (), meanings) if name in meanings else reader.text.not_allowed(node)
+
+
+def _read_unary(reader: _Reader, node: ast.UnaryOp, _like: Like) -> Term:
+    if isinstance(node.op, ast.Not):
+        return Term("not", FLAG, (reader.require(node.operand, Variable(FLAG)),))
+    if not isinstance(node.op, ast.USub):
+        raise reader.text.not_allowed(node)
+    return Term("negative", NUMBER, (reader.require(node.operand, Variable(NUMBER)),))
+
+
+def _read_arithmetic(reader: _Reader, node: ast.BinOp, _like: Like) -> Term:
+    """Read arithmetic of numbers, a day with days added or subtracted, or the days between two."""
+    sign = ARITHMETIC.get(type(node.op))
+    if sign is None:
+        raise reader.text.not_allowed(node)
+    left, right = reader.read(node.left), reader.read(node.right)
+    if sign == "-" and left.kind is right.kind is DAY:
+        return Term("days", NUMBER, (right, left))
+    reader.check(node.left, left, *((NUMBER, DAY) if sign in "+-" else (NUMBER,)))
+    return Term(sign, left.kind, (left, reader.check(node.right, right, NUMBER)))
+
+
+def _read_joined(reader: _Reader, node: ast.BoolOp, _like: Like) -> Term:
+    tests = tuple(reader.require(part, Variable(FLAG)) for part in node.values)
+    return Term("and" if isinstance(node.op, ast.And) else "or", FLAG, tests)
+
+
+def _read_comparison(reader: _Reader, node: ast.Compare, _like: Like) -> Term:
+    if len(node.ops) > 1:
+        raise reader.text.refused(node, _("Column {column} compares more than two values."), _("Join two with “and”."))
+    sign, other = node.ops[0], node.comparators[0]
+    if isinstance(sign, ast.In | ast.NotIn):
+        return _read_search(reader, node.left, other, inside=isinstance(sign, ast.In))
+    if type(sign) not in COMPARISONS:
+        raise reader.text.not_allowed(node)
+    left = reader.check(node.left, reader.read(node.left), NUMBER, TEXT, FLAG, DAY)
+    return Term(COMPARISONS[type(sign)], FLAG, (left, _read_compared(reader, other, left)))
+
+
+def _read_compared(reader: _Reader, node: ast.expr, left: Term) -> Term:
+    term = reader.require(node, left)
+    if term.operator == LITERAL and term.value is None:
+        raise reader.text.refused(node, _("Column {column} compares with nothing."), _("Ask with empty(…) instead."))
+    return term
+
+
+def _read_search(reader: _Reader, sought: ast.expr, among: ast.expr, *, inside: bool) -> Term:
+    """Read `grade in (A, B)`, and `"危房" in remark`; one code in brackets is no tuple."""
+    chosen = reader.names.get(sought.id) if isinstance(sought, ast.Name) else None
+    whole = reader.names.get(among.id) if isinstance(among, ast.Name) else None
+    is_code = chosen is not None and ast.unparse(among) in chosen.codes
+    if whole is not None and not is_code:
+        term = _read_contains(reader, [among, sought], None)
+        return term if inside else Term("not", FLAG, (term,))
+    left = reader.check(sought, reader.read(sought), NUMBER, TEXT, FLAG, DAY)
+    parts = among.elts if isinstance(among, ast.Tuple | ast.List) else [among]
+    listed = [_read_compared(reader, part, left) for part in parts]
+    return Term("in" if inside else "not in", FLAG, (left, *listed))
+
+
+def _read_contains(reader: _Reader, nodes: Sequence[ast.expr], _like: Like) -> Term:
+    whole = reader.check(nodes[0], reader.read(nodes[0]), TEXT, SEVERAL)
+    return Term("contains", FLAG, (whole, reader.require(nodes[1], Variable(TEXT, whole.codes))))
+
+
+def _read_choice(reader: _Reader, nodes: Sequence[ast.expr], like: Like) -> Term:
+    """Read a test, what counts if it holds, and what otherwise."""
+    test = reader.require(nodes[0], Variable(FLAG))
+    then = reader.check(nodes[1], reader.read(nodes[1], like), NUMBER, TEXT, FLAG, DAY)
+    codes = then.codes or (like.codes if like else ())
+    if then.operator == LITERAL and then.value is None:  # nothing has the type of the other result
+        otherwise = reader.check(nodes[2], reader.read(nodes[2], like), NUMBER, TEXT, FLAG, DAY)
+    else:
+        otherwise = reader.require(nodes[2], Variable(then.kind, codes))
+    return Term("if", otherwise.kind, (test, replace(then, kind=otherwise.kind), otherwise), codes=codes)
+
+
+def _read_call(reader: _Reader, node: ast.Call, like: Like) -> Term:
+    name = node.func.id if isinstance(node.func, ast.Name) else ""
+    function = reader.functions.get(name)
+    if function is None:
+        return _read_built_in(reader, node, "if" if name == IF else name, like)
+    options = {keyword.arg or "": reader.text.whole(keyword.value) for keyword in node.keywords}
+    for option in options.keys() - set(function.options):
+        raise reader.text.unknown(node, option, function.options)
+    if function.names is None:
+        return Term(CALL, function.kind, tuple(map(reader.read, node.args)), name, options=options)
+    targets = [ast.unparse(part) for part in node.args]
+    if targets and not function.names and function.options:
+        rule, remedy = _("The number at column {column} needs its name."), _("Write {name}({option}=30).")
+        raise reader.text.refused(node.args[0], rule, remedy, name=name, option=min(function.options))
+    if targets and targets[0] not in function.names:
+        raise reader.text.unknown(node.args[0], targets[0], function.names)
+    if len(targets) != bool(function.names):
+        raise reader.text.refused(node, _("The brackets at column {column} must contain one name."), ALLOWED)
+    return Term(CALL, function.kind, value=name, target="".join(targets), options=options)
+
+
+def _read_built_in(reader: _Reader, node: ast.Call, name: str, like: Like) -> Term:
+    if name not in BUILT_IN:
+        known, meant = [*reader.functions, *BUILT_IN], OF_SPREADSHEETS.get(name.lower(), "")
+        raise reader.text.unknown(node, name, known, {name: meant} if meant in known else {})
+    count, rule = _ARGUMENTS[name]
+    if node.keywords or len(node.args) < count or (len(node.args) > count and name not in ("min", "max")):
+        raise reader.text.refused(node, rule, _("Separate them with commas."))
+    if name in ("if", "contains"):
+        return (_read_choice if name == "if" else _read_contains)(reader, node.args, like)
+    wanted = Variable(NUMBER if name in ("min", "max") else DAY)
+    return Term(name, NUMBER, tuple(reader.require(part, wanted) for part in node.args))
+
+
+_ARGUMENTS = {
+    **dict.fromkeys(("min", "max"), (2, _("The brackets at column {column} must contain two numbers."))),
+    **dict.fromkeys(("days", "years"), (2, _("The brackets at column {column} must contain two days."))),
+    "contains": (2, _("The brackets at column {column} must contain a field and what is sought in it.")),
+    "if": (3, _("The brackets at column {column} must contain a test and two results.")),
+}
+_READERS: Mapping[type[ast.expr], Callable[[_Reader, Any, Like], Term]] = {
+    ast.Constant: _read_constant,
+    ast.Name: _read_name,
+    ast.Attribute: _read_attribute,
+    ast.UnaryOp: _read_unary,
+    ast.BinOp: _read_arithmetic,
+    ast.BoolOp: _read_joined,
+    ast.Compare: _read_comparison,
+    ast.IfExp: lambda reader, node, like: _read_choice(reader, [node.test, node.body, node.orelse], like),
+    ast.Call: _read_call,
+}

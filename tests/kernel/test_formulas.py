@@ -9,7 +9,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula, Function, Variable
 
 NAMES = {
-    "cost": Variable(NUMBER),
+    "cost": Variable(NUMBER, label="造价"),
     "paid": Variable(NUMBER),
     "grade": Variable(TEXT, ("A", "B", "C")),
     "opened": Variable(DAY),
@@ -48,6 +48,8 @@ class Thing:
         ("-paid", Decimal(0)),
         ("cost * paid", None),
         ("max(cost, paid)", None),
+        (" + ".join(["cost"] * 24), Decimal(24000)),
+        ("cost * 1e15", None),
     ],
 )
 def test_numbers(text, value):
@@ -76,8 +78,8 @@ def test_conditions(text, holds):
     ("text", "words"),
     [
         ("cost * grades", "“grades” at column 8 is not known here. Did you mean “grade”?"),
-        ("cost * grade", "Column 8 gives a code, but a number is needed there."),
-        ("cost > grade", "Column 8 gives a code"),
+        ("cost * grade", "Column 8 gives some text, but a number is needed there."),
+        ("cost > grade", "Column 8 gives some text"),
         ("grade == D", "“D” at column 10 is not known here. Available: A, B, C."),
         ("done(finished)", "“finished” at column 6 is not known here."),
         ("late(weeks=3)", "“weeks”"),
@@ -87,7 +89,21 @@ def test_conditions(text, holds):
         ("open('x')", "“open” at column 1 is not known here."),
         ("[cost]", "cannot contain"),
         ("cost", "gives a number, but yes or no is needed here"),
-        ("cost >", "something is wrong at column"),
+        ("cost >", "something is wrong at column 7. Check that brackets"),
+        ("cost = 3", "Compare with == and !=."),
+        ("min（cost，3） > 1", "Use half-width brackets"),
+        ("open if cost > 3", "Write it as if(test, a, b)"),
+        ("if(open, open)", "a test and two results"),
+        ("if(open, open, 3)", "Column 16 gives a number, but yes or no"),
+        ("造价 > 3", "Did you mean “cost”?"),
+        ("signed", "Did you mean “done(signed)”?"),
+        ("MIN(cost, 3) > 1", "Did you mean “min”?"),
+        ("late(30)", "Write late(days=30)."),
+        ("opened > 2018-02-30", "A day is needed at column 10."),
+        ('opened > "June"', "A day is needed at column 10."),
+        ("opened * 2 > 1", "Column 1 gives a day, but a number"),
+        ('cost == ""', "Ask with empty(…) instead."),
+        ("ratio(grade, x=1) > 1", "Nothing that could stand here has been defined."),
         ("cost > 0 and " * 40 + "open", "can have up to 500 characters"),
     ],
 )

@@ -1,5 +1,7 @@
 """Calculate the formulas, lights and measures of entries from their values, steps and log rows, as of a day."""
 
+from __future__ import annotations
+
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,22 +13,26 @@ from uuid import UUID
 
 from taizhang.domain.registers.definitions import (
     DURATION,
+    TODAY,
     Aggregate,
     LogDefinition,
     MeasureDefinition,
     RegisterDefinition,
 )
+from taizhang.domain.registers.dependencies import Dependencies
 from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.known import load_known
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, StepTaken
+from taizhang.domain.registers.past import recall_entries
 from taizhang.domain.registers.progress import find_due_day, find_next_steps, load_working_days
 from taizhang.domain.registers.step_definitions import WEEK, StepDefinition
-from taizhang.kernel.formulas import Scope, Value
+from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.terms import TOO_LARGE, Scope, Value
 from taizhang.kernel.workdays import Calendar
 
 Number: TypeAlias = Decimal | None
 BATCH = 2000
-CENT, NOUGHT = Decimal("0.01"), Decimal(0)
+CENT, ZERO = Decimal("0.01"), Decimal(0)
 UNREADABLE = (ArithmeticError, ValueError)  # what a stored value raises that has not the form of its field
 
 
@@ -45,6 +51,42 @@ def round_money(amount: Decimal) -> Decimal:
     return amount.quantize(CENT, ROUND_HALF_UP)
 
 
+def _count_in_sum(field: FieldDefinition | None, value: Value | None) -> Value | None:
+    return ZERO if value is None and (field is None or (field.typed and field.type in NUMBERS)) else value
+
+
+class _Results:
+    """The calculated fields of an entry or of a row, each calculated once."""
+
+    def __init__(self, dependencies: Dependencies, scope: Scope, *, round_amounts: bool) -> None:
+        self._dependencies, self._scope, self._round_amounts = dependencies, scope, round_amounts
+        self._values: dict[str, Value | None] = {}
+        self._too_large: set[str] = set()
+
+    def get(self, code: str) -> Value | None:
+        """Return the value of a field; those that it names come first, so that a long chain needs no deep stack."""
+        if code not in self._values:
+            for named in self._dependencies.read_by[code]:
+                self.get(named)
+            self._values[code] = value = self._calculate(self._dependencies.fields[code])
+            if value is None and self._too_large & self._dependencies.read_by[code]:
+                self._too_large.add(code)
+        return self._values[code]
+
+    def is_too_large(self, code: str) -> bool:
+        """Return whether a field has no value because it is too large, or one that it needs is."""
+        return code in self._dependencies.read_by and self.get(code) is None and code in self._too_large
+
+    def _calculate(self, field: FieldDefinition) -> Value | None:
+        try:
+            value = field.formula.term.find_result(self._scope) if field.formula else None
+        except TOO_LARGE:
+            self._too_large.add(field.code)
+            return None
+        is_amount = self._round_amounts and field.type is FieldType.MONEY
+        return round_money(value) if is_amount and isinstance(value, Decimal) else value
+
+
 @dataclass
 class EntryState:
     """An entry with its steps and log rows, as known at the end of a day.
@@ -61,6 +103,7 @@ class EntryState:
     known: Mapping[str, Any] = field(default_factory=dict)  # facts about the organisation
     strict: bool = False
     calendar: Calendar = WEEK
+    _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
 
     @cached_property
     def taken(self) -> Mapping[str, StepTaken]:
@@ -98,21 +141,25 @@ class EntryState:
         return next((colour for colour, rule in lights.items() if rule.holds(self)), "green" if lights else "")
 
     def value(self, name: str) -> Value | None:
-        """Return the value of a field, computed if it has a formula; amounts of money are rounded to the cent."""
-        found = self.definition.fields.get(name)
-        if found is None:  # of a later version than that of the entry
+        """Return the value of a field, calculated if it has a formula; amounts of money are rounded to the cent."""
+        field = self.definition.fields.get(name)
+        if field is None:  # of a later version than that of the entry
             return None
-        if found.known:
-            return typed_value(found, self.known.get(found.known))
-        if found.formula is None:
-            return self._read(found, self.entry.values.get(name))
-        value = found.formula.value(self)
-        return round_money(value) if found.type is FieldType.MONEY and isinstance(value, Decimal) else value
+        if field.known:
+            return typed_value(field, self.known.get(field.known))
+        return self._results.get(name) if field.formula else self._read(field, self.entry.values.get(name))
+
+    @cached_property
+    def _results(self) -> _Results:
+        return _Results(self.definition.dependencies, self, round_amounts=True)
+
+    def is_too_large(self, name: str) -> bool:
+        """Return whether a calculated field has no value because it is too large, or one that it needs is."""
+        return self._results.is_too_large(name)
 
     def value_in_sum(self, name: str) -> Value | None:
-        """Return a value that is added or subtracted: what nobody filled in counts as nought."""
-        value, found = self.value(name), self.definition.fields.get(name)
-        return NOUGHT if value is None and (found is None or found.typed) else value
+        """Return a value that is added or subtracted: a number that nobody filled in counts as zero."""
+        return _count_in_sum(self.definition.fields.get(name), self.value(name))
 
     def _read(self, field: FieldDefinition, stored: Any) -> Value | None:
         try:
@@ -129,13 +176,14 @@ class EntryState:
             settled_on = min((day for code in table.on for day in _list_days(self, code)), default=None)
             return table.find(arguments[0] if arguments else None, self.on, settled_on)
         if name == "late":
-            return any(days > options.get("days", 0) for days in self._days_late())
-        argument = str(arguments[0])
-        found: Value | None = _FUNCTIONS[name](self, argument)
-        return found
+            return any(days > options.get("days", 0) for days in self._list_days_late())
+        return self.on if name == TODAY else _FUNCTIONS[name](self, str(arguments[0]))
 
-    def _days_late(self) -> Iterator[int]:
-        return ((self.on - due).days for step in self.next_steps if (due := self.due_on(step)) is not None)
+    def _list_days_late(self) -> list[int]:
+        if self._days_late is None:
+            self._days_late = []  # for a condition of a step that asks whether that step is late
+            self._days_late = [(self.on - due).days for step in self.next_steps if (due := self.due_on(step))]
+        return self._days_late
 
     def numbers(self, name: str) -> list[Decimal]:
         """Return the numbers of a field of a log, "progress.actual", in the order of their days."""
@@ -147,40 +195,58 @@ class EntryState:
         return [each for each in values if isinstance(each, Decimal)]
 
 
-@dataclass(frozen=True, slots=True)
-class _Row:
+@dataclass(frozen=True)
+class RowState:
     """A row of a log, as its own formulas read it."""
 
     definition: LogDefinition
     values: Mapping[str, Any]
 
+    @cached_property
+    def results(self) -> _Results:
+        """The values of its calculated fields."""
+        return _Results(self.definition.dependencies, self, round_amounts=False)
+
     def value(self, name: str) -> Value | None:
-        """Return a value of the row, or the hours that it lasted."""
+        """Return a value of the row, or the hours that it lasted; an end before the beginning is on the next day."""
         presence = self.definition.presence
         if presence is None or name != DURATION:
-            found = self.definition.fields[name]
-            return found.formula.value(self) if found.formula else typed_value(found, self.values.get(name))
+            field = self.definition.fields[name]
+            return self.results.get(name) if field.formula else typed_value(field, self.values.get(name))
         begins, ends = (time.fromisoformat(self.values[code]) for code in (presence.begins, presence.ends))
-        return Decimal(60 * (ends.hour - begins.hour) + ends.minute - begins.minute) / 60
+        return Decimal((60 * (ends.hour - begins.hour) + ends.minute - begins.minute) % (24 * 60)) / 60
 
     def value_in_sum(self, name: str) -> Value | None:
-        """Return a value that is added or subtracted: what nobody filled in counts as nought."""
-        value = self.value(name)
-        return NOUGHT if value is None and self.definition.fields[name].typed else value
+        """Return a value that is added or subtracted: a number that nobody filled in counts as zero."""
+        return _count_in_sum(self.definition.fields.get(name), self.value(name))
 
     def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
         """Return what a function of the formulas gives for this row."""
         return _FUNCTIONS_OF_FIELDS[name](self, self.definition.fields[arguments[0]], self.values)
 
 
-def calculate_row(definition: LogDefinition, values: Mapping[str, Any]) -> dict[str, str]:
-    """Return the calculated values of a row, as they are stored."""
-    row, found = _Row(definition, values), dict[str, str]()
-    for code, each in definition.fields.items():
-        value = each.formula.value(row) if each.formula else None
+def calculate_row(definition: LogDefinition, values: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the calculated values of a row, as they are stored; refuse one that is too large."""
+    row, stored = RowState(definition, values), dict[str, Any]()
+    for code in definition.dependencies.read_by:
+        if row.results.is_too_large(code):
+            raise explain_too_large(definition.fields[code])
+        value = row.value(code)
         if isinstance(value, Decimal):
-            found[code] = f"{round_money(value).normalize():f}"
-    return found
+            stored[code] = f"{round_money(value).normalize():f}"
+        elif value is not None:
+            stored[code] = value.isoformat() if isinstance(value, date) else value
+    return stored
+
+
+def explain_too_large(field: FieldDefinition) -> Refused:
+    """Build the refusal of values from which a field cannot be calculated."""
+    return Refused(
+        _("“{field}” would be too large to calculate."),
+        _("Check the numbers from which it is calculated, and their units."),
+        code="registers.too_large",
+        field=field.label,
+    )
 
 
 def _lag(state: EntryState, log: str) -> Number:
@@ -194,7 +260,7 @@ def _list_days(state: EntryState, name: str) -> list[date]:
     """Return the day of a step or in a field, if there is one, or the days of the rows of a log."""
     if name in state.definition.steps:
         return [state.taken[name].on] if name in state.taken else []
-    if name in state.definition.fields:
+    if state.definition.dependencies.is_day(name):
         return [day] if isinstance(day := state.value(name), date) else []
     return [row.on for row in state.logs.get(name, ())]
 
@@ -222,11 +288,11 @@ def _count(state: EntryState, name: str) -> Decimal:
 
 
 _FUNCTIONS_OF_FIELDS: Mapping[str, Callable[..., Value]] = {"empty": _is_empty, "count": _count_chosen}
-_FUNCTIONS = {
+_FUNCTIONS: Mapping[str, Callable[[EntryState, str], Value | None]] = {
     "done": lambda state, step: step in state.taken,
     "days_since": _days_since,
     "total": lambda state, name: sum(state.numbers(name), Decimal(0)),
-    "latest": lambda state, name: (state.numbers(name) or [None])[-1],
+    "latest": lambda state, name: next(reversed(state.numbers(name)), None),
     "count": _count,
     "day": lambda state, name: max(_list_days(state, name), default=None),
     "empty": lambda state, name: _is_empty(state, state.definition.fields[name], state.entry.values),
@@ -235,7 +301,10 @@ _FUNCTIONS = {
 
 
 def load_states(entries: Sequence[Entry], on: date, *, strict: bool = False) -> list[EntryState]:
-    """Load the steps and log rows of entries, two queries for all, and what is known of their organisations."""
+    """Load the steps and log rows of entries, two queries for all, and what is known of their organisations.
+
+    The state of an entry that was corrected after the day has a copy of it, with the values of that day.
+    """
     keys = [each.pk for each in entries]
     steps: dict[UUID, list[StepTaken]] = defaultdict(list)
     logs: dict[UUID, dict[str, list[LogRow]]] = defaultdict(lambda: defaultdict(list))
@@ -256,7 +325,7 @@ def load_states(entries: Sequence[Entry], on: date, *, strict: bool = False) -> 
             strict,
             calendar,
         )
-        for each in entries
+        for each in recall_entries(entries, on)
     ]
 
 

@@ -7,18 +7,21 @@ from dataclasses import dataclass, replace
 
 from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
-from taizhang.domain.registers.definition_parts import read_decimal, read_flag, read_label
+from taizhang.domain.registers.definition_parts import list_entries, read_decimal, read_flag, read_label
 from taizhang.domain.registers.definition_values import read_fields
-from taizhang.domain.registers.definitions import DURATION, TODAY, LogDefinition, Presence, Rates
+from taizhang.domain.registers.definitions import DURATION, TODAY, Check, LogDefinition, Presence, Rates
+from taizhang.domain.registers.dependencies import Dependencies
 from taizhang.domain.registers.field_definitions import OF_FORMULAS, FieldDefinition, FieldType
 from taizhang.domain.registers.fillers import read_filler
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.kernel.errors import _
-from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula, Function, Variable
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula, Function, Variable
 from taizhang.kernel.periods import Kind
 
 EVERY = {kind.value: kind for kind in Kind if kind is not Kind.WEEK}
 LISTS = (FieldType.PEOPLE, FieldType.CHOICES)
+TEXTS = (FieldType.TEXT, FieldType.LONG_TEXT, FieldType.MONTH, FieldType.TIME, FieldType.ORGANIZATION, FieldType.PERSON)
+KINDS = {**dict.fromkeys(TEXTS, TEXT), **dict.fromkeys(LISTS, SEVERAL), **OF_FORMULAS}  # of what formulas can name
 
 
 @dataclass(frozen=True)
@@ -45,7 +48,7 @@ class FormulaNames:
         ]
         dated = [*steps, *(code for code, each in fields.items() if each.type is FieldType.DAY), *logs]
         functions = _list_field_functions(fields, logs) | ({"day": Function(DAY, dated)} if dated else {})
-        functions |= {code: Function(NUMBER) for code in rates}
+        functions |= {TODAY: Function(DAY, ())} | {code: Function(NUMBER) for code in rates}
         if dated:
             functions |= {"days_since": Function(NUMBER, dated)}
         if steps:
@@ -56,10 +59,10 @@ class FormulaNames:
             functions |= {"lag": Function(NUMBER, planned)}
         return cls(_name_fields(fields), functions)
 
-    def read(self, place: Cursor, wanted: type) -> Formula | None:
+    def read(self, place: Cursor, wanted: type, codes: Collection[str] = ()) -> Formula | None:
         """Read a formula; note why it cannot be used."""
         text = place.text(500)
-        return place.by(lambda: Formula.parse(text, self.names, self.functions, wanted)) if text else None
+        return place.by(lambda: Formula.parse(text, self.names, self.functions, wanted, codes)) if text else None
 
 
 def _list_field_functions(fields: Mapping[str, FieldDefinition], logs: Collection[str] = ()) -> dict[str, Function]:
@@ -68,53 +71,60 @@ def _list_field_functions(fields: Mapping[str, FieldDefinition], logs: Collectio
 
 
 def _name_fields(fields: Mapping[str, FieldDefinition]) -> dict[str, Variable]:
-    typed = {code: each for code, each in fields.items() if each.type in OF_FORMULAS}
-    return {code: Variable(OF_FORMULAS[each.type], tuple(each.options)) for code, each in typed.items()}
+    named = ((code, field) for code, field in fields.items() if field.type in KINDS)
+    return {code: Variable(KINDS[field.type], tuple(field.options), field.label.zh) for code, field in named}
 
 
 def read_formulas(place: Cursor, fields: dict[str, FieldDefinition], known: FormulaNames) -> dict[str, FieldDefinition]:
-    """Read the formulas of fields, which may name each other but not in a circle."""
-    found = dict(fields)
-    for code, each in fields.items():
+    """Read the formulas of fields, which may name each other."""
+    completed = dict(fields)
+    for code, field in fields.items():
         formula = place.at(code).at("formula")
         if formula.given:
-            wanted = OF_FORMULAS.get(each.type, TEXT)
-            found[code] = replace(each, formula=known.read(formula, wanted))
-    for code in found:
-        if _leads_to(code, code, found, frozenset()):
-            rule = _("The formula of “{name}” needs its own result.")
-            place.at(code).at("formula").problem(rule, _("Break the circle."), code="circle", name=code)
-    return found
+            wanted = OF_FORMULAS.get(field.type, TEXT)
+            completed[code] = replace(field, formula=known.read(formula, wanted, tuple(field.options)))
+    return completed
 
 
-def _find_fields_read(formula: Formula) -> frozenset[str]:
-    return frozenset(name.removeprefix("empty:") for name in formula.names)
+def check_circles(place: Cursor, dependencies: Dependencies) -> None:
+    """Note the fields whose formulas name each other in a circle."""
+    for code in dependencies.circular:
+        rule = _("The formula of “{name}” needs its own result.")
+        place.at(code).at("formula").problem(rule, _("Break the circle."), code="circle", name=code)
 
 
-def _leads_to(code: str, target: str, fields: Mapping[str, FieldDefinition], seen: frozenset[str]) -> bool:
-    """Whether the formula of a field names another, directly or through further formulas."""
-    formula = fields[code].formula
-    named = (_find_fields_read(formula) & fields.keys()) - seen if formula else frozenset()
-    return target in named or any(_leads_to(each, target, fields, seen | named) for each in named)
+def read_checks(place: Cursor, known: FormulaNames) -> tuple[Check, ...]:
+    """Read the rules that an entry or a row must keep."""
+    checks = []
+    for cursor in list_entries(place):
+        cursor.keys("label", "refuse_if")
+        label, formula = read_label(cursor.at("label"), 200), known.read(cursor.at("refuse_if"), FLAG)
+        if formula:
+            checks.append(Check(cursor.path.removeprefix(f"{place.path}."), label, formula))
+    return tuple(checks)
 
 
 def read_log(place: Cursor) -> LogDefinition:
-    """Read a log; its formulas know the numbers of the same row."""
-    place.keys("label", "fields", optional=("every", "presence", "filled_by", "review"))
+    """Read a log; its formulas know the values of the same row."""
+    place.keys("label", "fields", optional=("every", "presence", "filled_by", "review", "checks"))
     every, fields = place.at("every"), read_fields(place.at("fields"))
     presence = _read_presence(place.at("presence"), fields)
     if presence is not None:
         fields |= {code: replace(fields[code], required=True) for code in (presence.begins, presence.ends)}
     names = _name_fields(fields) | ({DURATION: Variable(NUMBER)} if presence else {})
-    return LogDefinition(
+    known = FormulaNames(names, _list_field_functions(fields))
+    log = LogDefinition(
         code=place.path.rpartition(".")[2],
         label=read_label(place.at("label"), 60),
-        fields=read_formulas(place.at("fields"), fields, FormulaNames(names, _list_field_functions(fields))),
+        fields=read_formulas(place.at("fields"), fields, known),
         every=EVERY.get(every.choice(EVERY)) if every.given else None,
         presence=presence,
         filled_by=read_filler(place.at("filled_by")),
         review=read_flag(place.at("review")),
+        checks=read_checks(place.at("checks"), known),
     )
+    check_circles(place.at("fields"), log.dependencies)
+    return log
 
 
 def _read_presence(place: Cursor, fields: Mapping[str, FieldDefinition]) -> Presence | None:

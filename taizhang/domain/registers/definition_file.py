@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date
 from hashlib import sha256
@@ -12,18 +13,29 @@ from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.duties.packfile.sections import read_code, read_day
 from taizhang.domain.duties.packfile.syntax import FileRefused, Problem, ProblemLog, parse_yaml
-from taizhang.domain.registers.definition_fields import FormulaNames, read_formulas, read_log, read_rates
+from taizhang.domain.registers.definition_fields import (
+    FormulaNames,
+    check_circles,
+    read_checks,
+    read_formulas,
+    read_log,
+    read_rates,
+)
+from taizhang.domain.registers.definition_limits import check_counts, check_limits
 from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
 from taizhang.domain.registers.definition_steps import complete_steps, read_steps
 from taizhang.domain.registers.definition_values import read_fields
-from taizhang.domain.registers.definitions import Aggregate, Check, MeasureDefinition, RegisterDefinition
-from taizhang.domain.registers.field_definitions import FieldType
-from taizhang.domain.registers.settlement import find_settling
-from taizhang.kernel.errors import _
+from taizhang.domain.registers.definitions import Aggregate, MeasureDefinition, Rates, RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.settlement import find_payment_logs
+from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.files import decode_text
+from taizhang.kernel.formula_text import QUOTED
 from taizhang.kernel.formulas import FLAG, NUMBER, Formula
+from taizhang.kernel.suggestions import choose_remedy
 
 FIGURE = re.compile(r"[a-z_]+\.[a-z_]+")
+CUT = re.compile(r"""\b(\w+):\s+[^\s"{\[][^,{}]*,(?!\s*[\w"]+\s*:)""")  # a bare value, a comma, and no further key
 ORGANIZATION, PERSON = "organization", "person"
 
 
@@ -48,14 +60,35 @@ def check_definition(path: Path) -> list[Problem]:
     return []
 
 
-def parse_definition(raw: bytes, name: str) -> RegisterDefinition:
-    """Read the bytes of a file, likewise."""
-    log = ProblemLog(name, kind=RegisterFileRefused.kind)
-    item = parse_yaml(raw, log)
-    found = read_definition(Cursor(item, "", log), decode_text(raw) or "") if item else None
-    if found is None or log.problems:
-        raise RegisterFileRefused(name, log.sorted())
-    return found
+def parse_definition(raw: bytes, name: str, *, stored: bool = False) -> RegisterDefinition:
+    """Read the bytes of a file, likewise; the limits of a new definition do not hold for a `stored` one."""
+    log, text = ProblemLog(name, kind=RegisterFileRefused.kind), decode_text(raw) or ""
+    root, definition = Cursor(parse_yaml(raw, log), "", log), None
+    if root.item and not stored:
+        check_counts(root)
+    if root.item and not any(problem.code.endswith(".too_many") for problem in log.problems):
+        definition = read_definition(root, text)
+    if definition and not stored:
+        check_limits(root, definition)
+    if definition is None or log.problems:
+        raise RegisterFileRefused(name, _explain_commas(log.sorted(), text))
+    return _settle_rates(definition)
+
+
+def _explain_commas(problems: list[Problem], text: str) -> list[Problem]:
+    """Name a comma that cut a formula or a text within {…}, in place of all that follows from it on its line."""
+    lines, causes = dict(enumerate(text.split("\n"), 1)), dict[int, Problem]()
+    for problem in problems:
+        line = lines.get(problem.line, "")
+        is_cut = problem.code.endswith(".unknown_key") or (problem.code.endswith(".syntax") and "{" in line)
+        if is_cut and (match := CUT.search(re.sub(QUOTED, '""', line))):
+            rule = _("Within curly brackets, a comma ends the value of “{key}”.")
+            refused = Refused(rule, _("Put the whole value in quotation marks."), code="register.comma", key=match[1])
+            causes[problem.line] = Problem(problem.file, problem.line, "", refused)
+    return sorted(
+        [*causes.values(), *(problem for problem in problems if problem.line not in causes)],
+        key=lambda problem: problem.line or len(lines),
+    )
 
 
 REQUIRED = ("register", "version", "title", "basis", "valid", "of", "kept_by", "key", "fields")
@@ -80,8 +113,7 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
     fields = read_fields(root.at("fields"))
     steps = read_steps(root.at("steps"))
     logs = {read_code_of(place): read_log(place) for place in list_entries(root.at("logs"))}
-    dated = [*steps, *logs, *(code for code, field in fields.items() if field.type is FieldType.DAY)]
-    rates = {read_code_of(place): read_rates(place, dated) for place in list_entries(root.at("rates"))}
+    rates = _read_tables(root, [*steps, *logs], fields)
     known = FormulaNames.of(fields, steps, logs, rates)
     fields = read_formulas(root.at("fields"), fields, known)
     valid, basis = root.at("valid").keys("from", "to"), root.at("basis").keys("document", optional=("clause",))
@@ -104,7 +136,7 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
         any_order=read_flag(root.at("any_order")),
         logs=logs,
         rates=rates,
-        checks=[found for place in list_entries(root.at("checks")) if (found := _read_check(place, known))],
+        checks=read_checks(root.at("checks"), known),
         lights=_read_lights(root.at("lights"), known),
         measures={read_code_of(place): _read_measure(place, known) for place in list_entries(root.at("measures"))},
         columns=columns,
@@ -113,13 +145,21 @@ def read_definition(root: Cursor, text: str) -> RegisterDefinition:
         sha256=sha256(text.encode()).hexdigest(),
     )
     _check_whole(root, definition)
-    return _settle_rates(definition)
+    return definition
+
+
+def _read_tables(root: Cursor, dated: list[str], fields: Mapping[str, FieldDefinition]) -> dict[str, Rates]:
+    """Read the dated tables, which are read as of a step, a log, or a day that people fill in."""
+    days = [code for code, field in fields.items() if field.type is FieldType.DAY]
+    typed = [code for code in days if not root.at("fields").at(code).at("formula").given]
+    return {read_code_of(place): read_rates(place, [*dated, *typed]) for place in list_entries(root.at("rates"))}
 
 
 def _settle_rates(definition: RegisterDefinition) -> RegisterDefinition:
     """Let the tables that name no day be read as of that on which an entry was settled."""
+    payments, closing = find_payment_logs(definition), [code for code, step in definition.steps.items() if step.closes]
     rates = {
-        code: table if table.named else replace(table, on=find_settling(definition, code))
+        code: table if table.named else replace(table, on=(*sorted(payments[code]), *closing))
         for code, table in definition.rates.items()
     }
     return replace(definition, rates=rates)
@@ -131,12 +171,6 @@ def _read_basis(place: Cursor) -> Wording:
     clause = place.at("clause").text(60) if place.at("clause").given else ""
     words = f"{document} {clause}".strip()
     return Wording(words, words)
-
-
-def _read_check(place: Cursor, known: FormulaNames) -> Check | None:
-    place.keys("label", "refuse_if")
-    label, formula = read_label(place.at("label"), 200), known.read(place.at("refuse_if"), FLAG)
-    return Check(label, formula) if formula else None
 
 
 def _read_lights(place: Cursor, known: FormulaNames) -> dict[str, Formula]:
@@ -181,7 +215,7 @@ def _check_whole(root: Cursor, definition: RegisterDefinition) -> None:
             place = root.at("fields").at(code).at("required_from")
             place.problem(
                 _("There is no step “{name}”."),
-                _("Available: {known}."),
+                choose_remedy("", definition.steps),
                 code="step",
                 name=each.required_from,
                 known=list(definition.steps),
@@ -192,6 +226,7 @@ def _check_whole(root: Cursor, definition: RegisterDefinition) -> None:
             rule, _("Correct one of the dates."), code="validity", first=definition.starts_on, last=definition.ends_on
         )
     _check_key(root, definition)
+    check_circles(root.at("fields"), definition.dependencies)
 
 
 def _check_key(root: Cursor, definition: RegisterDefinition) -> None:

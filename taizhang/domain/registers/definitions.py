@@ -2,22 +2,26 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from functools import cached_property
+from typing import Any
 
 from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.dependencies import Dependencies
 from taizhang.domain.registers.field_definitions import FieldDefinition
 from taizhang.domain.registers.fillers import Filler
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.kernel.formulas import Formula
 from taizhang.kernel.periods import Kind, Period
+from taizhang.kernel.terms import Term
 
 DURATION = "duration"  # in the formulas of a log with a presence: the hours from its beginning to its end
 TODAY = "today"  # the day of the page
+LARGEST_QUERY, DEEPEST_QUERY = 1500, 60  # parts and levels of formulas; Django builds a query recursively
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +34,15 @@ class Presence:
 
 
 @dataclass(frozen=True, slots=True)
+class Check:
+    """A rule that every change must keep: it is refused if the formula holds after it."""
+
+    code: str
+    label: Wording
+    refuse_if: Formula
+
+
+@dataclass(frozen=True)
 class LogDefinition:
     """Dated rows under an entry, one a period if `every` names one.
 
@@ -44,6 +57,12 @@ class LogDefinition:
     presence: Presence | None = None
     filled_by: Filler | None = None
     review: bool = False
+    checks: tuple[Check, ...] = ()  # of each row by itself
+
+    @cached_property
+    def dependencies(self) -> Dependencies:
+        """How its fields read each other."""
+        return Dependencies(self.fields, {})
 
     def find_period(self, on: date) -> Period | None:
         """Return the period for which a row of a day stands, if there is one row a period."""
@@ -78,14 +97,6 @@ class MeasureDefinition:
 
 
 @dataclass(frozen=True, slots=True)
-class Check:
-    """A rule that every change must keep: it is refused if the formula holds after it."""
-
-    label: Wording
-    refuse_if: Formula
-
-
-@dataclass(frozen=True, slots=True)
 class Rates:
     """A dated table of numbers by code, such as the ratio of a subsidy by grade.
 
@@ -98,13 +109,23 @@ class Rates:
     on: tuple[str, ...] = ()
     named: bool = False
 
-    def find(self, code: str | None, on: date, settled_on: date | None = None) -> Decimal | None:
+    def find(self, code: Any, on: date, settled_on: date | None = None) -> Decimal | None:
         """Return the number of a code on a day, or on that on which it was settled."""
+        name = (
+            f"{code.normalize():f}"
+            if isinstance(code, Decimal)
+            else str(code).lower()
+            if isinstance(code, bool)
+            else code
+        )
+        return None if code is None else self.find_all(on, settled_on).get(str(name))
+
+    def find_all(self, on: date, settled_on: date | None = None) -> Mapping[str, Decimal]:
+        """Return the numbers of all codes, likewise."""
         day = settled_on or on
         if not self.named:  # what was settled before the table began has its first numbers
             day = min(on, max(day, self.since[0][0]))
-        valid = [rates for first, rates in self.since if first <= day]
-        return valid[-1].get(str(code)) if valid else None
+        return next((rates for first, rates in reversed(self.since) if first <= day), {})
 
 
 @dataclass(frozen=True)
@@ -127,7 +148,7 @@ class RegisterDefinition:
     any_order: bool
     logs: Mapping[str, LogDefinition]
     rates: Mapping[str, Rates]
-    checks: Sequence[Check]
+    checks: tuple[Check, ...]
     lights: Mapping[str, Formula]
     measures: Mapping[str, MeasureDefinition]
     columns: tuple[str, ...]
@@ -162,19 +183,29 @@ class RegisterDefinition:
         )
         return [formula for formula in formulas if formula]
 
-    def find_formulas_behind(self, codes: Iterable[str]) -> list[Formula]:
-        """Return the formulas of these fields, and of all calculated fields that they read."""
-        formulas, left = dict[str, Formula](), list(codes)
-        while left:
-            field = self.fields.get(left.pop())
-            if field and field.formula and field.code not in formulas:
-                formulas[field.code] = field.formula
-                left += field.formula.mentions
-        return list(formulas.values())
+    @cached_property
+    def dependencies(self) -> Dependencies:
+        """How its fields read each other."""
+        return Dependencies(self.fields, self.steps)
+
+    @cached_property
+    def is_large(self) -> bool:
+        """Whether its formulas are too much for a query, in which each is written out."""
+        extents = [self.dependencies.measure(formula) for formula in self.formulas]
+        return sum(extent.size for extent in extents) > LARGEST_QUERY or any(
+            extent.depth > DEEPEST_QUERY for extent in extents
+        )
+
+    def find_label(self, term: Term) -> Wording:
+        """Return the label of the field, step or log that a part of a formula names."""
+        code = term.target.partition(".")[0] or term.value
+        if code in self.dependencies.list_fields(term):
+            return self.fields[code].label
+        return (self.steps.get(code) or self.logs.get(code) or self.fields[code]).label
 
     def sources_of(self, formula: Formula) -> frozenset[str]:
         """Return the typed fields, logs and steps on which a formula rests, also through calculated fields."""
-        formulas = [formula, *self.find_formulas_behind(formula.mentions)]
+        formulas = [formula, *self.dependencies.find_behind(formula.mentions)]
         codes = {code for part in formulas for code in part.mentions}
         calls = {name for part in formulas for name in part.calls}
         codes |= {code for name, table in self.rates.items() if name in calls and table.named for code in table.on}

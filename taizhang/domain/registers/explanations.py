@@ -1,6 +1,5 @@
 """Say why a number of a register is missing: which entry or formula stands in the way."""
 
-import ast
 from collections.abc import Iterator
 
 from taizhang.domain.duties.packfile.definitions import Wording
@@ -9,9 +8,11 @@ from taizhang.domain.registers.definitions import MeasureDefinition, RegisterDef
 from taizhang.domain.registers.field_definitions import FieldDefinition
 from taizhang.domain.registers.models import EntryQuerySet, LogRow
 from taizhang.domain.registers.stored_forms import is_unreadable
-from taizhang.kernel.conditions import parse_expression
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.formulas import Formula
+from taizhang.kernel.terms import NAME, SUMS, Term
+
+HIDDEN = "***"  # in place of a personal detail: these sentences reach the readers of figures and documents
 
 
 def explain_fault(definition: RegisterDefinition, measure: MeasureDefinition, rows: EntryQuerySet) -> Refused:
@@ -47,45 +48,56 @@ def explain_unfit(
         code="registers.unfit",
         field=field.label,
         entry=entry.number if definition.sensitive else f"{entry.number} {entry.name}",
-        value=str(values.get(field.code))[:40],
+        value=HIDDEN if definition.sensitive else str(values.get(field.code))[:40],
     )
 
 
 def _find_stored_fields(definition: RegisterDefinition, formula: Formula) -> Iterator[tuple[FieldDefinition, str]]:
     """Yield the fields on which a formula rests, directly or through others, each with its log."""
-    for name in sorted(formula.names):
+    formulas = (formula, *definition.dependencies.find_behind(formula.mentions))
+    for name in sorted({name for part in formulas for name in part.names}):
         function, _colon, argument = name.rpartition(":")
         log, _dot, column = argument.partition(".")
         if function == "lag":
             yield from ((definition.logs[log].fields[each], log) for each in ("planned", "actual"))
         elif column:
             yield definition.logs[log].fields[column], log
-        elif (field := definition.fields.get(argument)) is not None:
-            if field.formula is not None:
-                yield from _find_stored_fields(definition, field.formula)
-            elif field.typed:
-                yield field, ""
+        elif argument in definition.typed_fields:
+            yield definition.fields[argument], ""
 
 
 def find_missing(state: EntryState, field: FieldDefinition) -> list[Wording]:
     """Return what has to be filled in before a calculated field of an entry has a value."""
     if field.formula is None or state.value(field.code) is not None:
         return []
-    return list(dict.fromkeys(_find_empty(state, parse_expression(field.formula.text))))
+    return list(dict.fromkeys(map(state.definition.find_label, _find_empty(state, field.formula.term))))
 
 
-def _find_empty(state: EntryState, node: ast.AST) -> Iterator[Wording]:
-    fields, steps, logs = state.definition.fields, state.definition.steps, state.definition.logs
-    if isinstance(node, ast.Name):
-        field = fields.get(node.id)
-        if field is not None and state.value(node.id) is None:
-            yield from _find_empty(state, parse_expression(field.formula.text)) if field.formula else (field.label,)
-    elif isinstance(node, ast.Call) and ast.unparse(node.func) in ("latest", "days_since", "day"):
-        code = ast.unparse(node.args[0]).partition(".")[0]
-        if state.call(ast.unparse(node.func), (ast.unparse(node.args[0]),), {}) is None:
-            yield (steps.get(code) or fields.get(code) or logs[code]).label
-    else:
-        nought = isinstance(node, ast.BinOp) and isinstance(node.op, ast.Add | ast.Sub)
-        for part in ast.iter_child_nodes(node):
-            if not (nought and isinstance(part, ast.Name) and fields[part.id].typed):
-                yield from _find_empty(state, part)
+def _find_empty(state: EntryState, term: Term) -> Iterator[Term]:
+    """Yield the names of fields, steps and logs for lack of which a part of a formula has no value."""
+    terms, seen = [term], set[str]()
+    while terms:
+        term = terms.pop()
+        field = state.definition.fields.get(term.value) if term.operator == NAME else None
+        if (field and field.code in seen) or term.find_value(state) is not None:
+            continue
+        if field and field.formula:
+            seen.add(field.code)
+            terms.append(field.formula.term)
+        elif field or term.target:
+            yield term
+        else:
+            terms += reversed(_list_needed(state, term))
+
+
+def _list_needed(state: EntryState, term: Term) -> list[Term]:
+    """Return the operands that count: of a choice the one that was chosen, of a sum no empty number."""
+    if term.operator == "if":
+        test, then, otherwise = term.operands
+        return [then if test.find_value(state) is True else otherwise]
+    is_sum = term.operator in SUMS
+    return [
+        part
+        for part in term.operands
+        if not (is_sum and part.operator == NAME and state.value_in_sum(part.value) is not None)
+    ]

@@ -1,71 +1,42 @@
 """Turn the formulas of a register into expressions of the database, for lists too long to calculate one by one."""
 
-import ast
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
-from decimal import Decimal
-from typing import Any, TypeAlias
+from functools import cached_property
+from typing import Any
 
-from django.db.models import (
-    BooleanField,
-    Case,
-    CharField,
-    Count,
-    DateField,
-    DecimalField,
-    Exists,
-    ExpressionWrapper,
-    Func,
-    OuterRef,
-    Q,
-    Subquery,
-    Sum,
-    Value,
-    When,
-)
-from django.db.models.expressions import Expression
-from django.db.models.fields.json import KT, KeyTransform
-from django.db.models.functions import Cast, Coalesce, Greatest, Least, NullIf, Round
-from django.db.models.lookups import (
-    Exact,
-    GreaterThan,
-    GreaterThanOrEqual,
-    In,
-    IsNull,
-    LessThan,
-    LessThanOrEqual,
-)
+from django.db.models import Case, Count, Exists, F, JSONField, OuterRef, Q, Subquery, Sum, Value, When
+from django.db.models.fields.json import KeyTextTransform, KeyTransform
+from django.db.models.functions import Cast, Coalesce, Least, NullIf, Round
+from django.db.models.lookups import GreaterThanOrEqual, In, IsNull, LessThan, Regex
 
-from taizhang.domain.registers.definitions import Rates, RegisterDefinition
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.definitions import TODAY, Rates, RegisterDefinition
+from taizhang.domain.registers.field_definitions import OF_FORMULAS, FieldDefinition, FieldType
 from taizhang.domain.registers.models import LogRow, StepTaken
+from taizhang.domain.registers.operations import (
+    COLUMNS,
+    ZERO,
+    Built,
+    as_flag,
+    build_literal,
+    build_operation,
+    build_sql,
+    is_true,
+    limit_result,
+)
+from taizhang.domain.registers.past import select_values
 from taizhang.domain.registers.step_definitions import Interval, StepDefinition
-from taizhang.domain.registers.stored_forms import cast_readable
-from taizhang.kernel.conditions import parse_expression
-from taizhang.kernel.formulas import Formula
+from taizhang.domain.registers.stored_forms import READABLE, any_of
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula
 from taizhang.kernel.periods import add_months
+from taizhang.kernel.terms import CALL, LITERAL, NAME, SUMS, Term
 
-Built: TypeAlias = Any  # an expression; Django's own types differ by what they return
-NUMBER = DecimalField(max_digits=30, decimal_places=10)
-NOUGHT = Value(Decimal(0), output_field=NUMBER)
-STORED_AS: Mapping[FieldType, Any] = {
-    **dict.fromkeys(NUMBERS, NUMBER),
-    FieldType.DAY: DateField(),
-    FieldType.FLAG: BooleanField(),
-}
-LOOKUPS: Mapping[type[ast.cmpop], Callable[[Any, Any], Expression]] = {
-    ast.Eq: Exact,
-    ast.NotEq: Exact,
-    ast.Lt: LessThan,
-    ast.LtE: LessThanOrEqual,
-    ast.Gt: GreaterThan,
-    ast.GtE: GreaterThanOrEqual,
-}
+LENGTH = "(CASE jsonb_typeof({}) WHEN 'array' THEN jsonb_array_length({}) ELSE 0 END)::numeric"
 
 
 class OnlyOneByOne(Exception):
-    """A formula names what the database does not know; it is calculated entry by entry."""
+    """A formula names what the database does not know, or is too large for it; it is calculated entry by entry."""
 
 
 @dataclass(frozen=True)
@@ -79,47 +50,38 @@ class EntryExpressions:
     on: date
     guarded: bool = False
 
+    @cached_property
+    def values(self) -> Built:
+        """All values of an entry."""
+        return select_values(self.on)
+
     def number(self, formula: Formula) -> Built:
-        """Return the number that a formula gives."""
-        return self._read(parse_expression(formula.text))
+        """Return what a formula gives."""
+        if self.definition.is_large:
+            raise OnlyOneByOne
+        result = self.build(formula.term)
+        return limit_result(result) if formula.term.kind is NUMBER and formula.term.operator != NAME else result
 
     def test(self, formula: Formula) -> Q:
         """Return the condition that a formula holds."""
-        return Q(self._flag(parse_expression(formula.text)))
+        return is_true(self.number(formula))
 
-    def _read(self, node: ast.expr) -> Built:
-        kinds: Mapping[type[ast.expr], Callable[[Any], Built]] = {
-            ast.Constant: _constant,
-            ast.Name: lambda name: self.value(name.id),
-            ast.UnaryOp: self._unary,
-            ast.BinOp: self._calculated,
-            ast.BoolOp: self._joined,
-            ast.Compare: lambda node: self._compare(node.left, node.ops[0], node.comparators[0]),
-            ast.Call: lambda node: self._call(node.func.id, node),
-        }
-        return kinds[type(node)](node)
+    def build(self, term: Term) -> Built:
+        """Return the expression for a part of a formula."""
+        if term.operator == LITERAL:
+            return build_literal(term.value, term.kind)
+        if term.operator == NAME:
+            return KeyTransform(term.value, self.values) if term.kind is SEVERAL else self.value(term.value)
+        if term.operator == CALL:
+            table = self.definition.rates.get(term.value)
+            return _find_rate(self, table, term) if table else _FUNCTIONS[term.value](self, term)
+        build = self._build_summand if term.operator in SUMS else self.build
+        return build_operation(term, [build(operand) for operand in term.operands])
 
-    def _unary(self, node: ast.UnaryOp) -> Built:
-        if isinstance(node.op, ast.Not):
-            return _as_flag(~Q(self._flag(node.operand)))
-        return NOUGHT - self._summand(node.operand)
-
-    def _calculated(self, node: ast.BinOp) -> Built:
-        read = self._summand if isinstance(node.op, ast.Add | ast.Sub) else self._read
-        return _calculate(read(node.left), node.op, read(node.right))
-
-    def _summand(self, node: ast.expr) -> Built:
-        """Return a number that is added or subtracted: what nobody filled in counts as nought."""
-        filled_in = isinstance(node, ast.Name) and self.definition.fields[node.id].typed
-        return Coalesce(self._read(node), NOUGHT) if filled_in else self._read(node)
-
-    def _joined(self, node: ast.BoolOp) -> Built:
-        parts = [Q(self._flag(each)) for each in node.values]
-        return _as_flag(Q(*parts, _connector=Q.AND if isinstance(node.op, ast.And) else Q.OR))
-
-    def _flag(self, node: ast.expr) -> Built:
-        """Return a test that is never unknown."""
-        return Coalesce(self._read(node), Value(False))
+    def _build_summand(self, term: Term) -> Built:
+        """Return what is added or subtracted: a number that nobody filled in counts as zero."""
+        is_typed = term.operator == NAME and term.kind is NUMBER and self.definition.fields[term.value].typed
+        return Coalesce(self.build(term), ZERO) if is_typed else self.build(term)
 
     def value(self, name: str) -> Built:
         """Return the value of a field; an amount is rounded to the cent."""
@@ -128,134 +90,122 @@ class EntryExpressions:
             raise OnlyOneByOne
         if field.formula is not None:
             value = self.number(field.formula)
-            return Round(value, 2) if field.type is FieldType.MONEY else value
-        return self._stored(field)
+            return Round(value, 2, output_field=COLUMNS[NUMBER]) if field.type is FieldType.MONEY else value
+        return self.read(field, self.values)
 
-    def _stored(self, field: FieldDefinition) -> Built:
-        """Return what is stored for a field of an entry or of a row, in its type."""
-        stored = KT(f"values__{field.code}")
-        if field.type not in STORED_AS:
-            return stored
-        kind = STORED_AS[field.type]
-        return cast_readable(field, kind) if self.guarded else Cast(stored, kind)
+    def read(self, field: FieldDefinition, values: Built) -> Built:
+        """Return what the values of an entry or of a row have for a field, in its type."""
+        stored, kind = KeyTextTransform(field.code, values), OF_FORMULAS.get(field.type, TEXT)
+        if kind is TEXT:
+            return NullIf(stored, Value(""), output_field=COLUMNS[TEXT])
+        value = Cast(stored, COLUMNS[kind])
+        return Case(When(Regex(stored, READABLE[field.type]), then=value)) if self.guarded else value
 
-    def _compare(self, left: ast.expr, sign: ast.cmpop, right: ast.expr) -> Built:
-        value = self._read(left)
-        if isinstance(sign, ast.In | ast.NotIn):
-            codes = right.elts if isinstance(right, ast.Tuple) else [right]
-            inside = Q(In(value, [_code(each) for each in codes]))
-            return _as_flag(inside if isinstance(sign, ast.In) else ~inside)
-        field = self.definition.fields.get(left.id) if isinstance(left, ast.Name) else None
-        of_codes = field is not None and field.type in CHOICE_TYPES
-        found = Q(LOOKUPS[type(sign)](value, Value(_code(right)) if of_codes else self._read(right)))
-        return _as_flag(~found if isinstance(sign, ast.NotEq) else found)
-
-    def _call(self, name: str, node: ast.Call) -> Built:
-        if name in self.definition.rates:
-            return self._rate(self.definition.rates[name], self._read(node.args[0]))
-        if name == "years":
-            first, last = (self._read(day) for day in node.args)
-            return Cast(Func(last, first, template="EXTRACT(YEAR FROM AGE(%(expressions)s))"), NUMBER)
-        if name in ("min", "max"):
-            return _choose(Least if name == "min" else Greatest, [self._read(each) for each in node.args])
-        if name == "late":
-            return self._late(next((each.value.value for each in node.keywords), 0))  # type: ignore[attr-defined]
-        argument = ast.unparse(node.args[0])
-        functions: Mapping[str, Callable[[str], Built]] = {
-            "done": lambda step: Exists(_find_taken(self.on, step)),
-            "days_since": self._days_since,
-            "day": self._day,
-            "empty": self._empty,
-            "total": self._total,
-            "latest": self._latest,
-            "count": self._count,
-            "lag": self._lag,
-        }
-        return functions[name](argument)
-
-    def _numbers(self, name: str) -> Any:
-        """Return the rows of a log with the number that “log.field” names."""
-        log, _dot, column = name.partition(".")
-        return _find_rows(self.on, log).annotate(number=self._stored(self.definition.logs[log].fields[column]))
-
-    def _rate(self, table: Rates, code: Built) -> Built:
-        """Return the number that a dated table has for a code, on the day as of which it is read."""
-        if not table.on or (len(table.since) == 1 and not table.named):
-            return _find_rate(table, code, self.on)
-        days = [self._day(name, "on") for name in table.on]
-        day = Least(*days) if len(days) > 1 else days[0]
-        firsts = [first for first, _numbers in reversed(table.since)]
-        cases = [
-            When(GreaterThanOrEqual(day, first), then=_find_rate(table, code, self.on, first))
-            for first in (*firsts, date.min)
-        ]
-        return Case(*cases, default=_find_rate(table, code, self.on), output_field=NUMBER)
-
-    def _day(self, name: str, order: str = "-on") -> Built:
+    def day(self, name: str, order: str = "-on") -> Built:
         """Return the day of a step, the day in a field, or that of the last row of a log."""
         if name in self.definition.steps:
-            return Subquery(_find_taken(self.on, name).values("on")[:1])
-        if name in self.definition.fields:
+            return Subquery(self.find_taken(name).values("on")[:1])
+        if self.definition.dependencies.is_day(name):
             return self.value(name)
-        return Subquery(_find_rows(self.on, name).order_by(order).values("on")[:1])
+        return Subquery(self.find_rows(name).order_by(order).values("on")[:1])
 
-    def _empty(self, name: str) -> Built:
-        if not self.definition.fields[name].typed:
-            return _as_flag(Q(IsNull(self.value(name), True)))
-        return _as_flag(Q(In(Coalesce(KT(f"values__{name}"), Value(""), output_field=CharField()), ["", "[]"])))
+    def find_taken(self, *codes: str, confirmed: bool = True) -> Any:
+        """Return those of some steps that an entry has taken."""
+        return StepTaken.objects.standing(self.on).filter(entry=OuterRef("pk"), confirmed=confirmed, step__in=codes)
 
-    def _days_since(self, name: str) -> Built:
-        day = self._day(name)
-        days = Func(Value(self.on, output_field=DateField()), day, template="(%(expressions)s)", arg_joiner=" - ")
-        return Cast(days, NUMBER)
+    def find_rows(self, log: str) -> Any:
+        """Return the rows of a log of an entry."""
+        return LogRow.objects.standing(self.on).filter(entry=OuterRef("pk"), log=log)
 
-    def _total(self, name: str) -> Built:
-        summed = self._numbers(name).order_by().values("entry").annotate(sum=Sum("number"))
-        return Coalesce(Subquery(summed.values("sum")), NOUGHT)
-
-    def _latest(self, name: str) -> Built:
-        numbers = self._numbers(name).exclude(number=None)
-        return Subquery(numbers.order_by("-on", "-id").values("number")[:1], output_field=NUMBER)
-
-    def _count(self, log: str) -> Built:
-        if log not in self.definition.logs:
-            chosen = KeyTransform(log, "values")
-            is_list = Exact(Func(chosen, function="jsonb_typeof", output_field=CharField()), "array")
-            length = Cast(Func(chosen, function="jsonb_array_length"), NUMBER)
-            return Case(When(is_list, then=length), default=NOUGHT)
-        counted = _find_rows(self.on, log).order_by().values("entry").annotate(count=Count("pk")).values("count")
-        return Coalesce(Cast(Subquery(counted), NUMBER), NOUGHT)
-
-    def _lag(self, log: str) -> Built:
-        planned, actual = self._total(f"{log}.planned"), self._total(f"{log}.actual")
-        behind = (planned - actual) * Value(Decimal(100), output_field=NUMBER)
-        return _choose(Greatest, [NOUGHT, _calculate(behind, ast.Div(), planned)])
-
-    def _late(self, days: int) -> Built:
-        """Return whether the next step should have been taken more than so many days ago."""
-        if self.definition.any_order or not all(step.is_plain for step in self.definition.steps.values()):
-            raise OnlyOneByOne
-        waiting = StepTaken.objects.standing(self.on).filter(entry=OuterRef("pk"), confirmed=False)
-        late = [self._is_late(step, self.on - timedelta(days=days)) for step in self.definition.steps.values()]
-        return _as_flag(Q(*late, _connector=Q.OR) & ~Q(Exists(waiting)))
-
-    def _is_late(self, step: StepDefinition, day: date) -> Q:
-        """Return whether a step comes next and was due before a day."""
-        limit, order = step.within, self.definition.order
-        place = order.index(step.code)
-        if limit is None or self.definition.steps[order[place - 1]].closes:
-            return Q(Value(False))
-        begun = _find_taken(self.on, limit.after).filter(on__lt=_find_start(limit, day))
-        later = StepTaken.objects.standing(self.on).filter(entry=OuterRef("pk"), confirmed=True, place__gte=place)
-        return Q(Exists(_find_taken(self.on, order[place - 1])), Exists(begun)) & ~Q(Exists(later))
+    def find_numbers(self, name: str) -> Any:
+        """Return the rows of a log with the number that “log.field” names."""
+        log, _dot, column = name.partition(".")
+        return self.find_rows(log).annotate(number=self.read(self.definition.logs[log].fields[column], F("values")))
 
 
-def _find_taken(on: date, step: str) -> Any:
-    return StepTaken.objects.standing(on).filter(entry=OuterRef("pk"), confirmed=True, step=step)
+def _find_rate(entry: EntryExpressions, table: Rates, term: Term) -> Built:
+    """Return the number that a dated table has for a code, on the day as of which it is read."""
+    if not term.operands:
+        return build_literal(None, NUMBER)
+
+    def numbers(settled_on: date | None) -> Built:
+        return Value({code: str(rate) for code, rate in table.find_all(entry.on, settled_on).items()}, JSONField())
+
+    rates = numbers(None)
+    if table.on and (table.named or len(table.since) > 1):
+        days = [entry.day(name, "on") for name in table.on]
+        day = Least(*days) if len(days) > 1 else days[0]
+        firsts = [*(first for first, _numbers in reversed(table.since)), date.min]
+        rates = Case(*(When(GreaterThanOrEqual(day, first), then=numbers(first)) for first in firsts), default=rates)
+    code = "trim_scale({})" if term.operands[0].kind is NUMBER else "({})"
+    return build_sql(f"({{}} ->> {code}::text)::numeric", NUMBER, rates, entry.build(term.operands[0]))
 
 
-def _find_rows(on: date, log: str) -> Any:
-    return LogRow.objects.standing(on).filter(entry=OuterRef("pk"), log=log)
+def _is_empty(entry: EntryExpressions, term: Term) -> Built:
+    if not entry.definition.fields[term.target].typed:
+        return as_flag(Q(IsNull(entry.value(term.target), True)))
+    stored = Coalesce(KeyTextTransform(term.target, entry.values), Value(""), output_field=COLUMNS[TEXT])
+    return as_flag(Q(In(stored, ["", "[]"])))
+
+
+def _count(entry: EntryExpressions, term: Term) -> Built:
+    if term.target not in entry.definition.logs:
+        chosen = KeyTransform(term.target, entry.values)
+        return build_sql(LENGTH, NUMBER, chosen, chosen)
+    counted = entry.find_rows(term.target).order_by().values("entry").annotate(count=Count("pk")).values("count")
+    return Coalesce(Cast(Subquery(counted), COLUMNS[NUMBER]), ZERO)
+
+
+def _total(entry: EntryExpressions, name: str) -> Built:
+    summed = entry.find_numbers(name).order_by().values("entry").annotate(sum=Sum("number"))
+    return Coalesce(Subquery(summed.values("sum")), ZERO)
+
+
+def _latest(entry: EntryExpressions, term: Term) -> Built:
+    numbers = entry.find_numbers(term.target).exclude(number=None)
+    return Subquery(numbers.order_by("-on", "-id").values("number")[:1], output_field=COLUMNS[NUMBER])
+
+
+def _lag(entry: EntryExpressions, term: Term) -> Built:
+    planned, actual = _total(entry, f"{term.target}.planned"), _total(entry, f"{term.target}.actual")
+    behind = build_sql("(({} - {}) * 100 / NULLIF({}, 0))", NUMBER, planned, actual, planned)
+    return build_operation(Term("max", NUMBER), [ZERO, behind])
+
+
+def _days_since(entry: EntryExpressions, term: Term) -> Built:
+    return build_operation(Term("days", NUMBER), [entry.day(term.target), build_literal(entry.on, DAY)])
+
+
+def _late(entry: EntryExpressions, term: Term) -> Built:
+    """Return whether a step that can be taken now should have been more than so many days ago."""
+    day, steps = entry.on - timedelta(days=term.options.get("days", 0)), entry.definition.steps
+    timed = [step for step in steps.values() if step.due or step.within]
+    if not timed:
+        return build_literal(False, FLAG)
+    late = any_of(_is_next(entry, step) & _is_due(entry, step, day) for step in timed)
+    closing = [code for code, step in steps.items() if step.closes]
+    return as_flag(late & ~Exists(entry.find_taken(*steps, confirmed=False)) & ~Exists(entry.find_taken(*closing)))
+
+
+def _is_next(entry: EntryExpressions, step: StepDefinition) -> Q:
+    """Return whether a step can be taken, as `find_next_steps` says it."""
+    if entry.definition.any_order and step.requires:
+        raise OnlyOneByOne
+    line = [code for code, other in entry.definition.steps.items() if not other.between]
+    if step.between or entry.definition.any_order:
+        before, later = list(step.between[:1]), [step.code, *step.between[1:]]
+    else:
+        before, later = line[: line.index(step.code)][-1:], line[line.index(step.code) :]
+    return Q(*(Exists(entry.find_taken(code)) for code in before), ~Exists(entry.find_taken(*later)))
+
+
+def _is_due(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
+    """Return whether a step was due before a day: by the day in its field, else by the end of its time."""
+    limit, due = step.within, entry.value(step.due) if step.due else None
+    if limit is not None and (limit.working_days or limit.extended_by):
+        raise OnlyOneByOne
+    ended = Exists(entry.find_taken(limit.after).filter(on__lt=_find_start(limit, day))) if limit else Value(False)
+    return Q(ended if due is None else Coalesce(LessThan(due, day), ended))
 
 
 def _find_start(limit: Interval, end: date) -> date:
@@ -266,35 +216,15 @@ def _find_start(limit: Interval, end: date) -> date:
     return start
 
 
-def _constant(node: ast.Constant) -> Built:
-    if isinstance(node.value, bool):
-        return Value(node.value)
-    return Value(Decimal(str(node.value)), output_field=NUMBER)
-
-
-def _as_flag(condition: Q) -> Built:
-    return ExpressionWrapper(condition, output_field=BooleanField())
-
-
-def _code(node: ast.expr) -> str:
-    """Return a code, written with or without quotation marks."""
-    return node.id if isinstance(node, ast.Name) else str(getattr(node, "value", ""))
-
-
-def _calculate(one: Built, sign: ast.operator, other: Built) -> Built:
-    if isinstance(sign, ast.Div):
-        return ExpressionWrapper(one / NullIf(other, NOUGHT), output_field=NUMBER)
-    return one + other if isinstance(sign, ast.Add) else one - other if isinstance(sign, ast.Sub) else one * other
-
-
-def _choose(function: Callable[..., Expression], values: list[Built]) -> Built:
-    """Return the least or the greatest; unknown if one of them is."""
-    unknown = Q(*(Q(IsNull(each, True)) for each in values), _connector=Q.OR)
-    return Case(When(unknown, then=Value(None)), default=function(*values), output_field=NUMBER)
-
-
-def _find_rate(rates: Rates, code: Built, on: date, settled_on: date | None = None) -> Built:
-    """Return the number that a dated table has for a code on a day."""
-    numbers = {name: rates.find(name, on, settled_on) for _first, numbers in rates.since for name in numbers}
-    cases = [When(Exact(code, Value(name)), then=Value(rate)) for name, rate in numbers.items() if rate is not None]
-    return Case(*cases, default=Value(None), output_field=NUMBER)
+_FUNCTIONS: Mapping[str, Callable[[EntryExpressions, Term], Built]] = {
+    TODAY: lambda entry, _term: build_literal(entry.on, DAY),
+    "done": lambda entry, term: Exists(entry.find_taken(term.target)),
+    "day": lambda entry, term: entry.day(term.target),
+    "days_since": _days_since,
+    "empty": _is_empty,
+    "total": lambda entry, term: _total(entry, term.target),
+    "latest": _latest,
+    "count": _count,
+    "lag": _lag,
+    "late": _late,
+}

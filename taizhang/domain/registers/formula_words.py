@@ -1,38 +1,54 @@
 """Say a formula of a register in words, with the numbers of an entry: “合计”（1,300）大于“应奖补”（1,200）."""
 
-import ast
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
+from datetime import date
 from decimal import Decimal
 from typing import Any
 
 from taizhang.domain.duties.packfile.definitions import Wording
-from taizhang.domain.registers.calculation import EntryState
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES
-from taizhang.kernel.conditions import parse_expression
-from taizhang.kernel.formulas import Formula
+from taizhang.domain.registers.calculation import EntryState, RowState
+from taizhang.domain.registers.definitions import TODAY
+from taizhang.kernel.formulas import FLAG, NUMBER, Formula
 from taizhang.kernel.language import localize
+from taizhang.kernel.terms import CALL, LITERAL, NAME, Term
 
-# In Chinese and in English; {0} and {1} are the two sides, or what stands in the brackets.
-SIGNS: Mapping[type[ast.AST], tuple[str, str]] = {
-    ast.Lt: ("{0}小于{1}", "{0} is less than {1}"),
-    ast.LtE: ("{0}不大于{1}", "{0} is at most {1}"),
-    ast.Gt: ("{0}大于{1}", "{0} is more than {1}"),
-    ast.GtE: ("{0}不小于{1}", "{0} is at least {1}"),
-    ast.Eq: ("{0}是{1}", "{0} is {1}"),
-    ast.NotEq: ("{0}不是{1}", "{0} is not {1}"),
-    ast.In: ("{0}是{1}之一", "{0} is one of {1}"),
-    ast.NotIn: ("{0}不是{1}", "{0} is none of {1}"),
-    ast.Add: ("{0} + {1}", "{0} + {1}"),
-    ast.Sub: ("{0} − {1}", "{0} − {1}"),
-    ast.Mult: ("{0} × {1}", "{0} × {1}"),
-    ast.Div: ("{0} ÷ {1}", "{0} ÷ {1}"),
-    ast.And: ("，并且", " and "),
-    ast.Or: ("，或者", " or "),
-    ast.Not: ("不符合“{0}”", "it does not hold that {0}"),
-    ast.USub: ("−{0}", "−{0}"),
+Texts = tuple[str, str]  # in Chinese and in English; {0}, {1} and {2} are the operands
+PLACES = 6  # of a number
+OPERATORS: Mapping[str, Texts] = {
+    "<": ("{0}小于{1}", "{0} is less than {1}"),
+    "<=": ("{0}不大于{1}", "{0} is at most {1}"),
+    ">": ("{0}大于{1}", "{0} is more than {1}"),
+    ">=": ("{0}不小于{1}", "{0} is at least {1}"),
+    "==": ("{0}是{1}", "{0} is {1}"),
+    "!=": ("{0}不是{1}", "{0} is not {1}"),
+    "in": ("{0}是{1}之一", "{0} is one of {1}"),
+    "not in": ("{0}不是{1}", "{0} is none of {1}"),
+    "contains": ("{0}含有{1}", "{0} contains {1}"),
+    "+": ("{0} + {1}", "{0} + {1}"),
+    "-": ("{0} − {1}", "{0} − {1}"),
+    "*": ("{0} × {1}", "{0} × {1}"),
+    "/": ("{0} ÷ {1}", "{0} ÷ {1}"),
+    "and": ("，并且", " and "),
+    "or": ("，或者", " or "),
+    "not": ("不符合“{0}”", "it does not hold that {0}"),
+    "negative": ("−{0}", "−{0}"),
+    "if": ("{0}时为{1}，否则为{2}", "{1} if {0}, otherwise {2}"),
+    "min": ("{0}中较小的", "the least of {0}"),
+    "max": ("{0}中较大的", "the greatest of {0}"),
+    "days": ("从{0}到{1}的天数", "the days from {0} to {1}"),
+    "years": ("从{0}到{1}的周年数", "the whole years from {0} to {1}"),
 }
-FUNCTIONS: Mapping[str, tuple[str, str]] = {
+OF_DAYS: Mapping[str, Texts] = {
+    "<": ("{0}早于{1}", "{0} is before {1}"),
+    "<=": ("{0}不晚于{1}", "{0} is not after {1}"),
+    ">": ("{0}晚于{1}", "{0} is after {1}"),
+    ">=": ("{0}不早于{1}", "{0} is not before {1}"),
+    "+": ("{0}之后{1}天", "{1} days after {0}"),
+    "-": ("{0}之前{1}天", "{1} days before {0}"),
+}
+FUNCTIONS: Mapping[str, Texts] = {
+    TODAY: ("今天", "today"),
     "done": ("{0}已完成", "{0} is done"),
     "late": ("逾期超过{0}天", "it is more than {0} days late"),
     "days_since": ("{0}以来的天数", "the days since {0}"),
@@ -41,48 +57,100 @@ FUNCTIONS: Mapping[str, tuple[str, str]] = {
     "count": ("{0}的数量", "the number of {0}"),
     "day": ("{0}的日期", "the day of {0}"),
     "empty": ("{0}未填写", "{0} is empty"),
-    "years": ("从{0}到{1}的周年数", "the whole years from {0} to {1}"),
     "lag": ("{0}落后计划的百分比", "the percentage by which {0} is behind"),
-    "min": ("{0}中较小的", "the least of {0}"),
-    "max": ("{0}中较大的", "the greatest of {0}"),
 }
-RATE = ("{0}对应的标准", "the rate for {0}")
+DENIED: Mapping[str, Texts] = {"done": ("{0}未完成", "{0} is not done"), "empty": ("{0}已填写", "{0} is filled in")}
+FLAGS: Mapping[Any, Texts] = {True: ("“是”", "yes"), False: ("“否”", "no"), None: ("空", "nothing")}
+RATE, BRACKETS = ("{0}对应的标准", "the rate for {0}"), ("（{0}）", "({0})")
+WITH_VALUE, HOURS = ("{0}（{1}）", "{0} ({1})"), Wording("时长", "Duration")
+# How tightly operators bind: a looser one stands in brackets within a tighter one.
+RANKS = {
+    "if": 0,
+    "or": 1,
+    "and": 2,
+    **dict.fromkeys(("<", "<=", ">", ">=", "==", "!="), 3),
+    "+": 4,
+    "-": 4,
+    "*": 5,
+    "/": 5,
+}
 
 
 @dataclass(frozen=True, slots=True)
 class FormulaWords:
-    """A formula as a refusal says it, for an entry."""
+    """A formula as a refusal says it, for an entry or for a row of a log."""
 
     formula: Formula
-    state: EntryState
+    state: EntryState | RowState
 
     def words(self, lang: str) -> str:
         """Return it as text."""
-        return _Speaker(self.state, lang).say(parse_expression(self.formula.text))
+        return _Speaker(self.state, lang).say_test(self.formula.term)
 
 
 @dataclass(frozen=True, slots=True)
 class _Speaker:
-    state: EntryState
+    state: EntryState | RowState
     lang: str
 
-    def say(self, node: ast.expr) -> str:
-        kinds: Mapping[type[ast.expr], Callable[[Any], str]] = {
-            ast.Constant: lambda node: str(node.value),
-            ast.Name: self._field,
-            ast.UnaryOp: lambda node: self._filled(SIGNS[type(node.op)], self.say(node.operand)),
-            ast.BinOp: lambda node: self._filled(SIGNS[type(node.op)], self.say(node.left), self.say(node.right)),
-            ast.BoolOp: lambda node: self._choose(SIGNS[type(node.op)]).join(map(self.say, node.values)),
-            ast.Compare: self._compared,
-            ast.Call: self._called,
-        }
-        return kinds[type(node)](node)
+    def say_test(self, term: Term) -> str:
+        """Say a part that may stand alone: of a flag, that it is set."""
+        if term.operator == NAME and term.kind is FLAG:
+            return self._fill(OPERATORS["=="], self._name(term), self._fill(FLAGS[True]))
+        return self.say(term)
 
-    def _choose(self, texts: tuple[str, str]) -> str:
-        return localize(self.lang, zh=texts[0], en=texts[1])
+    def say(self, term: Term, options: Mapping[str, Wording] | None = None) -> str:
+        """Say a part; a code as one of these options."""
+        if term.operator == LITERAL:
+            return self._quote(options[term.value]) if options and term.value in options else self._write(term.value)
+        if term.operator == NAME:
+            return self._add_value(self._name(term), term)
+        if term.operator == CALL:
+            return self._add_value(self._say_call(term), term)
+        if term.operator == "not":
+            return self._deny(term.operands[0])
+        words = self._say_operation(term, options)
+        return self._add_value(words, term) if term.operator in ("days", "years") else words
 
-    def _filled(self, texts: tuple[str, str], *parts: str) -> str:
-        return self._choose(texts).format(*parts)
+    def _say_operation(self, term: Term, options: Mapping[str, Wording] | None) -> str:
+        first = term.operands[0]
+        field = self.state.definition.fields.get(first.value) if first.operator == NAME else None
+        options = field.options if field and field.options else options
+        parts = [self._say_operand(term, place, options) for place in range(len(term.operands))]
+        texts = (OF_DAYS.get(term.operator) if first.kind is date else None) or OPERATORS[term.operator]
+        if term.operator in ("and", "or"):
+            return self._fill(texts).join(parts)
+        if term.operator in ("min", "max"):
+            return self._fill(texts, self._list(parts))
+        return self._fill(texts, *((parts[0], self._list(parts[1:])) if term.operator in ("in", "not in") else parts))
+
+    def _say_operand(self, term: Term, place: int, options: Mapping[str, Wording] | None) -> str:
+        operand = term.operands[place]
+        is_test = term.operator in ("and", "or") or (term.operator == "if" and not place)
+        words = self.say_test(operand) if is_test else self.say(operand, options)
+        if operand.operator not in RANKS:
+            return words
+        outer, inner = RANKS.get(term.operator, len(RANKS)), RANKS[operand.operator]
+        is_mixed = {term.operator, operand.operator} == {"and", "or"}  # nobody knows by heart which comes first
+        is_apart = inner < outer or is_mixed or (inner == outer and place > 0 and term.operator in ("-", "/", "if"))
+        return self._fill(BRACKETS, words) if is_apart else words
+
+    def _deny(self, term: Term) -> str:
+        if term.operator == NAME:
+            return self._fill(OPERATORS["!="], self._name(term), self._fill(FLAGS[True]))
+        if term.target and term.value in DENIED:
+            return self._fill(DENIED[term.value], self._name(term))
+        return self._fill(OPERATORS["not"], self.say(term))
+
+    def _say_call(self, term: Term) -> str:
+        if term.target:
+            return self._fill(FUNCTIONS[term.value], self._name(term))
+        if term.kind is NUMBER:
+            return self._fill(RATE, self._list([self.say(operand) for operand in term.operands]))
+        return self._fill(FUNCTIONS[term.value], str(term.options.get("days", 0)))
+
+    def _fill(self, texts: Texts, *parts: str) -> str:
+        return localize(self.lang, zh=texts[0], en=texts[1]).format(*parts)
 
     def _quote(self, label: Wording) -> str:
         return f"“{label.words(self.lang)}”"
@@ -90,47 +158,25 @@ class _Speaker:
     def _list(self, parts: list[str]) -> str:
         return localize(self.lang, zh="、", en=", ").join(parts)
 
-    def _with_number(self, words: str, value: Any) -> str:
-        if not isinstance(value, Decimal):
-            return words
-        number = f"{value.normalize():,f}"
-        return localize(self.lang, zh=f"{words}（{number}）", en=f"{words} ({number})")
+    def _write(self, value: Any) -> str:
+        if isinstance(value, Decimal):
+            return f"{value:,.{PLACES}f}".rstrip("0").rstrip(".")
+        if isinstance(value, date):
+            return localize(self.lang, zh=f"{value.year}年{value.month}月{value.day}日", en=value.isoformat())
+        return f"“{value}”" if isinstance(value, str) else self._fill(FLAGS[value])
 
-    def _field(self, node: ast.Name) -> str:
-        return self._with_number(self._quote(self.state.definition.fields[node.id].label), self.state.value(node.id))
+    def _add_value(self, words: str, term: Term) -> str:
+        """Put the number or the day behind the words for it; texts may be personal, and long."""
+        value = term.find_value(self.state)
+        return self._fill(WITH_VALUE, words, self._write(value)) if isinstance(value, Decimal | date) else words
 
-    def _compared(self, node: ast.Compare) -> str:
-        left, right = node.left, node.comparators[0]
-        field = self.state.definition.fields.get(left.id) if isinstance(left, ast.Name) else None
-        if field is None or field.type not in CHOICE_TYPES:
-            return self._filled(SIGNS[type(node.ops[0])], self.say(left), self.say(right))
-        codes = right.elts if isinstance(right, ast.Tuple) else [right]
-        options = [field.options[_code(each)] for each in codes]
-        return self._filled(
-            SIGNS[type(node.ops[0])], self._quote(field.label), self._list(list(map(self._quote, options)))
-        )
-
-    def _called(self, node: ast.Call) -> str:
-        name = ast.unparse(node.func)
-        if name == "late":
-            days = next((ast.unparse(each.value) for each in node.keywords), "0")
-            return self._filled(FUNCTIONS[name], days)
-        if name == "years" and name not in self.state.definition.rates:
-            return self._filled(FUNCTIONS[name], *map(self.say, node.args))
-        if name in self.state.definition.rates or name in ("min", "max"):
-            return self._filled(FUNCTIONS.get(name, RATE), self._list([self.say(each) for each in node.args]))
-        target = ast.unparse(node.args[0])
-        words = self._filled(FUNCTIONS[name], self._quote_target(target))
-        return self._with_number(words, self.state.call(name, (target,), {}))
-
-    def _quote_target(self, name: str) -> str:
-        """Return the label of a step, a field, a log, or a log and one of its fields."""
-        definition, (code, _dot, column) = self.state.definition, name.partition(".")
+    def _name(self, term: Term) -> str:
+        """Return the label of a field, a step, a log, or a log and one of its fields."""
+        if isinstance(self.state, RowState):
+            field = self.state.definition.fields.get(term.target or term.value)
+            return self._quote(field.label if field else HOURS)
+        definition, (code, _dot, column) = self.state.definition, term.target.partition(".")
         if column:
             log = definition.logs[code]
             return self._quote(log.label) + self._quote(log.fields[column].label)
-        return self._quote((definition.steps.get(code) or definition.fields.get(code) or definition.logs[code]).label)
-
-
-def _code(node: ast.expr) -> str:
-    return node.id if isinstance(node, ast.Name) else str(getattr(node, "value", ""))
+        return self._quote(definition.find_label(term))

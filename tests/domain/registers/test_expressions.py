@@ -7,11 +7,12 @@ from typing import Any
 
 import pytest
 
+from taizhang.domain.duties.revocation import end_of_day
 from taizhang.domain.registers.calculation import calculate_measure, iterate_states
 from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
 from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.measures import calculate_in_database, calculate_measures, find_entries, keep
-from taizhang.domain.registers.models import Entry, LogRow, Register, StepTaken
+from taizhang.domain.registers.models import Correction, Entry, LogRow, Register, StepTaken
 from taizhang.packs import REGISTERS
 from tests.domain.registers.test_definitions import UMBRELLAS
 from tests.factories.orgs import DAY, SEED, street
@@ -49,6 +50,9 @@ def scatter(found: Register, random: Random) -> None:
         values = some_values(definition.typed_fields, random)
         days = {"opened_on": some_day(random), "added_at": SEED.at}
         made = Entry.objects.create(register=found, values=values, **numbered, **days)
+        for _correction in range(random.randrange(3)):
+            before, at = some_values(definition.typed_fields, random), end_of_day(some_day(random))
+            Correction.objects.create(entry=made, before=before, fields=[], at=at)
         taken = sorted(some_day(random) for _step in range(random.randrange(len(definition.order) + 1)))
         for number, on in enumerate(taken):
             fate = {"confirmed": random.random() < 0.9, "removed_at": SEED.at if random.random() < 0.1 else None}
@@ -75,6 +79,32 @@ def test_measures_and_lights_are_the_same_in_the_database(code):
         for rule in definition.lights.values():
             held = {state.entry.pk for state in states if rule.holds(state)}
             assert set(keep(rows, definition, rule, on).values_list("pk", flat=True)) == held
+
+
+STEPS = """\
+  until: {type: day, label: {zh: 期限}}
+steps:
+  found: {label: {zh: 拾到}, due: until}
+  shown: {label: {zh: 公示}, due: until, within: {after: found, days: 20}}
+  asked: {label: {zh: 询问}, between: [found, kept], within: {after: found, days: 10}}
+  kept: {label: {zh: 保管}, closes: true, expected: false}
+  returned: {label: {zh: 归还}, due: until}
+lights:
+  red: {if: late(days=15)}
+  yellow: {if: late(days=0)}
+"""
+
+
+@pytest.mark.parametrize("order", ["", "any_order: true\n"])
+def test_the_database_knows_which_entries_are_late_by_a_day_in_a_field(order):
+    found = register(text=UMBRELLAS.partition("steps:")[0] + STEPS + order)
+    scatter(found, Random(order))
+    for on in DAYS:
+        rows = find_entries(found.code, on)
+        for rule in found.definition.lights.values():
+            late = {state.entry.pk for state in iterate_states(rows, on) if rule.holds(state)}
+            assert {row.pk for row in rows.filter(EntryExpressions(found.definition, on).test(rule))} == late
+            assert late
 
 
 def test_what_the_database_does_not_know_is_calculated_one_by_one():

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import difflib
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Mapping
@@ -12,6 +11,7 @@ from typing import Any, TypeVar
 
 from taizhang.domain.duties.packfile.syntax import FileRefused, ProblemLog, YamlItem, read_yaml
 from taizhang.kernel.errors import Refused, Word, _
+from taizhang.kernel.suggestions import choose_remedy, find_nearest
 
 T = TypeVar("T")
 _WHOLE = re.compile(r"[-+]?[0-9]{1,18}")
@@ -173,9 +173,8 @@ def _unlisted(place: Cursor, name: str, known: Collection[str], rule: str, code:
     """Note a name that is not on a list, with the nearest that is."""
     if place.log.full:
         return  # looking for the nearest takes its time
-    near = difflib.get_close_matches(name, known, n=1)
-    remedy = _("Did you mean “{near}”?") if near else _("Available: {known}.")
-    place.problem(rule, remedy, code=code, name=name, near="".join(near), known=list(known))
+    near = find_nearest(name, known)
+    place.problem(rule, choose_remedy(near, known), code=code, name=name, near=near, known=list(known))
 
 
 def read_file(path: Path, read: Callable[[Cursor], T | None], refusal: type[FileRefused]) -> T:

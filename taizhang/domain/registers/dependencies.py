@@ -1,0 +1,88 @@
+"""Tell which fields a formula reads, and how large it is with all calculated fields behind it written out."""
+
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from functools import cached_property
+from graphlib import TopologicalSorter
+
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.step_definitions import StepDefinition
+from taizhang.kernel.formulas import Formula
+from taizhang.kernel.terms import CALL, NAME, Term
+
+
+@dataclass(frozen=True, slots=True)
+class Extent:
+    """How many parts a formula has when it is written out, and how deep they are nested."""
+
+    size: int = 1
+    depth: int = 1
+
+
+@dataclass(frozen=True)
+class Dependencies:
+    """The fields of an entry or of a row, as they read each other."""
+
+    fields: Mapping[str, FieldDefinition]
+    steps: Mapping[str, StepDefinition]
+
+    @cached_property
+    def read_by(self) -> Mapping[str, frozenset[str]]:
+        """For each calculated field the calculated fields that it names."""
+        return {code: self._find_calculated(field.formula) for code, field in self.fields.items() if field.formula}
+
+    @cached_property
+    def circular(self) -> tuple[str, ...]:
+        """The fields that need their own result."""
+        return tuple(code for code, named in self.read_by.items() if code in self._follow(named))
+
+    def find_behind(self, codes: Iterable[str]) -> list[Formula]:
+        """Return the formulas of these fields, and of all calculated fields that they read."""
+        reached = self._follow(codes)
+        return [field.formula for code, field in self.fields.items() if field.formula and code in reached]
+
+    def measure(self, formula: Formula) -> Extent:
+        """Return the extent of a formula; there must be no circle."""
+        return self._measure(formula.term, self._extents)
+
+    def list_fields(self, term: Term) -> list[str]:
+        """Return the fields that a part reads itself, its operands aside."""
+        if term.operator == CALL and term.value == "late":
+            times = ((step.due, step.within.extended_by if step.within else "") for step in self.steps.values())
+            named = [code for codes in times for code in codes]
+        elif term.operator == CALL:
+            is_field = term.value == "empty" or (term.value in ("day", "days_since") and self.is_day(term.target))
+            named = [term.target] if is_field else []
+        else:
+            named = [term.value] if term.operator == NAME else []
+        return [code for code in named if code in self.fields]
+
+    def is_day(self, name: str) -> bool:
+        """Return whether the day of a name stands in a field; a step or a log may have the name of a field."""
+        return name not in self.steps and name in self.fields and self.fields[name].type is FieldType.DAY
+
+    def _find_calculated(self, formula: Formula) -> frozenset[str]:
+        named = (code for term in formula.term.walk() for code in self.list_fields(term))
+        return frozenset(code for code in named if self.fields[code].formula)
+
+    def _follow(self, codes: Iterable[str]) -> set[str]:
+        reached, left = set[str](), set(codes)
+        while left:
+            reached |= left
+            left = {named for code in left for named in self.read_by.get(code, ())} - reached
+        return reached
+
+    @cached_property
+    def _extents(self) -> Mapping[str, Extent]:
+        extents: dict[str, Extent] = {}
+        for code in TopologicalSorter(self.read_by).static_order():
+            if formula := self.fields[code].formula:
+                extents[code] = self._measure(formula.term, extents)
+        return extents
+
+    def _measure(self, term: Term, extents: Mapping[str, Extent]) -> Extent:
+        parts = [self._measure(operand, extents) for operand in term.operands]
+        parts += [extents[code] for code in self.list_fields(term) if code in extents]
+        if term.operator == CALL and term.value == "late":  # asks each step that has a deadline
+            parts += [Extent() for step in self.steps.values() if step.due or step.within]
+        return Extent(1 + sum(part.size for part in parts), 1 + max((part.depth for part in parts), default=0))

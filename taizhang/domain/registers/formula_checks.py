@@ -1,0 +1,30 @@
+"""Refuse an entry or a row of a log that breaks a rule of its register, or whose results are too large."""
+
+from collections.abc import Mapping
+from typing import Any
+
+from taizhang.domain.registers.calculation import EntryState, RowState, explain_too_large
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.formula_words import FormulaWords
+from taizhang.kernel.errors import Refused, _
+
+
+def find_too_large(state: EntryState) -> Refused | None:
+    """Return the refusal for the first calculated field of an entry whose result is too large."""
+    fields = state.definition.fields.values()
+    return next((explain_too_large(field) for field in fields if state.is_too_large(field.code)), None)
+
+
+def require_row_checks(log: LogDefinition, values: Mapping[str, Any]) -> None:
+    """Refuse the values of a row that break a rule of its log."""
+    row = RowState(log, values)
+    for check in log.checks:
+        if check.refuse_if.holds(row):
+            raise Refused(
+                _("This row would break a rule of “{log}”: {check}."),
+                _("Correct the entries. Now {formula}."),
+                code="registers.check",
+                log=log.label,
+                check=check.label,
+                formula=FormulaWords(check.refuse_if, row),
+            )

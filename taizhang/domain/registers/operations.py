@@ -1,0 +1,106 @@
+"""The operators of formulas in the database, with the results that `taizhang.kernel.terms` gives in Python.
+
+Each operand is written once, so that a query grows no faster than its formula.
+"""
+
+from collections.abc import Mapping, Sequence
+from decimal import Decimal
+from typing import Any, TypeAlias
+
+from django.db.models import BooleanField, DateField, DecimalField, ExpressionWrapper, Field, Func, Q, TextField, Value
+
+from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT
+from taizhang.kernel.terms import LARGEST_RESULT, MOST_DAYS, Term
+
+Built: TypeAlias = Any  # an expression; Django's own types differ by what they return
+COLUMNS: Mapping[type, "Field[Any, Any]"] = {
+    NUMBER: DecimalField(max_digits=60, decimal_places=10),
+    TEXT: TextField(),
+    FLAG: BooleanField(),
+    DAY: DateField(),
+}
+ZERO = Value(Decimal(0), output_field=COLUMNS[NUMBER])
+# LEAST and GREATEST pass over NULL. It stands there as what wins, and is turned back afterwards.
+WITHIN = "NULLIF(NULLIF(LEAST(GREATEST({{}}, -{limit}), {limit}), {limit}), -{limit})"
+EXTREMES = {"min": ("LEAST", "'-Infinity'::numeric"), "max": ("GREATEST", "'Infinity'::numeric")}
+HOLDS = "COALESCE({}, false)"
+TEMPLATES = {
+    "+": "({} + {})",
+    "-": "({} - {})",
+    "*": "({} * {})",
+    "/": "({} / NULLIF({}, 0))",
+    "negative": "(0 - {})",
+    "not": f"(NOT {HOLDS})",
+    "if": "(CASE WHEN {} THEN {} ELSE {} END)",
+    "days": "(-({} - {}))::numeric",
+    "years": "(-EXTRACT(YEAR FROM AGE({}, {})))::numeric",
+}
+
+
+class Template(Func):
+    """SQL of this program in which each {} stands for one expression; values are parameters, never part of it."""
+
+    def __init__(self, sql: str, *operands: Built, output_field: "Field[Any, Any]") -> None:
+        super().__init__(*operands, output_field=output_field)
+        self.sql = sql
+
+    def as_sql(self, compiler: Any, connection: Any, *args: Any, **context: Any) -> tuple[str, tuple[Any, ...]]:
+        """Return the SQL with those of the expressions."""
+        compiled = [compiler.compile(operand) for operand in self.get_source_expressions()]
+        parameters = tuple(parameter for _sql, parameters in compiled for parameter in parameters)
+        return self.sql.format(*(f"({sql})" for sql, _parameters in compiled)), parameters
+
+
+def build_sql(sql: str, kind: type, *operands: Built) -> Built:
+    """Return an expression that gives a value of a type."""
+    return Template(sql, *operands, output_field=COLUMNS[kind])
+
+
+def build_literal(value: Any, kind: type) -> Built:
+    """Return a value with its type, so that 1 / 2 is no division of whole numbers."""
+    name = {NUMBER: "numeric", TEXT: "text", FLAG: "boolean", DAY: "date"}[kind]
+    return build_sql(f"{{}}::{name}", kind, Value(value, output_field=COLUMNS[kind]))
+
+
+def build_operation(term: Term, operands: Sequence[Built]) -> Built:
+    """Return the expression for the operator of a term over its operands."""
+    return build_sql(_write_test(term) or _write_value(term, len(operands)), term.kind, *operands)
+
+
+def _write_value(term: Term, count: int) -> str:
+    if term.operator in EXTREMES:
+        function, unknown = EXTREMES[term.operator]
+        return f"NULLIF({function}({', '.join([f'COALESCE({{}}, {unknown})'] * count)}), {unknown})"
+    if term.kind is DAY and term.operator in ("+", "-"):
+        return f"({{}} {term.operator} trunc({WITHIN.format(limit=MOST_DAYS)})::integer)"
+    return TEMPLATES[term.operator]
+
+
+def _write_test(term: Term) -> str:
+    """Return the SQL of a test, which is never NULL; "" for another term."""
+    if term.kind is not FLAG or term.operator in TEMPLATES:
+        return ""
+    first, others = term.operands[0].kind, ["{}"] * (len(term.operands) - 1)
+    if term.operator in ("and", "or"):
+        return HOLDS.format(f" {term.operator} ".join(["{}", *others]))
+    if term.operator == "contains":
+        return HOLDS.format("{} ? {}" if first is SEVERAL else "strpos({}, {}) > 0")
+    if term.operator in ("in", "not in"):
+        return HOLDS.format(f"{{}} {term.operator} ({', '.join(others) or 'NULL'})")
+    order = ' COLLATE "C"' if first is TEXT else ""  # by the numbers of characters, as in Python
+    return HOLDS.format(f"{{}} {term.operator.replace('==', '=')} {{}}{order}")
+
+
+def limit_result(number: Built) -> Built:
+    """Return a number; NULL if it is too large."""
+    return build_sql(WITHIN.format(limit=LARGEST_RESULT), NUMBER, number)
+
+
+def is_true(flag: Built) -> Q:
+    """Return the condition that a flag is known and set."""
+    return Q(build_sql(HOLDS, FLAG, flag))
+
+
+def as_flag(condition: Q) -> Built:
+    """Return a condition as a value."""
+    return ExpressionWrapper(condition, output_field=BooleanField())

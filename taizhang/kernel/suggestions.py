@@ -1,0 +1,21 @@
+"""Say what may stand in place of a name that is not known."""
+
+import difflib
+from collections.abc import Collection
+
+from taizhang.kernel.errors import _
+
+LIKENESS = 0.7  # at difflib's own 0.6, "percent" is a slip for "person"
+
+
+def find_nearest(name: str, known: Collection[str]) -> str:
+    """Return the known name for which another may be a slip; "" if there is none."""
+    folded = {candidate.casefold(): candidate for candidate in known}
+    return next((folded[near] for near in difflib.get_close_matches(name.casefold(), folded, 1, LIKENESS)), "")
+
+
+def choose_remedy(near: str, known: Collection[str]) -> str:
+    """Return the remedy of a refusal with the values `near` and `known`."""
+    if near:
+        return _("Did you mean “{near}”?")
+    return _("Available: {known}.") if known else _("Nothing that could stand here has been defined.")

@@ -1,0 +1,138 @@
+"""The parts of a formula that was read, and their values.
+
+A value that is not known makes what is calculated from it unknown, unless it is an empty number of a sum; a comparison
+with it does not hold.
+"""
+
+from __future__ import annotations
+
+import operator
+from collections.abc import Callable, Collection, Iterator, Mapping
+from dataclasses import dataclass, field
+from datetime import date, timedelta
+from decimal import Decimal, Overflow
+from typing import Any, Protocol, TypeAlias
+
+Value: TypeAlias = Decimal | str | bool | date
+LITERAL, NAME, CALL = "literal", "name", "call"
+SUMS = frozenset({"+", "-", "negative"})
+TOO_LARGE = (OverflowError, Overflow)
+LARGEST_RESULT = 10**18  # the sum of many such results still has its cents within the 28 digits of `Decimal`
+MOST_DAYS = 100_000  # that can be added to a day
+
+
+class Scope(Protocol):
+    """The thing whose values a formula reads."""
+
+    def value(self, name: str) -> Value | None:
+        """Return a value, None when it is not known."""
+
+    def value_in_sum(self, name: str) -> Value | None:
+        """Return a value that is added or subtracted: an empty number counts as zero, as spreadsheets count it."""
+
+    def call(self, name: str, arguments: tuple[Any, ...], options: Mapping[str, int]) -> Value | None:
+        """Return what a function gives."""
+
+
+@dataclass(frozen=True, slots=True)
+class Term:
+    """A part of a formula: an operator with its operands, the type of its value, and the codes that it may have.
+
+    `value` is the value of a literal, and the name of what is named or called. `target` is the name in the brackets of
+    a function such as `done(signed)`.
+    """
+
+    operator: str
+    kind: type
+    operands: tuple[Term, ...] = ()
+    value: Any = None
+    codes: Collection[str] = ()
+    target: str = ""
+    options: Mapping[str, int] = field(default_factory=dict)
+
+    def walk(self) -> Iterator[Term]:
+        """Yield itself and all its parts."""
+        yield self
+        for operand in self.operands:
+            yield from operand.walk()
+
+    def find_value(self, scope: Scope) -> Value | None:
+        """Return its result for one thing; one that is too large is not known."""
+        try:
+            return self.find_result(scope)
+        except TOO_LARGE:
+            return None
+
+    def find_result(self, scope: Scope) -> Value | None:
+        """Return its result for one thing; raise one of `TOO_LARGE` if it is."""
+        value: Value | None = self.calculate(scope)
+        if isinstance(value, Decimal) and abs(value) >= LARGEST_RESULT:
+            raise OverflowError
+        return value
+
+    def calculate(self, scope: Scope) -> Any:
+        """Return its value as a part of a formula, however large."""
+        if self.operator in _SPECIAL:
+            return _SPECIAL[self.operator](self, scope)
+        values = [
+            scope.value_in_sum(part.value) if part.operator == NAME and self.operator in SUMS else part.calculate(scope)
+            for part in self.operands
+        ]
+        if any(value is None for value in values):
+            return False if self.kind is bool else None
+        return _OPERATIONS[self.operator](*values)
+
+
+def count_years(first: date, last: date) -> Decimal:
+    """Return the whole years from one day to another, as an age is counted."""
+    if last < first:
+        return -count_years(last, first)
+    return Decimal(last.year - first.year - ((last.month, last.day) < (first.month, first.day)))
+
+
+def _add(value: Decimal | date, number: Decimal) -> Decimal | date | None:
+    """Add a number to another, or so many days to a day."""
+    if not isinstance(value, date):
+        return value + number
+    return value + timedelta(days=int(number)) if abs(number) < MOST_DAYS else None
+
+
+def _call(term: Term, scope: Scope) -> Value | None:
+    arguments = (term.target,) if term.target else tuple(part.calculate(scope) for part in term.operands)
+    return scope.call(term.value, arguments, term.options)
+
+
+def _choose(term: Term, scope: Scope) -> Any:
+    test, then, otherwise = term.operands
+    return (then if test.calculate(scope) is True else otherwise).calculate(scope)
+
+
+_SPECIAL: Mapping[str, Callable[[Term, Scope], Any]] = {
+    LITERAL: lambda term, _scope: term.value,
+    NAME: lambda term, scope: scope.value(term.value),
+    CALL: _call,
+    "if": _choose,
+    "not": lambda term, scope: term.operands[0].calculate(scope) is not True,
+    "and": lambda term, scope: all(part.calculate(scope) is True for part in term.operands),
+    "or": lambda term, scope: any(part.calculate(scope) is True for part in term.operands),
+}
+_OPERATIONS: Mapping[str, Callable[..., Any]] = {  # of values that are all known
+    "+": _add,
+    "-": lambda value, number: _add(value, -number),
+    "*": operator.mul,
+    "/": lambda number, divisor: number / divisor if divisor else None,
+    "negative": operator.neg,
+    "<": operator.lt,
+    "<=": operator.le,
+    ">": operator.gt,
+    ">=": operator.ge,
+    "==": operator.eq,
+    "!=": operator.ne,
+    "in": lambda value, *listed: value in listed,
+    "not in": lambda value, *listed: value not in listed,
+    "contains": operator.contains,
+    "min": min,
+    "max": max,
+    "days": lambda first, last: Decimal((last - first).days),
+    "years": count_years,
+}
