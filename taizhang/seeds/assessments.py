@@ -32,6 +32,7 @@ from taizhang.domain.assessments.actions.schemes import DEFAULT_SCHEMES, publish
 from taizhang.domain.assessments.models import Assessment, Mark, ReviewGrade, ReviewMeeting
 from taizhang.domain.assessments.schemefile.file import from_content, load_scheme
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
@@ -229,7 +230,9 @@ def _past(street: Organization, officer: Grant, branches: list[Organization]) ->
         submit_self_report(report=report, text=text, by=_grant_actor(secretary, date(2018, 1, 8)))
     add_seats(meeting=meeting, who="两代表一委员", count=3, by=organizer)
     add_seats(meeting=meeting, who="街道党工委班子成员", count=2, by=organizer)
-    codes = [code for _seat, code in issue_panel_codes(meeting=meeting, by=organizer)]
+    district = Placement.objects.on(HELD).get(kind=Kind.DISTRICT).organization
+    printer = _grant_actor(_grant(district, Role.DISTRICT_OFFICE), HELD)  # never the one who opens and closes
+    codes = [code for _seat, code in issue_panel_codes(meeting=meeting, by=printer)]
     meeting = open_voting(meeting=meeting, by=chair)
     for report, (_text, comment) in zip(reports, SAID, strict=True):
         comment_on_report(report=report, words=comment, by=chair)

@@ -12,7 +12,8 @@ from django.db.models import Q, Sum
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
-from taizhang.domain.assessments.models import ReviewGrade, ReviewReport, ReviewStage, VoteCount
+from taizhang.core.models import AuditEntry
+from taizhang.domain.assessments.models import ReviewGrade, ReviewMeeting, ReviewReport, ReviewStage, VoteCount
 from taizhang.domain.duties.measures import Completion, find_counted_duties, grouped
 from taizhang.domain.duties.models import Duty, waived
 from taizhang.domain.duties.packs import find_pack
@@ -204,3 +205,18 @@ def _gatherings(path: str, days: Span, on: date) -> Iterator[ReportSentence]:
 
 def _points(organization: Organization, year: int, on: date) -> ReportSentence:
     return ReportSentence("points", {"points": organization_balance(organization.pk, year, on).total})
+
+
+@dataclass(frozen=True, slots=True)
+class Printing:
+    """Who printed the voting codes of a meeting, and how many."""
+
+    person_id: UUID | None
+    name: str
+    codes: int
+
+
+def find_printing(meeting: ReviewMeeting) -> Printing | None:
+    """Find the last printing, which made all earlier codes void; the audit trail keeps it past the close."""
+    entry = AuditEntry.objects.about(meeting.pk).filter(verb="reviewing.codes").last()
+    return Printing(entry.actor_id, entry.actor_name, entry.details["count"]) if entry else None

@@ -14,7 +14,7 @@ from django_stubs_ext import StrPromise
 from taizhang.domain.access import policy
 from taizhang.domain.assessments.models import ReviewGrade, ReviewMeeting, ReviewReport, ReviewStage
 from taizhang.domain.assessments.review_meetings import VOTE_GRADES as VOTES
-from taizhang.domain.assessments.review_meetings import count_votes
+from taizhang.domain.assessments.review_meetings import count_votes, find_printing
 from taizhang.domain.inspections.offices import office_names
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.errors import _ as mark
@@ -169,5 +169,14 @@ def results(request: PageRequest, key: UUID) -> HttpResponseBase:
     office = office_names([meeting.organization_id], request.on)[meeting.organization_id]
     chosen = ResultFilter.from_query(request.GET)
     rows = find_visible_reports(request).filter(meeting=key).select_related("votes", "organization")
-    listing = Listing(_("Results of the review"), TABLE, "reviewing/results.html")
-    return render_list(request, listing, chosen, rows, context={"meeting": meeting, "office": office})
+    tally = _describe_tally(meeting)
+    listing = Listing(_("Results of the review"), TABLE, "reviewing/results.html", note=tally)
+    return render_list(request, listing, chosen, rows, context={"meeting": meeting, "office": office, "tally": tally})
+
+
+def _describe_tally(meeting: ReviewMeeting) -> str:
+    """Say how many seats, codes and ballots there were, to be compared with the people in the hall."""
+    parts = [_("Seats: {n}").format(n=meeting.seats.count())]
+    if printing := find_printing(meeting):
+        parts.append(_("Codes printed by {name}: {n}").format(name=printing.name, n=printing.codes))
+    return " · ".join([*parts, _("{n} ballots cast").format(n=meeting.ballots)])

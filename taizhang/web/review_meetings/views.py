@@ -41,7 +41,13 @@ from taizhang.domain.assessments.actions.review_reports import (
     submit_self_report,
 )
 from taizhang.domain.assessments.models import PanelSeat, ReviewGrade, ReviewMeeting, ReviewStage
-from taizhang.domain.assessments.review_meetings import ReportSentence, count_votes, draw_self_report, read_self_report
+from taizhang.domain.assessments.review_meetings import (
+    ReportSentence,
+    count_votes,
+    draw_self_report,
+    find_printing,
+    read_self_report,
+)
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
@@ -67,7 +73,7 @@ from taizhang.web.review_meetings.lookups import (
     may_hold,
 )
 from taizhang.web.ui.forms import DayField, add_refusal
-from taizhang.web.ui.http import refusal_sentence, see_other, show_message
+from taizhang.web.ui.http import is_htmx, refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 
 
@@ -163,6 +169,7 @@ def meeting(request: PageRequest, key: UUID) -> HttpResponse:
     context["stage"] = STAGE_LABELS[found.stage]
     context["reports"] = list(find_visible_reports(request).filter(meeting=key).order_by("org_path"))
     context["mine"] = set(find_own_reports(request).filter(meeting=key).values_list("pk", flat=True))
+    context["printing"] = None if is_htmx(request) else find_printing(found)
     if is_holder:
         seats = list(found.seats.select_related("organization"))
         context |= {"seats": seats, "coded": sum(each.code is not None for each in seats)}
@@ -410,14 +417,15 @@ def panel(request: PageRequest) -> HttpResponse:
     """Ask for the code, and show its ballot."""
     if request.method == "GET":
         return _page(request, "reviewing/panel.html", {})
-    return _ballot(request)
+    return _refuse_flood(request) or _ballot(request)
 
 
 @page(public=True, methods=("POST",))
 def casting(request: PageRequest) -> HttpResponse:
     """Cast the ballot."""
+    if refused := _refuse_flood(request):
+        return refused
     try:
-        limit_rate(request, "panel")
         cast_ballot(code=request.POST.get("code", ""), grades=_grades(request))
     except Refused as refusal:
         return _ballot(request, refusal_sentence(refusal))
@@ -430,15 +438,27 @@ def thanks(request: PageRequest) -> HttpResponse:
     return _page(request, "reviewing/thanks.html", {})
 
 
+def _refuse_flood(request: PageRequest) -> HttpResponse | None:
+    """Count an attempt; past the limit answer without looking at its code."""
+    try:
+        limit_rate(request, "panel")
+    except Refused as refusal:
+        return _ask_again(request, refusal)
+    return None
+
+
+def _ask_again(request: PageRequest, refusal: Refused) -> HttpResponse:
+    context = {"wrong": refusal_sentence(refusal), "code": request.POST.get("code", "")}
+    return _page(request, "reviewing/panel.html", context, 422)
+
+
 def _ballot(request: PageRequest, wrong: str = "") -> HttpResponse:
     """Show the ballot of the code that was sent, with the choices so far; ask for the code again if it is invalid."""
     code = request.POST.get("code", "")
     try:
-        if not wrong:
-            limit_rate(request, "panel")
         seat = find_voting_seat(code)
     except Refused as refusal:
-        return _page(request, "reviewing/panel.html", {"wrong": refusal_sentence(refusal), "code": code}, 422)
+        return _ask_again(request, refusal)
     reports, meeting = find_ballot(seat), seat.meeting
     names = office_names([meeting.organization_id], meeting.held_on)
     context: dict[str, Any] = {"code": code, "reports": reports, "meeting": meeting, "wrong": wrong}

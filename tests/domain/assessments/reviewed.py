@@ -23,6 +23,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories.orgs import DAY, SEED
 
 OFFICER = replace(SEED, name="赵敏", person_id=uuid7())
+PRINTER = replace(SEED, name="孙洁", person_id=uuid7())
 G = ReviewGrade
 
 
@@ -59,7 +60,7 @@ def prepared(cast_: object) -> Review:
     add_seats(meeting=meeting, who="丙", by=OFFICER)
     add_seats(meeting=meeting, who="丁", by=OFFICER)
     add_seats(meeting=meeting, who="一支部书记", organization=cast_.first, by=OFFICER)
-    codes = {seat.who: code for seat, code in issue_panel_codes(meeting=meeting, by=OFFICER)}
+    codes = {seat.who: code for seat, code in issue_panel_codes(meeting=meeting, by=PRINTER)}
     return Review(meeting, first, second, codes)
 
 

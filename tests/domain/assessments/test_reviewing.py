@@ -23,7 +23,7 @@ from taizhang.domain.assessments.actions.review_reports import (
     submit_self_report,
 )
 from taizhang.domain.assessments.models import VoteCount
-from tests.domain.assessments.reviewed import OFFICER, called, prepared, voting
+from tests.domain.assessments.reviewed import OFFICER, PRINTER, called, prepared, voting
 from tests.domain.refusals import refused
 from tests.factories.orgs import DAY, SEED
 
@@ -135,7 +135,7 @@ class TestOpening:
 
     def test_new_codes_make_the_old_ones_void(self, cast):
         review = prepared(cast)
-        issue_panel_codes(meeting=review.meeting, by=OFFICER)
+        issue_panel_codes(meeting=review.meeting, by=PRINTER)
         open_voting(meeting=review.meeting, by=OFFICER)
         with refused("reviewing.code.unknown"):
             find_voting_seat(review.codes["甲"])
@@ -145,7 +145,7 @@ class TestOpening:
         for act in (
             lambda: add_seats(meeting=review.meeting, who="某", by=OFFICER),
             lambda: remove_seat(seat=review.meeting.seats.first(), by=OFFICER),
-            lambda: issue_panel_codes(meeting=review.meeting, by=OFFICER),
+            lambda: issue_panel_codes(meeting=review.meeting, by=PRINTER),
             lambda: open_voting(meeting=review.meeting, by=OFFICER),
         ):
             with refused("reviewing.stage"):

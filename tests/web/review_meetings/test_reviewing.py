@@ -12,6 +12,7 @@ from taizhang.domain.assessments.actions.review_meetings import add_review_repor
 from taizhang.domain.assessments.models import PanelSeat, ReviewMeeting, ReviewReport, VoteCount
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.ids import uuid7
+from taizhang.web.cases.rate_limit import LIMITS
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, voting
 from tests.web.district import browser_of
 
@@ -151,7 +152,51 @@ class TestPanel:
         assert ReviewMeeting.objects.get().stage == "preparing"
 
 
+class TestTwoPersons:
+    def test_who_printed_the_codes_neither_opens_nor_closes(self, town):
+        review, printer, other = prepared(town), browser_of(town.street_officer), browser_of(town.district_officer)
+        key = review.meeting.pk
+        printer.post(at("codes", key))
+        for stage, step in (("preparing", "opening"), ("voting", "closing")):
+            assert at(step, key) not in said(printer.get(at("meeting", key)))
+            assert at(step, key) in said(other.get(at("meeting", key)))
+            refused = printer.post(at(step, key), headers={"Accept": "application/json"})
+            assert refused.json()["code"] == "reviewing.printer"
+            assert ReviewMeeting.objects.get().stage == stage
+            other.post(at(step, key))
+
+    def test_who_prints_them_again_takes_the_place_of_the_first(self, town):
+        key, first, second = (
+            prepared(town).meeting.pk,
+            browser_of(town.street_officer),
+            browser_of(town.district_officer),
+        )
+        first.post(at("codes", key))
+        second.post(at("codes", key))
+        second.post(at("opening", key))
+        assert ReviewMeeting.objects.get().stage == "preparing"
+        first.post(at("opening", key))
+        assert ReviewMeeting.objects.get().stage == "voting"
+
+    def test_the_results_say_how_many_seats_codes_and_ballots_there_were(self, town):
+        address, browser = at("results", closed(town).meeting.pk), browser_of(town.secretary)
+        for form in ("", "?format=print"):
+            assert "席位：5个 · 孙洁打印评议码：5个 · " in said(browser.get(address + form))
+
+
 class TestBallot:
+    @pytest.mark.parametrize("page", ["panel", "casting"])
+    def test_past_the_limit_a_valid_code_looks_like_any_other(self, town, monkeypatch, page):
+        review = voting(town)
+        sent = ballot(review, "甲", "good", "fair")
+        monkeypatch.setitem(LIMITS, "panel", 0)
+        for code in (review.codes["甲"], "K7QD-2M5A-WX3E-HH6B"):
+            answer = Client().post(at(page), {**sent, "code": code})
+            assert answer.status_code == 422
+            assert "汇金社区" not in said(answer)
+            assert "没有与此评议码对应的席位" not in said(answer)
+        assert not PanelSeat.objects.filter(spent=True).exists()
+
     def test_a_ballot_is_cast_by_a_code_without_a_sign_in_and_leaves_no_trace(self, town):
         review = voting(town)
         traces = AuditEntry.objects.count()

@@ -11,7 +11,7 @@ from django.db.models import F, Sum
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.assessments.models import PanelSeat, ReviewMeeting, ReviewReport, ReviewStage, VoteCount
-from taizhang.domain.assessments.review_meetings import FEWEST_VOTES
+from taizhang.domain.assessments.review_meetings import FEWEST_VOTES, find_printing
 from taizhang.domain.inspections.offices import has_office, office_names
 from taizhang.domain.orgs.fields import require_near, require_reason
 from taizhang.domain.orgs.kinds import DISTRICT
@@ -190,6 +190,7 @@ def open_voting(*, meeting: ReviewMeeting, by: Actor) -> ReviewMeeting:
     reports = list(meeting.reports.select_related("organization"))
     _require_reports(reports, by)
     _require_panel(meeting, by)
+    _refuse_printer(meeting, by)
     VoteCount.objects.bulk_create(VoteCount(report=report) for report in reports)
     _move(meeting, ReviewStage.VOTING)
     note(_note("reviewing.open", meeting, by, reports=len(reports), seats=meeting.seats.count()))
@@ -200,6 +201,7 @@ def open_voting(*, meeting: ReviewMeeting, by: Actor) -> ReviewMeeting:
 def close_voting(*, meeting: ReviewMeeting, by: Actor) -> ReviewMeeting:
     """Close the voting: only now the counts can be read; the codes, and who had voted, are forgotten."""
     meeting = lock_meeting(meeting, ReviewStage.VOTING)
+    _refuse_printer(meeting, by)
     spent = {seat: own for seat, own in find_excluded_reports(meeting).items() if seat.spent}
     refuse_unless(
         len(spent) >= FEWEST_VOTES,
@@ -309,6 +311,17 @@ def _require_panel(meeting: ReviewMeeting, by: Actor) -> None:
             voters=voters,
             fewest=FEWEST_VOTES,
         )
+
+
+def _refuse_printer(meeting: ReviewMeeting, by: Actor) -> None:
+    """Refuse the person who has seen every code, and could vote for the seats that stay empty."""
+    printing = find_printing(meeting)
+    refuse_unless(
+        printing is None or printing.person_id != by.person_id,
+        _("You printed the voting codes, so another person must open and close the voting."),
+        _("Ask a colleague from your office, or from the office above."),
+        code="reviewing.printer",
+    )
 
 
 def _require_comments(meeting: ReviewMeeting, by: Actor) -> None:

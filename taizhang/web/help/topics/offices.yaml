@@ -96,7 +96,7 @@
   steps:
     - {zh: "书记：“{Write the self-report}”，补上台账里没有的问题和打算，再“{Hand it in}”。", en: "Secretary: press “{Write the self-report}”, add the problems and plans that are not in the ledger, then press “{Hand it in}”."}
     - {zh: "机构：“{Add seats}”，写明所属组织的席位不评议本组织；“{Generate and print the codes}”，当场分发。", en: "Office: press “{Add seats}”. A seat that belongs to an organisation does not vote on that organisation. Press “{Generate and print the codes}” and hand them out at the meeting."}
-    - {zh: "报告、评议码都齐了，“{Open voting}”，大屏显示二维码和已收张数；填好点评后“{Close voting}”。", en: "When all reports and codes are ready, press “{Open voting}”. The large screen shows the QR code and the number of votes received. Enter the comments, then press “{Close voting}”."}
+    - {zh: "报告、评议码都齐了，由打印评议码以外的人“{Open voting}”，大屏显示二维码和已收张数；填好点评后“{Close voting}”。", en: "When all reports and codes are ready, a person who did not print the codes presses “{Open voting}”. The large screen shows the QR code and the number of votes received. Enter the comments, then press “{Close voting}”."}
 
 - code: reports
   pages: [/reports/]

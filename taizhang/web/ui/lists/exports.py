@@ -86,6 +86,7 @@ def print_response(
     rows: QuerySet[Any] | Sequence[Any],
     title: str,
     conditions: Sequence[tuple[str, str]],
+    note: str = "",
 ) -> HttpResponse:
     """All rows, or the first of them with the sentence that says so; rows come in the order of the list."""
     found = list(rows[: MOST + 1])
@@ -94,6 +95,7 @@ def print_response(
     ]
     context = {
         "title": title,
+        "note": note,
         "columns": table.columns,
         "lines": shown[:MOST],
         "naming": table.naming,

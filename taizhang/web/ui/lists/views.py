@@ -134,6 +134,7 @@ class Listing:
     file: str = ""
     count: Count | None = None
     taken_by: str = ""
+    note: str = ""  # stands under the name on paper
 
 
 @dataclass(frozen=True, slots=True)
@@ -172,7 +173,9 @@ def render_list(
         return _workbook(request, listing, asked, found.order_by(*order))
     table, choices = listing.table.chosen(asked.columns), _named(asked, options or {}, request.on)
     if output_format == "print":
-        return print_response(request, table, found.order_by(*order), str(listing.name), asked.conditions(**choices))
+        return print_response(
+            request, table, found.order_by(*order), str(listing.name), asked.conditions(**choices), listing.note
+        )
     saved_filters = find_saved_filters(request)
     if saved_filters.first is not None:
         return HttpResponseRedirect(saved_filters.first)
