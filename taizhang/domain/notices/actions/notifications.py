@@ -4,10 +4,11 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, timedelta
 from typing import Any
-from uuid import UUID
+from uuid import UUID, uuid4
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.domain.access.actions.accounts import ANONYMOUS
 from taizhang.domain.access.models import Account, Grant, Key
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.deliveries import announce
@@ -16,6 +17,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.queries import find_role_word
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import Word
+from taizhang.kernel.ids import uuid7
 
 MAX_LABEL_LENGTH, MAX_LINK_LENGTH = 200, 300  # characters stored
 
@@ -103,7 +105,9 @@ def _update_unread(
 
 
 def _build_notice(person: UUID, kind: Kind, about: About, link: str, values: dict[str, Any], by: Actor) -> Notice:
+    anonymous = by.person_id is None and by.name == ANONYMOUS
     return Notice(
+        id=uuid4() if anonymous else uuid7(),  # the usual identifier begins with the millisecond
         person_id=person,
         kind=kind.value,
         about_kind=about.kind,
