@@ -4,9 +4,11 @@ import json
 import socket
 import ssl
 import time
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from http.client import HTTPConnection, HTTPException
+from threading import Timer
 
 from django.conf import settings
 from django.utils.http import parse_http_date_safe
@@ -15,7 +17,8 @@ from taizhang.domain.notices.connectors.door import Receipt
 from taizhang.domain.notices.connectors.targets import Target, target
 from taizhang.kernel.errors import Refused
 
-TIMEOUT = 10  # seconds
+TIMEOUT = 10  # seconds for each step
+DEADLINE = 30  # seconds for the whole: an answer may come drop by drop
 GOOD = range(200, 300)
 OF_THE_MESSAGE = (400, 409, 413, 422)  # every other refusal would meet the next message too
 GONE = {404: timedelta(hours=1), 410: timedelta(days=1)}  # how long an address that is not there is left alone
@@ -61,14 +64,21 @@ def post(url: str, body: bytes, headers: dict[str, str]) -> Answer | Receipt:
     except Refused as refusal:
         return Receipt.refused(refusal.sentence(), away=True)
     connection = _Pinned(place)
+    alarm = Timer(DEADLINE, connection.abort)
+    alarm.start()
     try:
         connection.request("POST", place.path, body, {"Host": place.named, **headers})
         response = connection.getresponse()
-        return Answer(response.status, response.read(LONGEST), response.getheader("Retry-After", ""))
+        answer = Answer(response.status, response.read(LONGEST), response.getheader("Retry-After", ""))
+        connection.require_time()  # what was cut off can look like a whole answer
     except (OSError, HTTPException) as gone:
-        return Receipt.refused(f"{type(gone).__name__}: {gone}", away=True)
+        reason = TimeoutError("timed out") if connection.aborted else gone
+        return Receipt.refused(f"{type(reason).__name__}: {reason}", away=True)
     finally:
-        connection.close()
+        alarm.cancel()
+        alarm.join()
+        connection.release()
+    return answer
 
 
 def refusal(answer: Answer) -> Receipt | None:
@@ -96,19 +106,39 @@ class _Pinned(HTTPConnection):
     def __init__(self, place: Target) -> None:
         super().__init__(place.host, place.port, timeout=TIMEOUT)
         self._place = place
+        self._handle: socket.socket | None = None  # `sock` passes to TLS and to the response; this one stays
+        self.aborted = False
+
+    def abort(self) -> None:
+        """End the exchange from another thread, wherever it waits."""
+        self.aborted = True
+        if self._handle is not None:
+            with suppress(OSError):
+                self._handle.shutdown(socket.SHUT_RDWR)
+
+    def require_time(self) -> None:
+        """Fail if the exchange was aborted."""
+        if self.aborted:
+            raise TimeoutError
+
+    def release(self) -> None:
+        """Close the connection for good."""
+        self.close()
+        if self._handle is not None:
+            self._handle.close()
 
     def connect(self) -> None:
         """Reach one of the checked addresses, in their order: what the name means by now is not asked again."""
-        plain = self._reached()
+        self.sock = self._reached()
+        self._handle = self.sock.dup()
+        self.require_time()
         if self._place.secure:
-            context = ssl.create_default_context()
-            self.sock = context.wrap_socket(plain, server_hostname=self._place.host)
-        else:
-            self.sock = plain
+            self.sock = ssl.create_default_context().wrap_socket(self.sock, server_hostname=self._place.host)
 
     def _reached(self) -> socket.socket:
         last = OSError("no address")
         for address in self._place.addresses:
+            self.require_time()
             try:
                 return socket.create_connection((address, self._place.port), TIMEOUT)
             except OSError as gone:
