@@ -2,6 +2,7 @@
 
 import os
 import secrets
+import stat
 import sys
 from datetime import date
 from pathlib import Path
@@ -43,11 +44,21 @@ def create_data_folder(folder: Path) -> None:
     if folder.is_dir() and any(folder.iterdir()):
         return
     try:
-        folder.mkdir(parents=True, exist_ok=True)
+        folder.mkdir(parents=True, exist_ok=True, mode=stat.S_IRWXU)
     except OSError as error:
         sentence = _("The data folder {folder} could not be created ({why}). Set TAIZHANG_HOME to another folder.")
         raise InstallationError(format_message(sentence, folder=folder, why=error.strerror)) from None
     print(format_message(_("New data folder: {folder}"), folder=folder), file=sys.stderr, flush=True)
+
+
+def close_data_folder(folder: Path, *, passable: bool = False) -> None:
+    """Close the folder to other accounts; `passable` lets a database that runs as another one reach its own folders.
+
+    A folder of somebody else, or of everybody like /tmp, stays as it is.
+    """
+    facts = folder.stat()
+    if facts.st_uid == os.geteuid() and not facts.st_mode & stat.S_ISVTX:
+        folder.chmod(0o711 if passable else 0o700)
 
 
 def require_data(folder: Path) -> None:

@@ -26,6 +26,7 @@ from typing import IO, Any
 import psycopg
 from psycopg import pq, sql
 
+from taizhang.config.data_folder import close_data_folder
 from taizhang.config.messages import InstallationError
 
 NOBODY = 65534
@@ -161,7 +162,10 @@ OPTIONS = (
     *("listen_addresses=", "unix_socket_permissions=0700", "max_connections=100", "shared_buffers=256MB", "jit=off"),
     # This server has no replicas, so a bulk load need not be written twice nor be interrupted by checkpoints.
     *("wal_level=minimal", "max_wal_senders=0", "max_wal_size=2GB"),
+    # A refused statement and its details hold names and password hashes.
+    *("log_min_error_statement=panic", "log_error_verbosity=terse", "log_checkpoints=off"),
 )
+LONGEST_LOG = 5 * 1024 * 1024  # bytes; at a start a longer one is put aside, in place of the one before
 NOT_DURABLE = ("fsync=off", "synchronous_commit=off", "full_page_writes=off")
 
 
@@ -242,6 +246,8 @@ class PostgresServer:
     def _start(self) -> None:
         binaries = find_binaries(_data_version(self.data))
         as_whom = choose_account(binaries)
+        close_data_folder(self.home, passable=as_whom.uid != os.geteuid())
+        self._prepare_log()
         sockets = socket_folder(self.home)
         as_whom.make(sockets)
         _initialise(self.data, binaries, as_whom, durable=self.durable)
@@ -254,6 +260,13 @@ class PostgresServer:
             time.sleep(0.2)
             _remove_stale_locks(locks)
         self._furnish()
+
+    def _prepare_log(self) -> None:
+        self.log.touch(mode=0o600)
+        self.log.chmod(0o600)
+        if self.log.stat().st_size > LONGEST_LOG:
+            self.log.replace(self.log.with_suffix(".log.1"))
+            self.log.touch(mode=0o600)
 
     def _try_start(self, binaries: Binaries, as_whom: ServerAccount, sockets: Path) -> bool:
         command: Command = [*as_whom.prefix, binaries / "postgres", "-D", self.data, "-k", sockets, "-p", str(PORT)]

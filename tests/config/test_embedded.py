@@ -16,6 +16,7 @@ import pytest
 
 from taizhang.config.postgres_server import (
     AFTERMATH,
+    LONGEST_LOG,
     NOBODY,
     OWNER_ROLE,
     SERVING_ROLE,
@@ -62,6 +63,20 @@ def test_serves_chinese_text_to_the_role_that_serves(server: PostgresServer) -> 
     with psycopg.connect(server.dsn(OWNER_ROLE)) as connection:
         connection.execute("CREATE EXTENSION pg_trgm")
         assert connection.execute("SELECT show_trgm('中文') <> '{}'").fetchone() == (True,)
+
+
+def test_folder_and_log_are_closed_to_others_and_the_log_holds_no_values(home: Path) -> None:
+    server = PostgresServer(home, durable=False)
+    server.log.write_bytes(bytes(LONGEST_LOG + 1))
+    server.enter()
+    with psycopg.connect(server.dsn(OWNER_ROLE)) as connection, pytest.raises(psycopg.IntegrityError):
+        connection.execute("CREATE TABLE people (name text UNIQUE); INSERT INTO people VALUES ('王秀英'), ('王秀英')")
+    server.leave()
+    assert "people_name_key" in server.log.read_text()
+    assert "王秀英" not in server.log.read_text()
+    assert server.log.stat().st_size < LONGEST_LOG
+    assert {stat.S_IMODE(log.stat().st_mode) for log in (server.log, home / "pg.log.1")} == {0o600}
+    assert stat.S_IMODE(home.stat().st_mode) == (0o700 if server.data.stat().st_uid == os.geteuid() else 0o711)
 
 
 def test_listens_on_no_network_and_only_to_its_owner(server: PostgresServer) -> None:
