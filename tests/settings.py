@@ -33,6 +33,7 @@ class KeptTemplates(FileSystemBytecodeCache):
 COMPILED = Path.home() / ".cache" / "taizhang" / "templates"
 COMPILED.mkdir(parents=True, exist_ok=True)
 TEMPLATES[0]["OPTIONS"]["bytecode_cache"] = KeptTemplates(str(COMPILED))  # noqa: F405
+GALLERY = True
 API_MISSES = 1_000_000  # all tests come from one place
 # Tests that run beside each other throw away their own caches only.
 CACHES["default"]["LOCATION"] = HOME / "test-caches" / os.environ.get("PYTEST_XDIST_WORKER", "alone")  # noqa: F405

@@ -3,6 +3,7 @@
 import logging
 import os
 from datetime import date
+from ipaddress import IPv4Network, IPv6Network, ip_network
 
 from taizhang.config.messages import InstallationError, format_message
 from taizhang.kernel.errors import _
@@ -17,6 +18,14 @@ def check_environment() -> None:
     email_port()
     email_tls()
     log_level()
+    request_seconds()
+    reveals_a_day()
+    proxies()
+
+
+def is_on(name: str) -> bool:
+    """Return whether a switch such as TAIZHANG_HTTPS is on."""
+    return os.environ.get(name, "") not in {"", "0", "no", "false"}
 
 
 def read_day(name: str) -> date | None:
@@ -32,6 +41,26 @@ def read_day(name: str) -> date | None:
 def idle_minutes() -> int:
     """Return after how many idle minutes a user is signed out."""
     return _number("TAIZHANG_IDLE_MINUTES", 30)
+
+
+def request_seconds() -> int:
+    """Return after how many seconds a request that only reads is ended."""
+    return _number("TAIZHANG_REQUEST_SECONDS", 60)
+
+
+def reveals_a_day() -> int:
+    """Return of how many people one user may open the protected values in a day."""
+    return _number("TAIZHANG_REVEALS_A_DAY", 2000)
+
+
+def proxies() -> list[IPv4Network | IPv6Network]:
+    """Return the addresses and networks from which the proxy connects; none if they are not named."""
+    value = os.environ.get("TAIZHANG_PROXIES", "")
+    try:
+        return [ip_network(word) for word in value.replace(",", " ").split()]
+    except ValueError:
+        sentence = _("{name} is “{value}”. Enter IP addresses or networks, such as 10.0.0.5 or 10.0.0.0/24.")
+        raise InstallationError(format_message(sentence, name="TAIZHANG_PROXIES", value=value)) from None
 
 
 def email_port() -> int:

@@ -1,9 +1,24 @@
-"""Middleware of every response: the content security policy and the health check."""
+"""Middleware of every request: who may speak for a proxy, TLS for the API, time limits, policy, health check."""
 
+import logging
 from collections.abc import Callable
+from ipaddress import IPv6Address, ip_address
 
+from django.conf import settings
 from django.db import DatabaseError, connection
 from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.utils import translation
+
+from taizhang.core.time_limits import TimeLimitExceeded, extend_time_limit, time_limit
+from taizhang.kernel.errors import Refused, _
+from taizhang.web.api.problems import failure_problem, problem_response
+from taizhang.web.ui.errors import server_error
+from taizhang.web.ui.http import SAFE
+
+API = "/api/"
+FORWARDED = "HTTP_X_FORWARDED_"
+log = logging.getLogger("django.request")
+Handler = Callable[[HttpRequest], HttpResponse]
 
 # Inline style stays allowed: charts and progress bars set widths and positions on elements.
 POLICY = "; ".join(
@@ -19,9 +34,62 @@ POLICY = "; ".join(
 )
 
 
-def content_security_policy(
-    get_response: Callable[[HttpRequest], HttpResponse],
-) -> Callable[[HttpRequest], HttpResponse]:
+def trust_only_proxies(get_response: Handler) -> Handler:
+    """Middleware that drops `X-Forwarded-*` unless the request comes from one of settings.PROXIES, if any are named."""
+
+    def answer(request: HttpRequest) -> HttpResponse:
+        if settings.PROXIES and not _is_proxy(request.META.get("REMOTE_ADDR", "")):
+            for name in [name for name in request.META if name.startswith(FORWARDED)]:
+                del request.META[name]
+        return get_response(request)
+
+    return answer
+
+
+def _is_proxy(text: str) -> bool:
+    try:
+        address = ip_address(text)
+    except ValueError:
+        return False
+    if isinstance(address, IPv6Address):
+        address = address.ipv4_mapped or address  # as a server on :: sees IPv4
+    return any(address in network for network in settings.PROXIES)
+
+
+def refuse_plain_api_calls(get_response: Handler) -> Handler:
+    """Middleware that refuses, not redirects, plain HTTP: a program would follow and keep sending its key in clear."""
+
+    def answer(request: HttpRequest) -> HttpResponse:
+        if not settings.SECURE_SSL_REDIRECT or request.is_secure() or not request.path_info.startswith(API):
+            return get_response(request)
+        refusal = Refused(
+            _("The API can only be called over HTTPS."),
+            _("Change the address to https://. If you sent a key, others may have read it: revoke it."),
+            code="api.https",
+        )
+        with translation.override(translation.get_language_from_request(request)):
+            return problem_response(403, refusal)
+
+    return answer
+
+
+def limit_time(get_response: Handler) -> Handler:
+    """Middleware that ends a request after settings.REQUEST_SECONDS; one that saves has longer."""
+
+    def answer(request: HttpRequest) -> HttpResponse:
+        try:
+            with time_limit(settings.REQUEST_SECONDS):
+                if request.method not in SAFE:
+                    extend_time_limit()
+                return get_response(request)
+        except TimeLimitExceeded as failure:
+            log.exception("Out of time: %r", request.path)
+            return failure_problem(failure) if request.path_info.startswith(API) else server_error(request)
+
+    return answer
+
+
+def content_security_policy(get_response: Handler) -> Handler:
     """Middleware that adds the policy to every answer that has none of its own."""
 
     def answer(request: HttpRequest) -> HttpResponse:
@@ -42,7 +110,7 @@ def healthz(request: HttpRequest) -> JsonResponse:
     return JsonResponse({"database": "ok"})
 
 
-def answer_health_check(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
+def answer_health_check(get_response: Handler) -> Handler:
     """Middleware that answers the check before any host is looked at: a balancer asks the machine by its address."""
 
     def answer(request: HttpRequest) -> HttpResponse:

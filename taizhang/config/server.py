@@ -2,6 +2,7 @@
 
 import gc
 import hashlib
+import logging
 import os
 import socket
 import sys
@@ -13,10 +14,11 @@ from typing import Any
 
 import psutil
 
-from taizhang.config import database, demo
-from taizhang.config.data_folder import create_data_folder, demo_mode, find_data_folder
+from taizhang.config import database, demo, environment
+from taizhang.config.data_folder import close_data_folder, create_data_folder, demo_mode, find_data_folder
 from taizhang.config.database import require_own_connections
 from taizhang.config.installed_apps import PACKAGE
+from taizhang.config.logs import RequestFilter
 from taizhang.config.messages import format_message
 from taizhang.config.postgres_server import ensure_running, keep_running
 from taizhang.config.processes import exclusive_lock, run_alongside, run_taizhang
@@ -48,22 +50,26 @@ PATIENCE = 10  # seconds for what is being answered when the server is stopped
 WORKERS, THREADS = 2, 8  # gthread: two processes, each with as many threads as pooled connections
 
 
-def serve(host: str, port: int, *, empty: bool) -> int:
+def serve(host: str, port: int, *, empty: bool, allow_http: bool = False) -> int:
     """Serves on `host`:`port`; answers 1 with a sentence when it may not."""
     folder = find_data_folder()
-    if refusal := _explain_busy_address(host, port) or _explain_exposure(host, folder):
+    refusal = _explain_exposure(host, folder) or explain_unsafe_transport(host, allow_http=allow_http)
+    if refusal := refusal or _explain_busy_address(host, port):
         print(refusal, file=sys.stderr)
         return 1
     create_data_folder(folder)
     with exclusive_lock(folder / "start.lock"):
         if database.uses_external_server():
             require_own_connections(database.database_url(folder, "app"))
+            close_data_folder(folder)
         else:
             ensure_running(folder)
         _make_ready(folder, empty=empty or host not in LOOPBACK)
     if refusal := _explain_exposure(host, folder):  # a demo may have come from a backup
         print(refusal, file=sys.stderr)
         return 1
+    if warning := find_transport_warning(host):
+        _tell(warning)
     _gunicorn(host, port, folder)
     return 0
 
@@ -75,6 +81,38 @@ def _explain_exposure(host: str, folder: Path) -> str:
     return format_message(
         _("A demo does not ask for a password, so it is only available on 127.0.0.1, not {host}."), host=host
     )
+
+
+def explain_unsafe_transport(host: str, *, allow_http: bool) -> str:
+    """Return why others may not be served with these settings, "" if they may."""
+    https = environment.is_on("TAIZHANG_HTTPS")
+    if environment.is_on("TAIZHANG_DEBUG") and (https or _is_reached_by_others(host)):
+        return format_message(
+            _("TAIZHANG_DEBUG shows settings and data to anyone, so it cannot be used on a network. Remove it.")
+        )
+    if host in LOOPBACK or https or allow_http:
+        return ""
+    sentence = _(
+        "On {host}, passwords and identity numbers would cross the network unencrypted. Put a proxy with HTTPS in "
+        "front and set TAIZHANG_HTTPS=1, or accept the risk with --allow-http."
+    )
+    return format_message(sentence, host=host)
+
+
+def find_transport_warning(host: str) -> str:
+    """Return the message about what an allowed way of serving leaves open, "" if nothing."""
+    if not environment.is_on("TAIZHANG_HTTPS"):
+        unencrypted = _("Without TAIZHANG_HTTPS=1, passwords and identity numbers can cross the network unencrypted.")
+        return unencrypted if _is_reached_by_others(host) else ""
+    if host in LOOPBACK or environment.proxies():
+        return ""
+    return _("Anyone who reaches this port can pose as the proxy. Set TAIZHANG_PROXIES to the proxy's address.")
+
+
+def _is_reached_by_others(host: str) -> bool:
+    """Return whether the server listens on a network, or has a name under which a proxy passes others on."""
+    names = os.environ.get("TAIZHANG_HOSTS", "").replace(",", " ").split()
+    return any(name.strip("[]") not in LOOPBACK for name in (host, *names))
 
 
 def _explain_busy_address(host: str, port: int) -> str:
@@ -152,6 +190,8 @@ def _gunicorn(host: str, port: int, folder: Path) -> None:
     os.environ["DJANGO_SETTINGS_MODULE"] = "taizhang.config.settings"
     os.environ["TAIZHANG_POOL"] = "1"
     from gunicorn.app.base import BaseApplication
+
+    logging.getLogger("gunicorn.error").addFilter(RequestFilter())
 
     class Application(BaseApplication):  # type: ignore[misc]  # gunicorn ships no types
         def load_config(self) -> None:

@@ -9,6 +9,7 @@ from typing import IO, Any
 from django.utils import timezone
 from django.utils.functional import Promise
 
+from taizhang.core.time_limits import extend_time_limit
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.origins import Origin
 from taizhang.kernel.tables.cells import Percent, ShownMonth
@@ -31,6 +32,7 @@ def create_workbook(file: IO[bytes], origin: Origin | None = None, **options: An
     """Begin a workbook, which says in its properties which list it is; the caller closes it."""
     import xlsxwriter  # read when the first workbook is written, not at every start
 
+    extend_time_limit()
     book = xlsxwriter.Workbook(file, {**OPTIONS, **options})
     if origin is not None:
         origin.mark(book)

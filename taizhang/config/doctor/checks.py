@@ -79,6 +79,7 @@ def _database(home: Path, connection: server.Connection) -> Iterator[Remark]:
     yield server.check_version(connection.info.server_version // 10_000)
     if database.uses_external_server():
         yield server.check_connections(shares_connections(database.database_url(home, "app")))
+        yield server.check_transport(connection.info.get_parameters(), encrypted=connection.pgconn.ssl_in_use)
     yield from (missing := list(server.check_extensions(connection)))
     if not missing:  # without them there are no trigrams to ask for
         yield server.check_chinese_search(bool(server.fetch_value(connection, server.TRIGRAMS)))

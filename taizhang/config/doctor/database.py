@@ -1,6 +1,6 @@
 """Check the database: its version, its locale, the rights of the serving role, its migrations."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -8,7 +8,7 @@ import psycopg
 from psycopg import sql
 
 from taizhang.config.database import MIXED, REMEDY, schema_name
-from taizhang.config.doctor.remark import Remark, failed, passed
+from taizhang.config.doctor.remark import Remark, failed, notice, passed
 from taizhang.config.schema import EXTENSIONS
 from taizhang.kernel.errors import _
 
@@ -16,6 +16,7 @@ DATABASE = "database"
 OLDEST = 15
 TRIGRAMS = "SELECT show_trgm('中文') <> '{}'"
 CHANGES = ("UPDATE", "DELETE", "TRUNCATE")
+LOOPBACK = ("127.0.0.1", "::1", "localhost")
 Connection = psycopg.Connection[Any]
 
 
@@ -55,6 +56,19 @@ def check_connections(mixed: bool) -> Remark:
     if mixed:
         return failed(DATABASE, MIXED, REMEDY)
     return passed(DATABASE, _("Database connections are not shared with other users."))
+
+
+def check_transport(parameters: Mapping[str, str], *, encrypted: bool) -> Remark:
+    """Check that a database on another machine is reached over TLS, and must prove its name."""
+    host = parameters.get("hostaddr") or parameters.get("host", "")
+    if not host or host.startswith(("/", "@")) or host in LOOPBACK:
+        return passed(DATABASE, _("The database runs on this machine."))
+    remedy = _("Add sslmode=verify-full and sslrootcert to TAIZHANG_DATABASE_URL and TAIZHANG_OWNER_URL.")
+    if not encrypted:
+        return failed(DATABASE, _("The connection to the database on {host} is not encrypted."), remedy, host=host)
+    if parameters.get("sslmode") != "verify-full":
+        return notice(DATABASE, _("The certificate of the database on {host} is not checked."), remedy, host=host)
+    return passed(DATABASE, _("The connection to the database is encrypted, and its certificate is checked."))
 
 
 def check_chinese_search(found: bool) -> Remark:

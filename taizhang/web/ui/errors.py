@@ -13,14 +13,15 @@ from django.template.loader import get_template, render_to_string
 from django.utils import translation
 from django.utils.translation import gettext
 from django.views.defaults import bad_request
-from psycopg.errors import DiskFull
+from psycopg.errors import DiskFull, QueryCanceled
 
+from taizhang.core.time_limits import TimeLimitExceeded
 from taizhang.kernel.errors import Refused, _
 from taizhang.web.ui.http import immediate_refusal
 from taizhang.web.ui.templating import language_tag
 
 FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)  # no space, no quota, no larger files
-STORAGE, FAILURE = 507, 500
+STORAGE, FAILURE, TIMEOUT = 507, 500, 503
 FAILURE_SENTENCES = {
     FAILURE: (
         _("Something went wrong, and this step was not saved."),
@@ -28,6 +29,13 @@ FAILURE_SENTENCES = {
             "What was already saved is safe, and what you were typing is kept as a draft on this device. "
             "Please wait a moment and try again. If it still fails, tell the system administrator when the "
             "error happened."
+        ),
+    ),
+    TIMEOUT: (
+        _("This took too long and was stopped."),
+        _(
+            "Try again with a shorter period or fewer rows. If you were saving something, first check whether it "
+            "was saved. If it happens again, tell the system administrator."
         ),
     ),
     STORAGE: (
@@ -51,7 +59,8 @@ class FailureMessage:
 
 def server_error(request: HttpRequest) -> HttpResponse:
     """Show the page of a failure; for a full disk, before a page could mistake it for a refusal, with what to do."""
-    status = STORAGE if is_disk_full(sys.exc_info()[1]) else FAILURE
+    failure = sys.exc_info()[1]
+    status = STORAGE if is_disk_full(failure) else TIMEOUT if is_timeout(failure) else FAILURE
     reader = translation.get_language_from_request(request)
     other = "zh-hans" if reader == "en" else "en"
     failure_messages = [_spoken(status, each) for each in (reader, other)]
@@ -63,6 +72,11 @@ def server_error(request: HttpRequest) -> HttpResponse:
 def is_disk_full(failure: BaseException | None) -> bool:
     """Check whether a full disk is the reason of a failure."""
     return any(_full(one) for one in _causes(failure))
+
+
+def is_timeout(failure: BaseException | None) -> bool:
+    """Check whether a request or one of its queries ran out of time."""
+    return any(isinstance(one, TimeLimitExceeded | QueryCanceled) for one in _causes(failure))
 
 
 def _spoken(status: int, language: str) -> FailureMessage:

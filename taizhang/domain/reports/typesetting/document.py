@@ -8,6 +8,7 @@ from datetime import date
 from enum import StrEnum
 from typing import Any, TypeAlias
 
+from taizhang.core.time_limits import extend_time_limit
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.values import KnownDay
 
@@ -261,6 +262,7 @@ def require_file_type(ending: str) -> None:
 def typeset(document: Document, ending: str) -> bytes:
     """Build the bytes of a "pdf" or "docx": the same for the same document, however often."""
     require_file_type(ending)
+    extend_time_limit()
     if ending == "pdf":
         from taizhang.domain.reports.typesetting.pdf import to_pdf
 

@@ -1,0 +1,106 @@
+"""End a request that takes too long, so that it keeps neither a thread nor the database for good.
+
+PostgreSQL ends a query after half of the time. Python cannot end a thread: a watcher raises an exception in it, which
+rolls back its transaction as any other would. Commands, jobs and migrations have no limit.
+"""
+
+import ctypes
+import os
+import threading
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+
+from django.db import connection
+from django.db.backends.signals import connection_created
+from django.dispatch import receiver
+from psycopg import sql
+
+LONG = 10  # times the usual limit, for requests that save, or write a file
+TICK = 0.5  # seconds between two rounds of the watcher
+GRACE = 10  # seconds in which a thread may clean up before it is interrupted again
+
+_lock = threading.Lock()
+_limits: dict[int, "_Limit"] = {}  # by thread
+
+
+class TimeLimitExceeded(BaseException):
+    """The time of a request is over. Like KeyboardInterrupt, it passes every `except Exception`."""
+
+
+@dataclass(slots=True)
+class _Limit:
+    usual: float  # seconds
+    started: float
+    times: int = 1
+    interruptions: int = 0
+
+    @property
+    def seconds(self) -> float:
+        return self.usual * self.times
+
+    @property
+    def is_over(self) -> bool:
+        return time.monotonic() > self.started + self.seconds + GRACE * self.interruptions
+
+
+@contextmanager
+def time_limit(seconds: float) -> Iterator[None]:
+    """Raise TimeLimitExceeded in the block once its time is over; limit the queries of connections that it opens."""
+    thread, limit = threading.get_ident(), _Limit(seconds, time.monotonic())
+    _start_watcher(os.getpid())
+    try:
+        with _lock:
+            _limits[thread] = limit
+        yield
+    finally:
+        with _lock:
+            del _limits[thread]
+            if limit.interruptions:
+                _interrupt(thread, None)  # one that has not arrived yet must not meet the next request
+
+
+def extend_time_limit() -> None:
+    """Give the current request, if there is one, the time of those that save or write a file."""
+    limit = _limits.get(threading.get_ident())
+    if limit is not None and limit.times != LONG:
+        limit.times = LONG
+        if connection.connection is not None:
+            limit_queries(connection=connection)
+
+
+@receiver(connection_created)
+def limit_queries(*, connection: Any, **_signal: Any) -> None:
+    """Give a connection the limit of its request, or take that of an earlier one from a pooled connection.
+
+    It is set by a statement because PgBouncer drops the options with which a connection starts.
+    """
+    if limit := _limits.get(threading.get_ident()):
+        milliseconds = round(limit.seconds * 1000 / 2)
+        connection.connection.execute(sql.SQL("SET statement_timeout = {}").format(milliseconds))
+    elif connection.pool:
+        connection.connection.execute("RESET statement_timeout")
+
+
+@cache
+def _start_watcher(_process: int) -> None:
+    """Start the watcher once in each process: a forked one has no threads of its parent."""
+    threading.Thread(target=_watch, name="time-limits", daemon=True).start()
+
+
+def _watch() -> None:
+    while True:
+        time.sleep(TICK)
+        with _lock:
+            for thread, limit in _limits.items():
+                if limit.is_over:
+                    limit.interruptions += 1
+                    _interrupt(thread, TimeLimitExceeded)
+
+
+def _interrupt(thread: int, exception: type[BaseException] | None) -> None:
+    """Raise an exception in a thread when it next runs Python code; None withdraws it."""
+    ctypes.pythonapi.PyThreadState_SetAsyncExc(ctypes.c_ulong(thread), exception and ctypes.py_object(exception))
