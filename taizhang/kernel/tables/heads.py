@@ -6,6 +6,8 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
+from datetime import date
+from itertools import pairwise, takewhile
 from typing import Any
 
 from taizhang.kernel.tables.cells import Sheet, readable_text
@@ -16,6 +18,8 @@ SOUGHT_ROWS, HEAD_ROWS = 30, 3  # titles and notes may be above the headings, wh
 LONGEST_HEADING = 40  # characters; longer texts are notes
 LABEL = re.compile(r"[:：]")
 VALUE = re.compile(r"(?!\d{1,2}月|\d{4}年$)[\d.,%/\-年月日:]+")  # while 5月 and 2018年 may head a column
+MONTH = re.compile(r"(\d{4})[年./-](\d{1,2})月?")
+OF_MONTHS = re.compile(r"月份|每月|逐月|分月|月度|各月|\d{4}年(?!\d)|党费")
 Needed = Sequence[tuple[str, ...]]  # of each group one column must be there
 
 
@@ -91,21 +95,45 @@ def _unmerged_rows(sheet: Sheet, start: int) -> list[list[str]]:
             for column in range(area.left, min(area.right + 1, len(grid[row - start]))):
                 if area.top >= start:
                     grid[row - start][column] = grid[area.top - start][area.left]
+    for above, row in pairwise(grid):
+        _name_months(above, row)
     return grid
 
 
+def _name_months(above: Sequence[str], row: list[str]) -> None:
+    """Write 1, 2, 3 below one heading such as 月份 or 2018年党费 as 1月, 2月, 3月."""
+    first = row.index("1") if "1" in row else len(above)
+    if first >= len(above) or not OF_MONTHS.search(above[first]):
+        return
+    columns = range(first, min(first + 12, len(row), len(above)))
+    months = list(takewhile(lambda at: row[at] == str(at - first + 1) and above[at] in (above[first], ""), columns))
+    for column in months if len(months) > 2 else ():
+        row[column] += "月"
+
+
 def _heading(cell: Any) -> str:
+    if isinstance(cell, date) and cell.day == 1:  # what a spreadsheet makes of 2018年5月
+        return f"{cell.year}年{cell.month}月"
     return "".join(readable_text(cell).split())
 
 
 def _count_headings(row: Sequence[str]) -> int:
     """Return how many different headings a row may have; a row with numbers or labelled notes has none."""
     texts = [text for text in row if text]
-    if any(VALUE.fullmatch(text) or len(text) > LONGEST_HEADING for text in texts):
+    months = _list_months(texts)
+    if any((VALUE.fullmatch(text) and text not in months) or len(text) > LONGEST_HEADING for text in texts):
         return 0
     if 2 * sum(bool(LABEL.search(text)) for text in texts) >= len(texts):
         return 0
     return len(texts) if len(set(texts)) > 1 else 0
+
+
+def _list_months(texts: Sequence[str]) -> list[str]:
+    """Return the months of a row if each follows the one before it, as in headings and unlike the days of an entry."""
+    found = [month for text in texts if (month := MONTH.fullmatch(text))]
+    counted = [int(month[1]) * 12 + int(month[2]) for month in found]
+    in_order = len(found) > 1 and all(later - earlier == 1 for earlier, later in pairwise(counted))
+    return [month[0] for month in found] if in_order else []
 
 
 def _continues_head(sheet: Sheet, grid: Sequence[Sequence[str]], first: int, last: int, start: int) -> bool:

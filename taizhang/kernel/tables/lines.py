@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 from functools import cache
+from itertools import dropwhile, takewhile
 from typing import Any
 
 from taizhang.kernel.tables.vocabulary import BRACKETS, plain_word, row_words
@@ -15,11 +16,23 @@ SPARSE = 3  # texts that a row of sums may have
 EXAMPLE = re.compile(r"^(?:例|示例|样例|范例):|\((?:例|示例|样例|范例)\)$")
 NUMERAL = re.compile(r"[(（]?[一二三四五六七八九十]{1,3}[)）]?")  # as groups are numbered, while entries have 1, 2, 3
 LEVELS = (re.compile(r"^[一二三四五六七八九十]{1,3}[、.．:]"), re.compile(r"^[(（][一二三四五六七八九十]{1,3}[)）]"))
-COUNTED = re.compile(r"[(（](?:共|计)?\s*\d+\s*\w{0,3}[)）]$")  # 淮河路街道（2个）
-SUMMED = re.compile(r"(?:合计|小计|总计|共计|共|总数):?[\d.,]+\D{0,3}")
-SIGNED_ON = re.compile(r"\d{4}年\d{1,2}月(?:\d{1,2}日)?")  # the day below a table, beside its signature
+DECORATION = re.compile(r"^\d{1,2}[、.．]\s*(?=\D)|^[【\[]|[】\]]$")
+COUNTED = re.compile(r"[(（](?:共|计)?\s*\d+\s*\w{0,3}[)）]$|[:：]\s*共?\d+\w{1,3}$")  # 淮河路街道（2个）
+GROUP = re.compile(r"第[一二三四五六七八九十\d]{1,3}(?:批次?|类|部分)|.+[(（:：]共?\d+(?:个|项|家|个项目)[)）]?")
+SUMMED = re.compile(r"(?:合计|小计|总计|共计):?[\d.,]+\D{0,8}|(?:共|总数):?[\d.,]+\D{0,3}")
+SIGNED_ON = re.compile(
+    r"[\d〇○零一二三四五六七八九]{4}年[\d一二三四五六七八九十元]{1,2}月(?:[\d一二三四五六七八九十]{1,3}日)?"
+)
+CLOSING = re.compile(
+    r"\(?以下(?:空白|无正文|无内容)\)?|(?:第\d+页[,/]?|共\d+页[,/]?)+|[.·。]{3,}|(?:数据|统计)?截[至止].{0,3}\d.*"
+)
+PART = re.compile(r"其中[:,]")  # of the row above
+TITLE = re.compile(r".{2,}(?:表|台账|台帐|名册|名单|清单)(?:[(（].*[)）])?")
+CONTINUED = re.compile(r"\(续.?\)$|^续")
+LONGEST_LABEL = 8  # characters before the colon of a signature
 NUMBERS = re.compile(r"[¥￥]?[\d.,]+[%％元万亿]{0,3}")
-BEGINNINGS, ENDINGS = frozenset("一二三四五六七八九十(（*※ 　"), frozenset(")）:：")
+NUMERALS = frozenset("一二三四五六七八九十")
+BEGINNINGS, ENDINGS = NUMERALS | frozenset("(（*※其 　"), frozenset(")）:：")
 
 
 def may_be_line(cells: Held, row: Sequence[Any], titles: frozenset[str]) -> bool:
@@ -36,8 +49,8 @@ def may_be_line(cells: Held, row: Sequence[Any], titles: frozenset[str]) -> bool
 @cache
 def _signs() -> tuple[frozenset[str], frozenset[str]]:
     """Return the characters with which the words of such rows begin and end."""
-    beginnings = {word[:1] for name in ("totals", "notes", "examples", "hints") for word in row_words(name)}
-    return BEGINNINGS | beginnings, ENDINGS | {word[-1:] for word in row_words("sums")}
+    beginnings = {word[:1] for name in ("totals", "derived", "notes", "examples", "hints") for word in row_words(name)}
+    return BEGINNINGS | beginnings, ENDINGS | NUMERALS | {word[-1:] for word in row_words("sums")}
 
 
 def find_level(text: str) -> int | None:
@@ -47,9 +60,24 @@ def find_level(text: str) -> int | None:
 
 def clean_section(text: str) -> str:
     """Return the name in a line above rows: 淮河路街道 of 一、淮河路街道（2个）."""
-    for pattern in LEVELS:
+    for pattern in (*LEVELS, COUNTED, DECORATION):
         text = pattern.sub("", text.strip())
-    return COUNTED.sub("", text.strip()).strip(" :：")
+    return text.strip(" :：")
+
+
+def names_group(text: str) -> bool:
+    """Return whether a text counts the rows below it, or numbers their group: 续建项目（3个）, 第二批."""
+    return GROUP.fullmatch(text.strip()) is not None
+
+
+def is_title(text: str) -> bool:
+    """Return whether a line ends as titles of lists do."""
+    return TITLE.fullmatch(text.strip()) is not None
+
+
+def plain_title(text: str) -> str:
+    """Return a title for comparing with that of the page before: without （续）."""
+    return CONTINUED.sub("", plain_word(text))
 
 
 def names_organization(text: str) -> bool:
@@ -68,9 +96,16 @@ def list_words(cells: Held) -> list[str]:
     return [cell for _column, cell in cells if isinstance(cell, str) and not NUMBERS.fullmatch(cell.strip())]
 
 
-def heads_sums(texts: Sequence[str]) -> bool:
-    """Return whether one of the texts of a row says that it sums up others; beyond the second only in a sparse row."""
-    return any(map(is_total, texts if len(texts) <= SPARSE else texts[:2]))
+def heads_sums(cells: Held, texts: Sequence[str]) -> bool:
+    """Return whether a row says that it sums up others: in its first text, or behind whose rows these are.
+
+    What stands behind its numbers is a remark on an entry: 甲院, 100, 两年合计.
+    """
+    if texts and is_total(texts[0]):
+        return True
+    begun = dropwhile(lambda cell: cell not in texts, (cell for _column, cell in cells))
+    labels = list(takewhile(lambda cell: cell in texts, begun))[1 : SPARSE if len(texts) <= SPARSE else 2]
+    return any(is_total(label) and any(word in plain_word(label) for word in row_words("sums")) for label in labels)
 
 
 def is_total(text: str) -> bool:
@@ -87,13 +122,26 @@ def is_remark(cells: Sequence[Any], texts: Sequence[str]) -> bool:
         return True
     if not texts:
         return False
-    first, colon, _rest = plain_word(texts[0]).partition(":")
+    first = plain_word(texts[0])
     return (
-        (len(cells) == 1 and SIGNED_ON.fullmatch(first) is not None)
-        or (first in row_words("notes") and (bool(colon) or len(cells) == 1))
+        is_note(cells, texts)
+        or first in row_words("derived")
+        or PART.match(first) is not None
         or any(word in row_words("examples") or EXAMPLE.search(word) for word in map(plain_word, texts[:2]))
         or all(plain_word(text) in row_words("hints") for text in texts)
     )
+
+
+def is_note(cells: Sequence[Any], texts: Sequence[str]) -> bool:
+    """Detect what stands below a table or a page: notes, signatures and their day, 以下空白, the number of the page."""
+    if not texts:
+        return False
+    word = plain_word(texts[0])
+    label, colon, _rest = word.partition(":")
+    if len(cells) == 1 and (SIGNED_ON.fullmatch(word) or CLOSING.fullmatch(word) or label in row_words("notes")):
+        return True
+    signed = len(label) <= LONGEST_LABEL and BRACKETS.sub("", label).endswith(tuple(row_words("signers")))
+    return bool(colon) and (label in row_words("notes") or (signed and len(cells) == len(texts)))
 
 
 def read_whole(cell: Any) -> int | None:

@@ -9,8 +9,18 @@ from typing import Any
 
 from taizhang.kernel.tables.cells import NO_VALUE, CellError, Sheet, filled
 from taizhang.kernel.tables.heads import Head
-from taizhang.kernel.tables.lines import Held, heads_sums, is_remark, list_words, may_be_line
+from taizhang.kernel.tables.lines import (
+    Held,
+    heads_sums,
+    is_note,
+    is_remark,
+    is_title,
+    list_words,
+    may_be_line,
+    plain_title,
+)
 from taizhang.kernel.tables.sections import WIDE, Sections
+from taizhang.kernel.tables.units import find_unit_above
 from taizhang.kernel.tables.vocabulary import Item, choices, plain_heading, plain_word
 
 LONGEST_WORD = 8  # characters; no word for “nothing” or “as above” is longer
@@ -48,6 +58,9 @@ class RowReader:
         self._nothing, self._ditto = choices("nothing"), choices("ditto")
         self._unsaid = frozenset(word[:1] for word in (*self._nothing, *self._ditto))
         self._before: dict[str, Any] = {}
+        self._closed = False  # by a note or a signature; lines that follow belong to it
+        lines = (cell for row in sheet.rows[: head.first] for cell in row if isinstance(cell, str))
+        self._above = {plain_title(line) for line in lines if is_title(line) or find_unit_above([line])}
         self._merged: dict[tuple[int, int], bool] = {}  # cells that repeat the one above: by row and column from 0
         self._sections = Sections(sheet, head, end)
         self.left_out: list[int] = []
@@ -59,6 +72,11 @@ class RowReader:
     def sections(self) -> dict[int, str]:
         """The lines above others, by their rows."""
         return self._sections.found
+
+    @property
+    def numbering(self) -> set[str]:
+        """The items that hold running numbers."""
+        return {key for key, places in self._columns if key == "number" or self._sections.numbers in places}
 
     def entries(self, needed: Sequence[str]) -> Iterator[Entry]:
         """Yield the entries; a row without any of the needed items is none."""
@@ -75,7 +93,7 @@ class RowReader:
                 if any(key in values for key in needed) or not self._is_filler(values):
                     count += 1
                     yield self._entry(number, values)
-                    self._before = values
+                    self._before, self._closed = values, False
                 else:
                     self.left_out.append(number)
 
@@ -93,16 +111,24 @@ class RowReader:
         """Note a row that is a section, a total or a remark, or repeats the headings; return whether it is one."""
         cells = list(self._visible(row))
         if self._repeats_headings(cells):
+            self._closed = False
             return True
-        texts = list_words(cells)
+        texts, values = list_words(cells), [cell for _column, cell in cells]
+        if self._repeats_title(values):
+            return True
         section = self._sections.read(number, cells, texts)
-        summed = heads_sums(texts) or (section and len(cells) > 1)  # some sections state their sums
+        summed = heads_sums(cells, texts) or (section and len(cells) > 1)  # some sections state their sums
         if summed:
             self.totals.append(StatedTotal(number, self._cells(row), count))
-        if not section and (summed or is_remark([cell for _column, cell in cells], texts)):
+        if not section and (summed or is_remark(values, texts) or (self._closed and len(cells) == 1)):
+            self._closed = self._closed or (len(self._before) > 1 and is_note(values, texts))
             self.left_out.append(number)
             return True
         return section
+
+    def _repeats_title(self, cells: Sequence[Any]) -> bool:
+        """Detect a line from above the headings, as on each printed page."""
+        return all(isinstance(cell, str) and plain_title(cell) in self._above for cell in cells)
 
     def _fill_down(self) -> None:
         """Repeat merged cells in the rows that they cover; a number counts once, a line across columns stays one."""

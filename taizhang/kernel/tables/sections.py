@@ -6,7 +6,7 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import islice
 
-from taizhang.kernel.tables.cells import Sheet, filled
+from taizhang.kernel.tables.cells import Sheet, filled, is_empty
 from taizhang.kernel.tables.heads import Head
 from taizhang.kernel.tables.lines import (
     Held,
@@ -16,6 +16,7 @@ from taizhang.kernel.tables.lines import (
     is_numeral,
     is_remark,
     is_total,
+    names_group,
     names_organization,
     read_whole,
 )
@@ -56,7 +57,7 @@ class Sections:
         name, level = clean_section(text), find_level(text)
         alone = len(cells) == 1
         headed = numbered or (level is not None and (alone or self._grouped))
-        if not headed and not (alone and self._is_line(number, name, cells[0][0])):
+        if not headed and not (alone and self._is_line(number, text, cells[0][0])):
             return False
         self._now[level or 0 :] = [name] if level == 1 else [name, ""]
         self.found[number] = name
@@ -69,15 +70,27 @@ class Sections:
         named = sum(any(isinstance(cell, str) and find_level(cell) is not None for _c, cell in cells) for cells in rows)
         return 0 < 2 * named < len(rows)
 
-    def _is_line(self, number: int, name: str, column: int) -> bool:
+    def _is_line(self, number: int, text: str, column: int) -> bool:
         """Return whether a text alone in its row lies across several columns, or names an organisation above others.
 
         A community alone among communities is an entry of which nothing else is known.
         """
+        name = clean_section(text)
         if any(area.top == number - 1 and area.right - area.left + 1 >= WIDE for area in self._sheet.merged):
             return not is_remark([name], [name])
         kind = find_kind(name)
-        return bool(kind) and 2 * self._count_kinds(column)[kind] <= self._count_kinds(column).total()
+        kinds = self._count_kinds(column)
+        if kind:
+            return 2 * kinds[kind] <= kinds.total()
+        return (names_group(text) and kinds.total() > 0) or self._precedes_numbered(number, name)
+
+    def _precedes_numbered(self, number: int, name: str) -> bool:
+        """Return whether a text stands in the place of a running number, or above the one that begins anew."""
+        if self.numbers is None or number >= self._end or is_remark([name], [name]):
+            return False
+        rows = self._sheet.rows[number - 1 : number + 1]
+        here, below = (row[self.numbers] if self.numbers < len(row) else None for row in rows)
+        return read_whole(below) == 1 if is_empty(here) else read_whole(here) is None and bool(read_whole(below))
 
     def _count_kinds(self, column: int) -> Counter[str]:
         """Return of which kinds the organisations are that a column names beside other cells."""
@@ -89,8 +102,7 @@ class Sections:
 
     def _is_numbered_group(self, cells: Held) -> bool:
         """Return whether a row is numbered 一 or （二） where entries have 1, 2, 3."""
-        column, cell = cells[0]
-        return column == self.numbers and isinstance(cell, str) and is_numeral(cell)
+        return any(column == self.numbers and isinstance(cell, str) and is_numeral(cell) for column, cell in cells)
 
     def _find_number_column(self, head: Head) -> int | None:
         """Return the column of running numbers, if it has Arabic ones."""

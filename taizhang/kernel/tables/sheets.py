@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import islice
@@ -20,13 +21,16 @@ from taizhang.kernel.tables.heads import (
     find_repeated_heading,
     split_beside,
 )
-from taizhang.kernel.tables.lines import names_organization
+from taizhang.kernel.tables.lines import is_title, names_organization, plain_title
 from taizhang.kernel.tables.rows import Entry, RowReader, StatedTotal
-from taizhang.kernel.tables.totals import Total, compare_totals, find_unnamed_totals
+from taizhang.kernel.tables.sections import WIDE
+from taizhang.kernel.tables.sum_rows import SumRowFinder
+from taizhang.kernel.tables.totals import Total, compare_totals
 from taizhang.kernel.tables.units import find_unit_above
 from taizhang.kernel.tables.vocabulary import Headings, Item, plain_heading, plain_word, row_words
 
 MOST_REMARKS = 50  # rows
+UNIT_LABELS = ("单位", "金额单位", "（单位", "(单位")
 
 
 @dataclass(slots=True)
@@ -44,6 +48,8 @@ class Table:
     units: dict[str, str] = field(default_factory=dict)  # by item: 万元, 元, %, or nothing
     totals: list[Total] = field(default_factory=list)  # that the sheet states, beside what was read
     shared: list[int] = field(default_factory=list)  # rows of which a number is merged with the one above
+    doubtful: list[int] = field(default_factory=list)  # entries that equal the sum of the others, perhaps by chance
+    headless: list[int] = field(default_factory=list)  # columns from 0 that have cells but no heading
 
 
 def find_tables(sheets: Iterable[Sheet], columns: Sequence[Item], needed: Needed, entry: Sequence[str]) -> list[Table]:
@@ -98,8 +104,25 @@ def find_end(sheet: Sheet, head: Head) -> int:
             continue
         if (gap or begun[0] in written) and _begins_table(sheet.rows[number], titles, gap):
             return _find_title(sheet, number, head.last)
+        if begun[0] in written and (first := _find_own_title(sheet, number, head)) is not None:
+            return first
         gap = False
     return len(sheet.rows)
+
+
+def _find_own_title(sheet: Sheet, number: int, head: Head) -> int | None:
+    """Return the first row above repeated headings that has another title or unit than the page before."""
+    before = _list_lines(sheet, range(head.first))
+    titles, unit = set(map(plain_title, before)), find_unit_above(before)
+    for row in range(_find_title(sheet, number, head.last), number):
+        (line,) = _list_lines(sheet, range(row, row + 1)) or [""]
+        if (is_title(line) and plain_title(line) not in titles) or find_unit_above([line]) not in ("", unit):
+            return row
+    return None
+
+
+def _list_lines(sheet: Sheet, rows: range) -> list[str]:
+    return [readable_text(cell) for row in sheet.rows[rows.start : rows.stop] for _column, cell in filled(row)]
 
 
 def _begins_table(row: Sequence[Any], titles: Sequence[str], gap: bool) -> bool:
@@ -164,22 +187,58 @@ def _read_table(sheet: Sheet, head: Head, headings: Headings, entry: Sequence[st
     """Read a table: the lines above its headings, and the rows from there to its end."""
     shown, end = dict(head.columns), rows.stop
     head = choose_columns(sheet, head, headings.items, frozenset(entry), end)
-    lines = [readable_text(cell) for row in sheet.rows[rows.start : head.first] for _column, cell in filled(row)]
+    lines = _list_lines(sheet, range(rows.start, head.first))
     table = Table(sheet, head, tuple(dict.fromkeys(line for line in lines if line and not headings.find(line))))
     reader = RowReader(sheet, head, headings.items, end)
-    entries = list(reader.entries(entry))
-    unnamed = find_unnamed_totals(entries)
-    table.entries = [each for place, each in enumerate(entries) if place not in unnamed]
-    sums = [StatedTotal(entries[p].number, entries[p].cells, p - count) for count, p in enumerate(unnamed)]
-    table.totals = compare_totals(table.entries, sorted([*reader.totals, *sums], key=lambda total: total.number))
-    table.left_out = sorted([*reader.left_out, *(total.number for total in sums)])
-    table.sections, table.hidden, table.shared = reader.sections, reader.hidden, reader.shared
-    unit = find_unit_above(lines) or find_unit_above([sheet.name, *_list_remarks(sheet, reader.left_out)])
+    _read_entries(table, reader, headings, entry)
+    unit = _find_unit(table, lines, reader.left_out)
     table.units = {key: head.unit(places[0]) or unit for key, places in head.columns.items()}
     read = {column for places in (*head.columns.values(), *shown.values()) for column in places}
     others = [column for column, title in enumerate(head.titles) if title and column not in read]
     table.unread = tuple(head.titles[column] for column in others if _is_filled(sheet, column, head.last + 1, end))
+    nameless = (column for column, title in enumerate(head.titles) if not title and column not in read)
+    table.headless = [column for column in nameless if _has_cells(table, column)]
     return table
+
+
+def _read_entries(table: Table, reader: RowReader, headings: Headings, needed: Sequence[str]) -> None:
+    """Read the rows of a table, and set its totals apart, whatever they are called."""
+    entries, stated = list(reader.entries(needed)), reader.totals
+    summed = any(key not in headings.items or headings.items[key].summed for key in table.head.columns)
+    found = SumRowFinder(entries, reader.numbering, {total.before for total in stated}).find() if summed else []
+    places = [row.place for row in found if row.sure]
+    for row in sorted((row for row in found if row.organization), key=lambda row: len(row.span)):
+        for each in entries[row.span.start : row.span.stop]:
+            each.section, each.sections = each.section or row.organization, (row.organization, *each.sections)
+    sums = [StatedTotal(entries[place].number, entries[place].cells, place) for place in places]
+    totals = (replace(total, before=total.before - bisect_left(places, total.before)) for total in (*stated, *sums))
+    numbers = {total.number for total in sums}
+    table.entries = [each for each in entries if each.number not in numbers]
+    table.totals = compare_totals(table.entries, sorted(totals, key=lambda total: total.number))
+    table.left_out = sorted([*reader.left_out, *numbers])
+    table.doubtful = [entries[row.place].number for row in found if not row.sure]
+    table.sections, table.hidden, table.shared = reader.sections, reader.hidden, reader.shared
+
+
+def _find_unit(table: Table, lines: Sequence[str], remarks: Iterable[int]) -> str:
+    """Return the unit of a table: above it, beside its headings, in a note, or above the tables before it."""
+    sheet = table.sheet
+    beside = [title for title in table.head.titles if title.startswith(UNIT_LABELS)]
+    earlier = (row for row in sheet.rows[: table.head.first] if len(list(islice(filled(row), WIDE))) < WIDE)
+    before = [cell for row in earlier for cell in row if isinstance(cell, str) and "单位" in cell]
+    return (
+        find_unit_above([*lines, *beside])
+        or find_unit_above([sheet.name, *_list_remarks(sheet, remarks)])
+        or find_unit_above(reversed(before))
+    )
+
+
+def _has_cells(table: Table, column: int) -> bool:
+    """Return whether entries have something to see in a column."""
+    rows = (table.sheet.rows[entry.number - 1] for entry in table.entries)
+    return column not in table.sheet.hidden_columns and any(
+        column < len(row) and not is_empty(row[column]) for row in rows
+    )
 
 
 def _list_remarks(sheet: Sheet, rows: Iterable[int]) -> Iterator[str]:

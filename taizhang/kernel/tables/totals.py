@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from itertools import accumulate
@@ -30,25 +30,28 @@ class Total:
         return abs(self.stated - self.read) <= TOLERANCE
 
 
-class _Sums:
-    """The numbers of the columns, summed up from the first entry on."""
+class Sums:
+    """The numbers of the columns, summed up from the first entry on; one in merged cells counts once."""
 
-    def __init__(self, entries: Sequence[Entry], keys: Sequence[str]) -> None:
+    def __init__(self, entries: Sequence[Entry], keys: Iterable[str], without: Collection[int] = ()) -> None:
         self.running: dict[str, list[Decimal]] = {}
         for key in keys:
-            numbers = [_read(entry.cells.get(key)) for entry in entries]
+            numbers = [
+                None if key in entry.merged or place in without else read_summand(entry.cells.get(key))
+                for place, entry in enumerate(entries)
+            ]
             if any(number is not None for number in numbers):
                 self.running[key] = [Decimal(0), *accumulate(number or Decimal(0) for number in numbers)]
 
     def between(self, key: str, first: int, last: int) -> Decimal:
         """Return the sum of some entries, the last one excluded."""
-        return self.running[key][last] - self.running[key][first]
+        return self.running[key][last] - self.running[key][first] if key in self.running else Decimal(0)
 
 
 def compare_totals(entries: Sequence[Entry], stated: Sequence[StatedTotal]) -> list[Total]:
     """Compare each stated total with the rows before it, behind it, or all, whichever fits."""
     keys = dict.fromkeys(key for total in stated for key in total.cells if key != "number")
-    sums, last = _Sums(entries, tuple(keys)), len(entries)
+    sums, last = Sums(entries, tuple(keys)), len(entries)
     ends = [0, *(total.before for total in stated), last]
     found = []
     for place, total in enumerate(stated, start=1):
@@ -59,10 +62,12 @@ def compare_totals(entries: Sequence[Entry], stated: Sequence[StatedTotal]) -> l
     return found
 
 
-def _compare(total: StatedTotal, sums: _Sums, spans: Sequence[tuple[int, int]]) -> list[Total]:
+def _compare(total: StatedTotal, sums: Sums, spans: Sequence[tuple[int, int]]) -> list[Total]:
     """Return the columns of a total with the one span that fits most of them."""
     stated = {
-        key: number for key, cell in total.cells.items() if key in sums.running and (number := _read(cell)) is not None
+        key: number
+        for key, cell in total.cells.items()
+        if key in sums.running and (number := read_summand(cell)) is not None
     }
     readings = [
         [Total(total.number, key, number, sums.between(key, *span)) for key, number in stated.items()] for span in spans
@@ -70,7 +75,7 @@ def _compare(total: StatedTotal, sums: _Sums, spans: Sequence[tuple[int, int]]) 
     return max(readings, key=lambda reading: sum(each.agrees for each in reading), default=[])
 
 
-def _read(cell: Any) -> Decimal | None:
+def read_summand(cell: Any) -> Decimal | None:
     """Return a number that can be summed up; None for texts and percentages."""
     if cell is None or isinstance(cell, CellError | Percent | bool):
         return None
@@ -78,39 +83,3 @@ def _read(cell: Any) -> Decimal | None:
         return read_amount(cell) if isinstance(cell, int | float | str) else None
     except ValueError:
         return None
-
-
-def find_unnamed_totals(entries: Sequence[Entry]) -> list[int]:
-    """Return the places of rows with the sums of those above and hardly anything else, whatever they are called."""
-    if len(entries) < 3:
-        return []
-    usual = max(len(entry.cells) for entry in entries)
-    places = [place for place, entry in enumerate(entries) if place > 1 and _may_sum_up(entry, usual, entries[-1])]
-    if not places or len(places) > len(entries) // 3:
-        return []
-    sums, found = _Sums(entries, tuple({key for place in places for key in entries[place].cells})), list[int]()
-    for place in places:
-        start = found[-1] + 1 if found else 0
-        full = len(entries[place].cells) == usual
-        if _sums_up(entries[place], sums, range(start, place), 3 if full else 2):
-            found.append(place)
-    return found
-
-
-def _may_sum_up(entry: Entry, usual: int, last: Entry) -> bool:
-    """Return whether a row has a name and numbers only: fewer cells than others have, or it is the last one."""
-    if (len(entry.cells) >= usual and entry is not last) or "number" in entry.cells or entry.section:
-        return False
-    return sum(_read(cell) is None for cell in entry.cells.values()) <= 1
-
-
-def _sums_up(entry: Entry, sums: _Sums, above: range, least: int) -> bool:
-    """Return whether all numbers of a row, in two columns at least, are the sums of enough rows above."""
-    numbers = {key: number for key, cell in entry.cells.items() if key in sums.running and (number := _read(cell))}
-    return (
-        len(above) >= least
-        and len(numbers) > 1
-        and all(
-            abs(sums.between(key, above.start, above.stop) - number) <= TOLERANCE for key, number in numbers.items()
-        )
-    )

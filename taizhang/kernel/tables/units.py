@@ -7,16 +7,24 @@ import unicodedata
 from collections.abc import Iterable
 from decimal import Decimal
 from functools import lru_cache
+from itertools import chain
 
 from taizhang.kernel.tables.vocabulary import choices, row_words
 
 FOREIGN = ("美元", "欧元", "港元", "港币", "日元", "英镑", "澳元", "加元", "韩元", "卢布", "USD", "EUR", "HKD")
-UNIT = re.compile(
-    rf"[十百千]?[万亿]?(?:{'|'.join(FOREIGN)}|元|圆|人民币)|[十百千]?[万亿](?!人|户|名|平|亩|吨|米|只|头|株|件|字)|百分比|%"
+MEASURES = ("人次", "人", "户", "个", "件", "次", "家", "平方米", "亩", "吨", "米", "只", "头", "株", "册", "份")
+SCALE = "[十百千]?[万亿]"
+UNIT = re.compile(  # 元 and 万 alone are units only as words of their own: not in 单元, 万达 or 万人
+    rf"(?:{SCALE})?(?:{'|'.join(FOREIGN)})|(?:{SCALE}|[十百千])[元圆]|百分比|%"
+    rf"|(?:(?<![单多纪公状])[元圆]|人民币|{SCALE})(?:(?=[整每计])|(?![一-鿿]))"
 )
-LINE = re.compile(r"单位(?:均?[为是]|[:以])?(?=(.{1,12}))")
-SEPARATED = re.compile("[、,;/和及]")
+SPELLINGS = str.maketrans("萬億圓", "万亿圆")
+IN_YUAN = re.compile("人民币(?=[十百千万亿元])")  # 人民币万元 is 万元
+SPACED = re.compile(r"(?<=[单金十百千万亿]) (?=[位额万亿元])")
+LINE = re.compile(r"(?:单位|金额|以)(?:均?[为是]|[ :以])*(?=(.{1,12}))")
+SEPARATED = re.compile("[、,;/和及 ]")
 BRACKETED = re.compile(r"[(\[〔【](.{1,20}?)[)\]〕】]")
+COUNTED = re.compile(rf"({SCALE}|千(?![米克瓦伏卡]))?(?:{'|'.join(MEASURES)}|[元圆]|$)")
 
 
 @lru_cache(maxsize=4096)
@@ -29,6 +37,14 @@ def find_unit(text: str) -> str:
     return ""
 
 
+def find_scale(heading: str) -> Decimal | None:
+    """Return how many a number counts below a heading: 10,000 below 户数（万户）; None where it names no unit."""
+    for part in BRACKETED.findall(_plain(heading)):
+        if found := COUNTED.fullmatch(part.removeprefix("单位:")):
+            return find_factor(f"{found[1] or ''}元")
+    return None
+
+
 def is_unit(text: str) -> bool:
     """Return whether a text is nothing but a unit: 万元, （%）, 户."""
     plain = _plain(text).strip("()[]")
@@ -37,16 +53,11 @@ def is_unit(text: str) -> bool:
 
 def find_unit_above(lines: Iterable[str]) -> str:
     """Return the unit of money that a line beside a table names: 单位：万元, or in brackets behind the title."""
-    lines = [_plain(line) for line in lines]
-    for line in lines:
-        for said in (part for rest in LINE.findall(line) for part in SEPARATED.split(rest)):
-            if found := UNIT.match(said):
-                return found[0]
-    for line in lines:
-        for said in BRACKETED.findall(line):
-            if found := UNIT.fullmatch(said):
-                return found[0]
-    return next((line for line in lines if UNIT.fullmatch(line)), "")
+    lines = [SPACED.sub("", _normalize(line)) for line in lines]
+    said = (UNIT.match(part) for line in lines for rest in LINE.findall(line) for part in SEPARATED.split(rest))
+    bracketed = (UNIT.fullmatch(part.strip()) for line in lines for part in BRACKETED.findall(line))
+    units = (found[0] for found in chain(said, bracketed, map(UNIT.fullmatch, lines)) if found)
+    return next((unit for unit in units if unit not in ("%", "百分比")), "")
 
 
 def find_factor(unit: str) -> Decimal | None:
@@ -56,5 +67,9 @@ def find_factor(unit: str) -> Decimal | None:
     return None if factor is None else Decimal(factor)
 
 
+def _normalize(text: str) -> str:
+    return IN_YUAN.sub("", " ".join(unicodedata.normalize("NFKC", text).translate(SPELLINGS).split()))
+
+
 def _plain(text: str) -> str:
-    return "".join(unicodedata.normalize("NFKC", text).split())
+    return _normalize("".join(text.split()))

@@ -17,6 +17,9 @@ FILE = Path(__file__).with_name("vocabulary.toml")
 BRACKETS = re.compile(r"\([^()]*\)|\[[^\[\]]*\]|【[^】]*】|〔[^〕]*〕|\([^()]*$")
 DECORATION = re.compile(r"[\s*:;,。.、★☆●#\"“”'‘’_]+")
 NUMBERED = re.compile(r"^(?:\d{1,2}|[一二三四五六七八九十]{1,2})[.、．)](?=\D)")
+UNIT_BEHIND = re.compile(r"/?(?:单位)?(?:[十百千]?[万亿]?元|%)$")  # 总投资/万元
+MONTHS = ("一", "二", "三", "四", "五", "六", "七", "八", "九", "十", "十一", "十二")
+MONTH_IN_WORDS = re.compile(rf"^(\d{{4}}年)?({'|'.join(MONTHS)}|元)月")
 
 
 @dataclass(frozen=True, slots=True)
@@ -31,12 +34,17 @@ class Item:
     offered: bool = True  # part of the empty template
     several: bool = False  # two columns of a file may fill it, the closer heading first
     cells: str = ""  # what its cells are, by which the column is known whatever its heading: identity
+    summed: bool = (
+        True  # rows may sum it up without saying so; in our own lists a committee has the sum of its branches
+    )
 
 
 def items(table: str) -> tuple[Item, ...]:
     """Return the columns of a list in the order of its template."""
     rows = _vocabulary()[table]
-    return tuple(Item(key=key, **{**row, "also": tuple(row.get("also", ()))}) for key, row in rows.items())
+    return tuple(
+        Item(key=key, summed=False, **{**row, "also": tuple(row.get("also", ()))}) for key, row in rows.items()
+    )
 
 
 def choices(name: str) -> Mapping[str, str]:
@@ -61,11 +69,19 @@ def plain_word(text: str) -> str:
     return "".join(unicodedata.normalize("NFKC", strip_hidden_characters(text)).split()).lower()
 
 
+def write_month_in_digits(heading: str) -> str:
+    """Return 五月完成投资 as 5月完成投资, and 元月 as 1月."""
+    found = MONTH_IN_WORDS.match(heading)
+    if found is None:
+        return heading
+    return f"{found[1] or ''}{1 if found[2] == '元' else MONTHS.index(found[2]) + 1}月{heading[found.end() :]}"
+
+
 @cache
 def plain_heading(text: str) -> str:
     """Return a heading for comparing: also without numbering, stars, brackets and units, its ending in one form."""
     text = BRACKETS.sub("", "".join(unicodedata.normalize("NFKC", strip_hidden_characters(text)).split()))
-    text = DECORATION.sub("", NUMBERED.sub("", text)).lower()
+    text = DECORATION.sub("", NUMBERED.sub("", write_month_in_digits(text))).lower()
     for ending, variants in _vocabulary()["endings"].items():
         found = next((other for other in variants if text.endswith(other) and not text.endswith(ending)), None)
         if found:
@@ -90,7 +106,7 @@ class Headings:
             return self._ranks[plain]
         beginnings = _vocabulary()["beginnings"]["words"]
         shorter = next((plain.removeprefix(word) for word in beginnings if plain.startswith(word)), "")
-        return self._ranks.get(shorter)
+        return self._ranks.get(shorter) or self._ranks.get(plain_heading(UNIT_BEHIND.sub("", plain)))
 
 
 @cache
