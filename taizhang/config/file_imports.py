@@ -57,7 +57,6 @@ def _import_file(kind: str, options: Namespace) -> dict[str, Any]:
     from taizhang.core.actor import system_actor
     from taizhang.domain.orgs.imports import runs
     from taizhang.domain.orgs.imports.cells import WholeTree
-    from taizhang.domain.orgs.imports.preview import summarize_tables
     from taizhang.domain.orgs.models import ImportRun
     from taizhang.web.ui.clock import now
 
@@ -69,8 +68,7 @@ def _import_file(kind: str, options: Namespace) -> dict[str, Any]:
     with _pack_if_several(files, together=files is options.file) as path:
         if options.dry_run:
             run = ImportRun(kind=kind, answers=answers, file_name=name)
-            preview = runs.look(run=run, path=path, **context)
-            return {**_numbers(preview), **summarize_tables(preview.remembered()["tables"])}
+            return _numbers(runs.look(run=run, path=path, **context), whole=True)
         with path.open("rb") as file:
             sent = runs.SentFile(kind, file, name, answers)
             result = runs.import_file(sent=sent, tell=lambda done, total: show(done / total, name), **context)
@@ -107,11 +105,16 @@ def _require(file: Path) -> None:
         )
 
 
-def _numbers(preview: Any) -> dict[str, Any]:
-    run = preview.run
+def _numbers(preview: Any, *, whole: bool = False) -> dict[str, Any]:
+    """Return what an import does; its tables only where the `whole` preview is wanted, else just their sums."""
+    from taizhang.domain.orgs.imports.preview import summarize_tables
+
+    run, tables = preview.run, summarize_tables(preview.remembered()["tables"])
+    if not whole:
+        tables = {"sums": tables["sums"]} if tables["sums"] else {}
     numbers = {"added": run.added, "changed": run.changed, "unchanged": run.unchanged, "refused": run.refused}
     written = {"id": str(run.pk)} if run.state == "applied" else {}
-    return {**numbers, "questions": run.questions, "notes": list(preview.notes), **written}
+    return {**numbers, "questions": run.questions, "notes": list(preview.notes), **tables, **written}
 
 
 def _find_open(answer: dict[str, Any]) -> list[dict[str, Any]]:
@@ -124,7 +127,8 @@ def _sentences(answer: dict[str, Any], dry: bool) -> str:
 
     wrong, questions = answer["refused"], answer.get("questions", [])
     fault = gettext("Row {row}, {column}: {message}")
-    lines = [*answer.get("notes", []), *(fault.format(**each) for each in wrong[:SHOWN])]
+    lines = [*answer.get("notes", []), *_format_sums(answer.get("sums", ()))]
+    lines += [_name_place(each.get("sheet", ""), fault.format(**each)) for each in wrong[:SHOWN]]
     if len(wrong) > SHOWN:
         lines.append(gettext("… and {count} more.").format(count=len(wrong) - SHOWN))
     lines += [line for question in questions for line in _format_question(question)]
@@ -138,10 +142,30 @@ def _sentences(answer: dict[str, Any], dry: bool) -> str:
     return "\n".join([numbers.format(**answer), *lines])
 
 
+def _name_place(place: str, sentence: str) -> str:
+    """Put the sheet or file before a sentence, where there are several."""
+    return f"{place}: {sentence}" if place else sentence
+
+
+def _format_sums(sums: Sequence[dict[str, Any]]) -> list[str]:
+    """Say that the totals of the sheets agree with what was read, or which do not."""
+    from django.utils.translation import gettext
+
+    if sums and all(each["agrees"] for each in sums):
+        stated = {each["title"]: each["stated"] for each in sums}
+        totals = " · ".join(f"{title} {number}" for title, number in stated.items())
+        return [" ".join([gettext("The totals in the sheet agree with what was read:"), totals])]
+    text = gettext("%(title)s: the sheet states %(stated)s, but its rows add up to %(read)s.")
+    row = gettext("See row %(row)s.")
+    return [_name_place(each["sheet"], f"{text % each} {row % each}") for each in sums if not each["agrees"]]
+
+
 def _format_question(question: dict[str, Any]) -> list[str]:
-    """Return the lines of a question: its text, its options and the command option that answers it."""
+    """Return the lines of a question: its text, an example, its options and the command option that answers it."""
     from django.utils.translation import gettext
 
     options = [f"    {value}: {words}" for value, words in question["options"]]
     how = gettext("To answer, add: --answer {answer}")
-    return [question["text"], *options, how.format(answer=shlex.quote(f"{question['key']}=…"))]
+    examples = [gettext("For example: %(example)s") % question] if question["example"] else []
+    text = _name_place(question["file"], question["text"])
+    return [text, *examples, *options, how.format(answer=shlex.quote(f"{question['key']}=…"))]

@@ -21,14 +21,15 @@ def take(own_database, settings, tmp_path, capsys):
     office = street()
     register(text=WELLS)
 
-    def run(*rows, words=()) -> tuple[int, dict]:
+    def run(*rows, words=(), as_json=True):
         path = tmp_path / "机井台账.xlsx"
         path.write_bytes(workbook(*rows).getvalue())
         parser = ArgumentParser()
         register_import.arguments(parser)
-        given = ["wells", str(path), "--organization", office.code, "--json", *words]
+        given = ["wells", str(path), "--organization", office.code, *(["--json"] if as_json else []), *words]
         code = register_import.run(parser.parse_args(given))
-        return code, json.loads(capsys.readouterr().out)
+        said = capsys.readouterr().out
+        return code, json.loads(said) if as_json else said
 
     return run
 
@@ -43,3 +44,9 @@ def test_the_command_looks_asks_writes_and_compares(take):
     assert (code, said["unchanged"], [each["key"] for each in said["questions"]]) == (0, 1, ["gone"])
     code, said = take(*rows[:2], words=["--answer", "gone=remove"])
     assert (code, list(entries())) == (0, ["东井"])
+
+
+def test_the_command_says_a_total_that_differs_and_the_cells_that_it_asks_about(take):
+    _code, said = take(HEADS, ["东井", 12], ["西井", 8], ["合计", 25], as_json=False)
+    assert "12、8" in said
+    assert [line for line in said.splitlines() if "25" in line and "20" in line and "借款" in line]
