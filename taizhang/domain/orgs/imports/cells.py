@@ -8,6 +8,7 @@ from itertools import groupby
 from typing import Any, Protocol
 
 from django.utils.translation import gettext
+from xlsxwriter.utility import xl_col_to_name
 
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS
 from taizhang.domain.orgs.fields import ETHNICITY_CODES, LONGEST_ADDRESS, require_past
@@ -28,7 +29,7 @@ ARE_NEW, FOUND, MISSPELT = "new", "found", "misspelt"  # of organisations that a
 NAMED_EXAMPLES = 10  # people or organisations that a question names
 # Answers that hold for the next file of the same layout. Others are only proposed there: 第一支部 is another branch in
 # the roster of another community.
-LASTING_QUESTIONS = ("word:", "order:", "column:", "unit", "keeper", "months:", "share:")
+LASTING_QUESTIONS = ("word:", "order:", "column:", "unit", "keeper", "months:", "share:", "total:", "blank")
 OF_FILE = " › "  # between a file and what is asked about it, where several files ask
 
 
@@ -359,6 +360,9 @@ def describe_table(table: Table) -> Iterator[str]:
     """Yield what was left out of a table."""
     if table.unread:
         yield gettext("These columns are not imported: %(titles)s.") % {"titles": "、".join(table.unread)}
+    if table.headless:
+        letters = "、".join(map(xl_col_to_name, table.headless))
+        yield gettext("Not read, as it has no heading: column %(letters)s.") % {"letters": letters}
     if table.left_out:
         text = gettext("Not read (total, note, example or numbering only): row %(rows)s.")
         yield text % {"rows": format_row_numbers(table.left_out)}

@@ -13,12 +13,14 @@ from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
 from taizhang.domain.registers.units import find_factor
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables import units
-from taizhang.kernel.tables.cells import cell_text
+from taizhang.kernel.tables.cells import cell_text, readable_text
 from taizhang.kernel.tables.sheets import Table
-from taizhang.kernel.tables.values import names_unit, read_amount
+from taizhang.kernel.tables.values import names_unit, read_amount, read_number
+from taizhang.kernel.tables.vocabulary import plain_word
 
 UNIT = "unit"  # the question in which unit the amounts of a file are
 YUAN, TEN_THOUSAND = "元", "万元"
+UNIT_HEADING = "单位"
 PROVEN = 0.8  # of the amounts that entries have already
 SHOWN = 3
 
@@ -31,11 +33,15 @@ class Units:
     def __init__(self, reading: EntryReading, fields: Mapping[str, FieldDefinition], earlier: Earlier) -> None:
         self._reading, self._earlier = reading, earlier
         self._units: dict[tuple[int, str], str] = {}
+        self._scales: dict[tuple[int, str], Decimal] = {}  # of other numbers: 10,000 below 户数（万户）
+        self._of_rows = {id(table): _read_unit_column(reading, table) for table in reading.tables}
         open_columns = []
         for table in reading.tables:
             for key in table.head.columns:
                 field = fields.get(key)
-                if field is not None and field.type is FieldType.MONEY:
+                if field is not None and field.type in (FieldType.WHOLE, FieldType.DECIMAL):
+                    self._note_scale(table, key, field)
+                elif field is not None and field.type is FieldType.MONEY:
                     unit = table.units.get(key, "") or self._settle(table, key, field)
                     self._units[id(table), key] = unit or reading.answers.get(UNIT, YUAN)
                     self._refuse_foreign(table, key)
@@ -46,13 +52,22 @@ class Units:
 
     def read(self, row: EntryRow, key: str, cell: Any) -> Any:
         """Return an amount in yuan; a cell that is none is refused later, with its field."""
-        unit = self._units.get((id(row.table), key))
-        if unit is None:
-            return cell
+        column = id(row.table), key
         try:
-            return read_amount(cell, unit)
+            if column in self._units:
+                return read_amount(cell, self._of_rows[id(row.table)].get(row.number) or self._units[column])
+            number = read_number(cell) if column in self._scales else None
         except ValueError:
             return cell
+        return cell if number is None else number * self._scales[column]
+
+    def _note_scale(self, table: Table, key: str, field: FieldDefinition) -> None:
+        """Note where a heading counts in other units than its field; a field that names none counts one by one."""
+        here, there = units.find_scale(table.head.title(key)), units.find_scale(field.label.zh) or Decimal(1)
+        if here is None and find_factor(field.label.zh):
+            here = units.find_factor(table.units[key])
+        if here is not None and here != there:
+            self._scales[id(table), key] = here / there
 
     def _refuse_foreign(self, table: Table, key: str) -> None:
         """Refuse a column in another currency, at its first cell."""
@@ -68,17 +83,20 @@ class Units:
     def list_factors(self, table: Table) -> dict[str, str]:
         """Return how many yuan the unit of each column of a table has."""
         factors = ((key, units.find_factor(unit)) for (place, key), unit in self._units.items() if place == id(table))
-        return {key: str(factor) for key, factor in factors if factor is not None}
+        scales = ((key, scale) for (place, key), scale in self._scales.items() if place == id(table))
+        return {key: str(factor) for key, factor in (*factors, *scales) if factor is not None}
 
     def _settle(self, table: Table, key: str, field: FieldDefinition) -> str:
-        """Return the unit of a column that names none: what entries prove, else what the field says."""
+        """Return the unit of a column that names none: what entries prove; nothing where it has to be asked."""
         counted = Counter(factor for factor, _cell in self._compare(table, key))
         most, times = counted.most_common(1)[0] if counted else (None, 0)
         if most and times >= PROVEN * counted.total():
             return TEN_THOUSAND if most == find_factor(TEN_THOUSAND) else YUAN
         cells = _find_cells(self._reading, table, key)
-        counted_here = any(_read(cell) and not names_unit(cell) for _row, cell in cells)
-        return "" if counted_here and find_factor(field.label.zh) is None else YUAN
+        said = self._of_rows[id(table)]
+        counted_here = any(_read(cell) and not names_unit(cell) and row.number not in said for row, cell in cells)
+        from_program = plain_word(table.head.title(key)) == field.code  # which has its amounts as the interface does
+        return "" if counted_here and not from_program else YUAN
 
     def _compare(self, table: Table, key: str) -> Iterator[tuple[Decimal, Any]]:
         """Yield by which unit a cell repeats what an entry has already."""
@@ -98,6 +116,17 @@ class Units:
         options = ((YUAN, gettext("In yuan (元)")), (TEN_THOUSAND, gettext("In units of 10,000 yuan (万元)")))
         example = "、".join(cell_text(cell) for cell in cells[:SHOWN])
         self._reading.ask([Question(UNIT, text % {"titles": named}, len(cells), options, example=example)])
+
+
+def _read_unit_column(reading: EntryReading, table: Table) -> dict[int, str]:
+    """Return the unit of each row where a column such as 金额单位 holds nothing but units of money."""
+    for column in (column for column, title in enumerate(table.head.titles) if title.endswith(UNIT_HEADING)):
+        cells = ((entry.number, table.sheet.rows[entry.number - 1][column : column + 1]) for entry in table.entries)
+        said = {number: text for number, cell in cells if cell and (text := readable_text(cell[0]))}
+        if said and all(units.is_unit(text) and find_factor(text) for text in said.values()):
+            reading.mark_read(table, column)
+            return {number: units.find_unit(text) for number, text in said.items()}
+    return {}
 
 
 def _find_cells(reading: EntryReading, table: Table, key: str) -> Iterator[tuple[EntryRow, Any]]:

@@ -4,22 +4,30 @@ A heading alone never decides it: 责任单位 may say who does the work, 所在
 counted. Only names of organisations that keep the register do.
 """
 
-from collections.abc import Sequence
+import re
+from collections.abc import Iterator, Sequence
 from functools import cached_property
+from itertools import accumulate
 
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Question
 from taizhang.domain.orgs.imports.directory import Directory, KnownOrganization
+from taizhang.domain.orgs.imports.places import column_texts, unread_columns
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.imports.columns import ORGANIZATION
+from taizhang.domain.registers.imports.keeper_lines import KeeperLines
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
 from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.tables.sheets import Table
 
 Found = list[KnownOrganization]
 KEEPER = "keeper"  # the question what such a column says
 BY_COLUMN, BY_FILE = "column", "file"
 SAYING = ("所属", "填报", "报送", "上报", "组织")  # in a heading that can only mean whose entry it is
+BLANK, ABOVE = "blank", "above"  # the question whose the rows are that name nobody
+OFFICE = re.compile(r"^\d+[、.]?|(?:街道|镇|乡)?(?:办事处|办|(?:人民)?政府)?$")
+STREETS = ("街道", "镇", "乡")
 NAMED = 5  # organisations that a sentence names
 
 
@@ -30,17 +38,52 @@ class Keepers:
         self._reading, self._kinds, self._directory = reading, definition.kept_by, directory
         self._home, self._key = directory.by_code.get(reading.default), definition.key
         self._found: dict[str, Found] = {}
+        for table in reading.tables:
+            if ORGANIZATION not in table.head.columns and (column := self._find_column(table)) is not None:
+                reading.read_organizations(table, column)
+        self._lines = KeeperLines(reading, directory, definition.kept_by, self._find)
 
     def settle(self, row: EntryRow) -> KnownOrganization:
         """Return whose entry a row is; refuse a name that means none or several, and a file that names nobody."""
-        if row.organization and self.by_column:
-            return _require_one(row.organization, self._find(row.organization))
-        for name in (row.section, row.table.sheet.name):
-            if name and len(found := self._find(name)) == 1:
-                return found[0]
-        if self._home is None:
+        name = row.organization or self._filled_down.get((id(row.table), row.number), "")
+        if name and self.by_column:
+            return _require_one(name, self._find(name))
+        keeper = self._lines.find(row) or self._home
+        if keeper is None:
             raise _unknown(row.organization or self._reading.default)
-        return self._home
+        return keeper
+
+    def _find_column(self, table: Table) -> int | None:
+        """Return a column that is not read and holds nothing but names of keepers, whatever its heading."""
+        columns = (
+            column for column, title in unread_columns(table) if title and column not in table.sheet.hidden_columns
+        )
+        named = ((column, column_texts(table, column).values()) for column in columns)
+        return next((column for column, names in named if names and all(map(self._is_name, names))), None)
+
+    def _is_name(self, text: str) -> bool:
+        return not text.isascii() and bool(self._find(text))
+
+    @cached_property
+    def _filled_down(self) -> dict[tuple[int, int], str]:
+        """The offices of rows without one, where each is written only in the first of its rows and somebody says so."""
+        rows = self._reading.rows
+        names = [row.organization for row in rows if row.organization]
+        if not (rows[0].organization and len(rows) > len(names) == len(set(names)) > 1 and self.by_column):
+            return {}
+        if BLANK not in self._reading.answers:
+            self._reading.ask([self._ask_blank(len(rows) - len(names))])
+        if self._reading.answers.get(BLANK) == BY_FILE:
+            return {}
+        above = accumulate((row.organization for row in rows), lambda before, name: name or before)
+        return {(id(row.table), row.number): name for row, name in zip(rows, above, strict=True)}
+
+    def _ask_blank(self, rows: int) -> Question:
+        text = gettext("%(count)s rows name no office. Whose entries are they?") % {"count": rows}
+        options = [(ABOVE, gettext("Each belongs to the office named above it"))]
+        if self._home:
+            options.append((BY_FILE, self._home.name))
+        return Question(BLANK, text, rows, tuple(options))
 
     def name_column(self, row: EntryRow) -> str:
         """Return the key of the column that decided whose entry a row is."""
@@ -50,8 +93,9 @@ class Keepers:
         """Return those that keep the register and may be meant, understood from the office whose file it is."""
         if text not in self._found:
             near = [self._home, *self._home.all_above()] if self._home else []
-            found = self._directory.find(text, near)
-            self._found[text] = [one for one in found if one.kind in self._kinds]
+            found = (self._directory.find(name, near) for name in _list_spellings(text))
+            keepers = ([one for one in each if one.kind in self._kinds] for each in found)
+            self._found[text] = next(filter(None, keepers), [])
         return self._found[text]
 
     @cached_property
@@ -63,7 +107,7 @@ class Keepers:
         if any(word in heading for word in SAYING):
             return 2 * len(known) >= len(names)
         others = {one.code for name in known for one in self._find(name)} - {self._reading.default}
-        if not others or len(known) < len(names):
+        if not others or 2 * len(known) <= len(names):
             return False
         if self._home is None:
             return True
@@ -81,6 +125,13 @@ class Keepers:
         )
         rows = sum(bool(row.organization) for row in self._reading.rows)
         return Question(KEEPER, text % {"heading": heading}, rows, options, example="、".join(names[:NAMED]))
+
+
+def _list_spellings(text: str) -> Iterator[str]:
+    """Yield a name as written, then that of a street as its organisation has it: 淮河路办事处 is 淮河路街道."""
+    yield text
+    place = OFFICE.sub("", text)
+    yield from (f"{place}{ending}" for ending in STREETS if len(place) > 1)
 
 
 def _require_one(text: str, found: Found) -> KnownOrganization:

@@ -10,6 +10,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Answers, Fault, Question, describe_reading
+from taizhang.domain.orgs.imports.places import column_texts
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.imports.column_questions import LastColumns, ask_for_key, show_cell
@@ -21,7 +22,9 @@ from taizhang.domain.registers.imports.columns import (
     no_entry_table,
     number_headings,
 )
+from taizhang.domain.registers.imports.doubtful_rows import settle_doubtful_rows
 from taizhang.domain.registers.imports.months import (
+    MONTH,
     FileMonth,
     list_current_columns,
     list_month_columns,
@@ -32,8 +35,11 @@ from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.kernel.tables.heads import find_head_by_shape
+from taizhang.kernel.tables.rows import Entry as TableEntry
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.vocabulary import Headings
+
+COUNTED = (FieldType.MONEY, FieldType.WHOLE)
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,7 +49,7 @@ class EntryRow:
     number: int
     table: Table
     organization: str  # as a column names it
-    section: str
+    sections: tuple[str, ...]  # the lines above it, from the top down
     cells: Mapping[str, Any]  # by the keys of their columns
 
 
@@ -92,6 +98,21 @@ class EntryReading:
         sheet = row.table.sheet.name if len(self.tables) > 1 else ""
         self.faults.append(Fault(row.number, row.table.head.title(key) or key, refused, key, sheet))
 
+    def mark_read(self, table: Table, column: int) -> None:
+        """Take back the note that a column is not imported: its cells have shown what it is."""
+        before = describe_reading(self.tables, ())
+        table.unread = tuple(title for title in table.unread if title != table.head.titles[column])
+        self.notes = (*(note for note in self.notes if note not in before), *describe_reading(self.tables, ()))
+
+    def read_organizations(self, table: Table, column: int) -> None:
+        """Read a column that no heading marks as the one that names organisations."""
+        table.head.columns[ORGANIZATION] = (column,)
+        self.mark_read(table, column)
+        names = column_texts(table, column)
+        self.rows = [
+            replace(row, organization=names.get(row.number, "")) if row.table is table else row for row in self.rows
+        ]
+
     def ask(self, questions: Iterable[Question]) -> None:
         """Add questions, each once."""
         asked = {question.key for question in self.questions}
@@ -114,6 +135,8 @@ def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) ->
         if not reading.questions:
             raise no_entry_table(sheets, definition)
         return reading
+    for table in reading.tables:
+        reading.ask(settle_doubtful_rows(table, definition, answers))
     reading.notes, reading.look = describe_reading(reading.tables, sheets), Look.of(reading.tables[0])
     for table in reading.tables:
         _read_rows(reading, table, definition)
@@ -154,11 +177,22 @@ def _read_rows(reading: EntryReading, table: Table, definition: RegisterDefiniti
     for entry in table.entries:
         named = entry.cells.get(ORGANIZATION)
         organization = "" if named is None else show_cell(named).strip()
-        row = EntryRow(entry.number, table, organization, entry.section, entry.cells)
+        row = EntryRow(entry.number, table, organization, entry.sections, _count_once(table, entry, definition))
         if definition.key in entry.merged and reading.rows:
             _join_row(reading, row, definition)
         else:
             reading.rows.append(row)
+
+
+def _count_once(table: Table, entry: TableEntry, definition: RegisterDefinition) -> Mapping[str, Any]:
+    """Return the cells of a row without amounts that it shares with the row above, even if they were typed as text."""
+    if not entry.merged:
+        return entry.cells
+    fields = definition.typed_fields
+    shared = {key for key in entry.merged if key.startswith(MONTH) or (key in fields and fields[key].type in COUNTED)}
+    if shared and entry.number not in table.shared:
+        table.shared.append(entry.number)
+    return {key: cell for key, cell in entry.cells.items() if key not in shared}
 
 
 def _join_row(reading: EntryReading, row: EntryRow, definition: RegisterDefinition) -> None:

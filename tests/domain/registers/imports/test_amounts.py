@@ -28,6 +28,8 @@ def wells(cast):
         ((), "造价（元）", "¥1,020.00", "1020"),
         ((), "造价（元）", "3.5万元", "35000"),
         ((), "造价（元）", "1.2亿元", "120000000"),
+        ((), "造价/万元", 2, "20000"),
+        ((), "cost", 2, "2"),  # as programs name the field, and count
     ],
 )
 def test_an_amount_is_read_in_the_unit_closest_to_it(cast, above, head, cell, yuan):
@@ -86,8 +88,9 @@ def test_months_in_a_column_of_days_are_offered_as_the_first_once(cast):
     assert entries()["东井"] == {"due": "2018-08-01"}
 
 
-def test_a_number_merged_over_rows_counts_once(cast):
-    rows = [["机井名称", "造价（元）"], ["东井", 100], ["西井", ""]]
+@pytest.mark.parametrize("cell", [100, "100", "100元"])
+def test_a_number_merged_over_rows_counts_once(cast, cell):
+    rows = [["机井名称", "造价（元）"], ["东井", cell], ["西井", ""]]
     take_in(workbook(*rows, merged=["B2:B3"]), cast.street)
     assert entries() == {"东井": {"cost": "100"}, "西井": {}}
 
@@ -99,3 +102,44 @@ def test_numbers_up_to_one_below_percentages_are_asked_about(cast, answer, rate)
     assert [(each["key"], each["example"]) for each in run.questions] == [("share:rate", "0.85、1")]
     take_in(workbook(*rows), cast.street, **{"share:rate": answer})
     assert entries()["东井"] == {"rate": rate}
+
+
+def test_the_unit_of_the_field_is_not_taken_for_that_of_the_file(cast):
+    assert keys(offer(workbook(["机井名称", "造价"], ["东井", 12]), cast.street)) == ["unit"]
+
+
+def test_a_column_may_name_the_unit_of_each_row(cast):
+    take_in(workbook(["机井名称", "造价", "金额单位"], ["东井", 12, "万元"], ["西井", 500, "元"]), cast.street)
+    assert entries() == {"东井": {"cost": "120000"}, "西井": {"cost": "500"}}
+
+
+def test_other_numbers_count_in_the_unit_of_their_heading_and_never_in_that_of_money(cast):
+    take_in(workbook(["单位：万元"], ["机井名称", "深度（万米）", "占比"], ["东井", 0.03, 2]), cast.street)
+    assert entries() == {"东井": {"depth": 300, "share": "2"}}
+
+
+@pytest.mark.parametrize(("answer", "count"), [("total", 3), ("entry", 4)])
+def test_a_row_that_equals_the_sum_of_the_others_is_asked_about(cast, answer, count):
+    rows = [["机井名称", "造价（元）"], ["东井", 100], ["西井", 100], ["南井", 100], ["五里堡", 300]]
+    assert keys(offer(workbook(*rows), cast.street)) == ["total:五里堡"]
+    assert take_in(workbook(*rows), cast.street, **{"total:五里堡": answer}).added == count
+
+
+@pytest.mark.parametrize(
+    ("cell", "day"), [("2018年6月底", "2018-06-30"), ("2018年6月20日前", "2018-06-20"), ("01/02/2018", "2018-02-01")]
+)
+def test_a_deadline_is_read_as_offices_write_it_and_in_the_order_of_its_column(cast, cell, day):
+    take_in(workbook(["机井名称", "完工期限"], ["东井", cell], ["西井", "25/02/2018"]), cast.street)
+    assert entries()["东井"] == {"due": day}
+
+
+def test_the_year_of_days_without_one_is_asked_once(cast):
+    rows = [["机井名称", "完工期限"], ["东井", "6月30日"], ["西井", "11.10"], ["南井", "9月底前"]]
+    assert keys(offer(workbook(*rows), cast.street)) == ["year:due"]
+    take_in(workbook(*rows), cast.street, **{"year:due": "2018"})
+    assert [values["due"] for values in entries().values()] == ["2018-06-30", "2018-11-10", "2018-09-30"]
+
+
+def test_month_and_day_as_a_number_are_not_taken_for_year_and_month(cast):
+    run = offer(workbook(["机井名称", "完工期限"], ["东井", 10.12]), cast.street)
+    assert (keys(run), run.refused[0]["row"]) == ([], 2)

@@ -9,6 +9,7 @@ from tests.factories.orgs import branch, organization
 from tests.factories.registers import register
 
 pytestmark = pytest.mark.django_db
+HEADS, EAST, WEST = ["机井名称", "深度"], ["东井", 9], ["西井", 8]
 
 
 @pytest.fixture(autouse=True)
@@ -72,3 +73,46 @@ def test_a_short_name_means_the_organisation_close_to_the_file(cast, other):
     refused = offer(workbook(*rows), cast.district, "posts").refused[0]
     assert (refused["row"], refused["column"]) == (2, "所属党组织")
     assert "B1" in refused["message"]
+
+
+@pytest.mark.parametrize(
+    "sheets",
+    [
+        {"表": [HEADS, ["一、五里堡街道办事处"], ["（一）汇金社区"], EAST, ["二、建中街办事处"], WEST]},
+        {"表": [HEADS, ["五里堡街道", 9], EAST, ["建中街街道", 8], WEST]},
+        {"表": [["五里堡街道"], HEADS, EAST, [], ["建中街街道"], HEADS, WEST]},
+        {"表": [["五里堡街道机井台账"], HEADS, EAST, [], ["建中街街道机井台账"], HEADS, WEST]},
+        {"1五里堡": [HEADS, EAST], "2建中街": [HEADS, WEST]},
+        {"甲": [["五里堡街道机井台账"], HEADS, EAST], "乙": [["填报单位：建中街街道"], HEADS, WEST]},
+    ],
+)
+def test_offices_are_found_however_lines_titles_and_sheets_name_them(cast, other, sheets):
+    take_in(workbook(**sheets), cast.district)
+    assert keepers() == {"东井": cast.street.code, "西井": other.code}
+
+
+@pytest.mark.parametrize(
+    ("rows", "question", "answer"),
+    [
+        ([HEADS, ["一、五里堡街道"], EAST, ["二、建忠街街道"], WEST], "office:建忠街街道", "410103011"),
+        ([["机井名称", "镇办"], ["东井", "五里堡街道"], ["西井", "建中街街道"]], "keeper", "column"),
+        ([["所属街道", "机井名称"], ["五里堡街道", "东井"], ["建中街街道", "北井"], ["", "西井"]], "blank", "above"),
+    ],
+)
+def test_rows_that_may_be_of_another_office_do_not_go_to_that_of_the_file_unasked(cast, other, rows, question, answer):
+    assert keys(offer(workbook(*rows), cast.district)) == [question]
+    take_in(workbook(*rows), cast.district, **{question: answer})
+    assert (keepers()["东井"], keepers()["西井"]) == (cast.street.code, other.code)
+
+
+def test_a_summary_does_not_add_the_entries_of_the_offices_sheets_again(cast, other):
+    sheets = {"汇总": [HEADS, EAST, WEST], "五里堡街道": [HEADS, EAST], "建中街街道": [HEADS, WEST]}
+    assert keys(offer(workbook(**sheets), cast.district)) == ["sheet"]
+    assert take_in(workbook(**sheets), cast.district, sheet="五里堡街道").added == 2
+    assert keepers() == {"东井": cast.street.code, "西井": other.code}
+
+
+def test_sheets_that_share_one_entry_keep_their_others(cast):
+    sheets = {"在建": [HEADS, EAST, WEST, ["南井", 1]], "新建": [HEADS, ["东井", 2], ["北井", 3], ["中井", 4]]}
+    assert take_in(workbook(**sheets), cast.street, sheet="新建").added == 5
+    assert Entry.objects.get(name="东井").values["depth"] == 2
