@@ -14,6 +14,7 @@ from taizhang.kernel.tables.cells import Percent, ShownMonth, show_number
 
 # ECMA-376, 18.8.30, with the formats that a Chinese Excel gives the numbers from 27 on.
 BUILT_IN: Mapping[int, str] = {
+    2: "0.00",
     9: "0%",
     10: "0.00%",
     17: "mmm-yy",
@@ -24,6 +25,7 @@ IGNORED = re.compile(r"\[[^\]]*\]|_.|\*.")  # colours, conditions and locales; w
 POINT = "․"  # in the place of a point that is written, not meant: 0!.0 shows 12 as 1.2
 PLACES = re.compile(rf"General|G/通用格式|[0#?][0#?,.{POINT}]*")
 MONEY = re.compile("[十百千]?[万亿]?元|[十百千]?[万亿]|[百千]元")  # 12平方米 stays the number 12
+OCTOBER = re.compile(r"(?:19|20)\d\d\.1")
 SIGNS = "¥￥$+- "
 
 
@@ -33,6 +35,7 @@ class Shown(StrEnum):
     PERCENT = "percent"
     MONTH = "month"
     CODE = "code"  # with leading zeros: 000123
+    HUNDREDTHS = "hundredths"  # the last zero of 1998.10, which tells October from January
     UNIT = "unit"  # with a word behind it, or divided: 12万元
 
 
@@ -54,6 +57,8 @@ class CellFormat:
             return value
         if self.shown is Shown.PERCENT:
             return Percent(value)
+        if self.shown is Shown.HUNDREDTHS:
+            return f"{value}0" if OCTOBER.fullmatch(str(value)) else value
         if self.shown is Shown.UNIT:
             number = value / self.divisor if self.divisor > 1 else value
             return f"{show_number(float(number))}{self.after}" if self.after else number
@@ -66,6 +71,8 @@ def read_format(code: str) -> CellFormat | None:
     """Read the code of a format, such as 0.0% or yyyy"年"m"月"; None when the value says all that the cell shows."""
     positive = IGNORED.sub("", _first_section(code))
     plain = QUOTED.sub("", positive).strip().lower()
+    if positive.strip() == "0.00":
+        return CellFormat(Shown.HUNDREDTHS)
     if plain.endswith("%"):
         return CellFormat(Shown.PERCENT)
     if re.search("[yd]", plain) and "general" not in plain:

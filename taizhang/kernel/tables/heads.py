@@ -95,8 +95,8 @@ def _unmerged_rows(sheet: Sheet, start: int) -> list[list[str]]:
             for column in range(area.left, min(area.right + 1, len(grid[row - start]))):
                 if area.top >= start:
                     grid[row - start][column] = grid[area.top - start][area.left]
-    for above, row in pairwise(grid):
-        _name_months(above, row)
+    for above, below in pairwise(grid):
+        _name_months(above, below)
     return grid
 
 

@@ -16,7 +16,7 @@ SPARSE = 3  # texts that a row of sums may have
 EXAMPLE = re.compile(r"^(?:例|示例|样例|范例):|\((?:例|示例|样例|范例)\)$")
 NUMERAL = re.compile(r"[(（]?[一二三四五六七八九十]{1,3}[)）]?")  # as groups are numbered, while entries have 1, 2, 3
 LEVELS = (re.compile(r"^[一二三四五六七八九十]{1,3}[、.．:]"), re.compile(r"^[(（][一二三四五六七八九十]{1,3}[)）]"))
-DECORATION = re.compile(r"^\d{1,2}[、.．]\s*(?=\D)|^[【\[]|[】\]]$")
+DECORATION = re.compile(r"^\d{1,2}[、.．]\s*(?=\D)|^[【\[]|[】\]]$|^\w{0,4}(?:名称|支部|单位|组织)[:：](?=\D)")
 COUNTED = re.compile(r"[(（](?:共|计)?\s*\d+\s*\w{0,3}[)）]$|[:：]\s*共?\d+\w{1,3}$")  # 淮河路街道（2个）
 GROUP = re.compile(r"第[一二三四五六七八九十\d]{1,3}(?:批次?|类|部分)|.+[(（:：]共?\d+(?:个|项|家|个项目)[)）]?")
 SUMMED = re.compile(r"(?:合计|小计|总计|共计):?[\d.,]+\D{0,8}|(?:共|总数):?[\d.,]+\D{0,3}")

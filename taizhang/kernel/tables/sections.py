@@ -32,6 +32,7 @@ class Sections:
     def __init__(self, sheet: Sheet, head: Head, end: int) -> None:
         self._sheet, self._first, self._end = sheet, head.last + 1, end
         self._now = ["", ""]  # the lines that hold for the next row, from the top down
+        self._inner = ""  # how the names of lines within others end
         self._kinds: dict[int, Counter[str]] = {}  # by column
         self.numbers = self._find_number_column(head)
         self._grouped = self._has_groups()
@@ -59,9 +60,17 @@ class Sections:
         headed = numbered or (level is not None and (alone or self._grouped))
         if not headed and not (alone and self._is_line(number, text, cells[0][0])):
             return False
+        if level is None and not numbered:
+            level = self._find_depth(number, find_kind(name))
         self._now[level or 0 :] = [name] if level == 1 else [name, ""]
         self.found[number] = name
         return True
+
+    def _find_depth(self, number: int, kind: str) -> int:
+        """Return 1 for a line within another: 第一支部 right below 淮河社区, and then 第二支部."""
+        if kind and number - 1 in self.found and find_kind(self._now[0]) not in ("", kind):
+            self._inner = kind
+        return int(bool(kind) and kind == self._inner)
 
     def _has_groups(self) -> bool:
         """Return whether lines such as 一、在建项目 stand above others; where most rows begin so, they are entries."""

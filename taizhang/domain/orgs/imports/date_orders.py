@@ -1,5 +1,6 @@
-"""Find from a file whether its days are written as day/month/year or month/day/year."""
+"""Find from a file whether its days are written as day/month/year or month/day/year, and what 1998.1 means."""
 
+import re
 from collections.abc import Iterable, Iterator
 
 from taizhang.domain.orgs.imports.cells import date_order_key
@@ -9,6 +10,7 @@ from taizhang.kernel.tables.values import YEAR_LAST
 
 DAY_FIRST, MONTH_FIRST = "day", "month"
 MONTHS = 12
+YEAR_AND_MONTH = re.compile(r"(?:19|20)\d\d\.(0?[1-9]|1[12])")
 SHORTEST = 8  # characters of 1/2/1998
 
 
@@ -22,6 +24,17 @@ def find_date_orders(table: Table, keys: Iterable[str]) -> dict[str, str]:
     whole = set().union(*shown.values()) if shown else set()
     orders = {key: found or whole for key, found in shown.items()}
     return {date_order_key(key): min(found) for key, found in orders.items() if len(found) == 1}
+
+
+def complete_octobers(table: Table, keys: Iterable[str]) -> None:
+    """Write the number 1998.1 as 1998.10 where the other months of its column have two digits, as 1998.07."""
+    for key in keys:
+        numbers = (entry for entry in table.entries if isinstance(entry.cells.get(key), float))
+        months = [(entry, found[1]) for entry in numbers if (found := YEAR_AND_MONTH.fullmatch(repr(entry.cells[key])))]
+        written = {month for _entry, month in months} - {"1"}
+        if any(month.startswith("0") for month in written) and all(len(month) == 2 for month in written):
+            for entry in (entry for entry, month in months if month == "1"):
+                entry.cells[key] = f"{entry.cells[key]}0"
 
 
 def _orders(table: Table, key: str) -> Iterator[str]:

@@ -20,7 +20,7 @@ from taizhang.domain.orgs.imports.cells import (
     describe_reading,
     first_labels,
 )
-from taizhang.domain.orgs.imports.date_orders import find_date_orders
+from taizhang.domain.orgs.imports.date_orders import complete_octobers, find_date_orders
 from taizhang.domain.orgs.imports.directory import KnownOrganization
 from taizhang.domain.orgs.imports.places import column_texts, unread_columns
 from taizhang.domain.orgs.imports.row_checks import check_row, find_repeated_identities, month_key
@@ -69,6 +69,7 @@ class RosterRow:
     sheet: str = ""  # where the file has several
     section: str = ""  # the line above it that names an organisation
     titles: tuple[str, ...] = ()  # of its table, which may name its branch, too
+    within: tuple[str, ...] = ()  # the lines above its section
     wrong: tuple[str, ...] = ()  # items that were refused
     branch: KnownOrganization | None = None  # once the register is asked
     index: str = ""  # the blind index of the identity number, once the register is asked
@@ -80,8 +81,8 @@ class RosterRow:
 
     @property
     def group(self) -> str:
-        """The line that it belongs to, else its sheet of several."""
-        return self.section or self.sheet
+        """Its sheet of several and the lines that it belongs to: each community has its 第一支部."""
+        return " ".join(dict.fromkeys(filter(None, (self.sheet, *self.within, self.section))))
 
     @property
     def standing(self) -> Standing | None:
@@ -203,12 +204,14 @@ def _read_rows(
     roster: Roster, table: Table, reader: CellParser, several: bool, titles: Sequence[str]
 ) -> Iterator[RosterRow]:
     """Yield the rows of a table with what their cells say; note what is wrong with them."""
+    complete_octobers(table, DAY_COLUMNS)
     orders = find_date_orders(table, [*DAY_COLUMNS, "born_on"])
     readers = dict(_readers(table.head.columns, replace(reader, answers={**orders, **reader.answers})))
     sheet = table.sheet.name if several else ""
     around = tuple(title for title in (*table.above, table.sheet.name, *titles) if title)
     for entry in table.entries:
-        row = RosterRow(entry.number, {}, table, sheet, entry.section, around)
+        within = entry.sections[: entry.sections.index(entry.section)] if entry.section else ()
+        row = RosterRow(entry.number, {}, table, sheet, entry.section, (*within, *around), within)
         wrong = _read_cells(row, entry, readers)
         for key, contradiction in check_row(row.said):
             wrong.setdefault(key, contradiction)

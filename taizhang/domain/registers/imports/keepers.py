@@ -39,7 +39,7 @@ class Keepers:
         self._home, self._key = directory.by_code.get(reading.default), definition.key
         self._found: dict[str, Found] = {}
         for table in reading.tables:
-            if ORGANIZATION not in table.head.columns and (column := self._find_column(table)) is not None:
+            if (column := self._find_column(table)) is not None:
                 reading.read_organizations(table, column)
         self._lines = KeeperLines(reading, directory, definition.kept_by, self._find)
 
@@ -54,12 +54,19 @@ class Keepers:
         return keeper
 
     def _find_column(self, table: Table) -> int | None:
-        """Return a column that is not read and holds nothing but names of keepers, whatever its heading."""
+        """Return which of several columns names keepers; without any, one that holds nothing else."""
+        if headed := table.head.columns.get(ORGANIZATION):
+            return max(headed, key=lambda column: self._rate_column(table, column)) if len(headed) > 1 else None
         columns = (
             column for column, title in unread_columns(table) if title and column not in table.sheet.hidden_columns
         )
         named = ((column, column_texts(table, column).values()) for column in columns)
         return next((column for column, names in named if names and all(map(self._is_name, names))), None)
+
+    def _rate_column(self, table: Table, column: int) -> tuple[bool, bool, int]:
+        """Return how much speaks for a column: keepers below a heading that says so, then the rows that name one."""
+        known = sum(bool(self._find(name)) for name in column_texts(table, column).values())
+        return bool(known), any(word in table.head.titles[column] for word in SAYING), known
 
     def _is_name(self, text: str) -> bool:
         return not text.isascii() and bool(self._find(text))
@@ -75,7 +82,7 @@ class Keepers:
             self._reading.ask([self._ask_blank(len(rows) - len(names))])
         if self._reading.answers.get(BLANK) == BY_FILE:
             return {}
-        above = accumulate((row.organization for row in rows), lambda before, name: name or before)
+        above: Iterator[str] = accumulate((row.organization for row in rows), lambda before, name: name or before)
         return {(id(row.table), row.number): name for row, name in zip(rows, above, strict=True)}
 
     def _ask_blank(self, rows: int) -> Question:

@@ -10,6 +10,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Answers, Fault, Question, describe_reading
+from taizhang.domain.orgs.imports.date_orders import complete_octobers
 from taizhang.domain.orgs.imports.places import column_texts
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import FieldType
@@ -17,6 +18,7 @@ from taizhang.domain.registers.imports.column_questions import LastColumns, ask_
 from taizhang.domain.registers.imports.columns import (
     NOTHING,
     ORGANIZATION,
+    STEP,
     find_entry_tables,
     list_columns,
     no_entry_table,
@@ -98,16 +100,17 @@ class EntryReading:
         sheet = row.table.sheet.name if len(self.tables) > 1 else ""
         self.faults.append(Fault(row.number, row.table.head.title(key) or key, refused, key, sheet))
 
-    def mark_read(self, table: Table, column: int) -> None:
+    def mark_read(self, table: Table, column: int, instead: Sequence[str] = ()) -> None:
         """Take back the note that a column is not imported: its cells have shown what it is."""
         before = describe_reading(self.tables, ())
-        table.unread = tuple(title for title in table.unread if title != table.head.titles[column])
+        table.unread = tuple(title for title in (*table.unread, *instead) if title != table.head.titles[column])
         self.notes = (*(note for note in self.notes if note not in before), *describe_reading(self.tables, ()))
 
     def read_organizations(self, table: Table, column: int) -> None:
-        """Read a column that no heading marks as the one that names organisations."""
+        """Read a column as the one that names organisations, instead of others that are headed so."""
+        others = [table.head.titles[each] for each in table.head.columns.get(ORGANIZATION, ()) if each != column]
         table.head.columns[ORGANIZATION] = (column,)
-        self.mark_read(table, column)
+        self.mark_read(table, column, instead=others)
         names = column_texts(table, column)
         self.rows = [
             replace(row, organization=names.get(row.number, "")) if row.table is table else row for row in self.rows
@@ -174,6 +177,8 @@ def _find_tables(
 
 def _read_rows(reading: EntryReading, table: Table, definition: RegisterDefinition) -> None:
     """Read the rows of a table; those below one merged key are one matter."""
+    days = [code for code, each in definition.typed_fields.items() if each.type in (FieldType.DAY, FieldType.MONTH)]
+    complete_octobers(table, [*days, *(key for key in table.head.columns if key.startswith(STEP))])
     for entry in table.entries:
         named = entry.cells.get(ORGANIZATION)
         organization = "" if named is None else show_cell(named).strip()

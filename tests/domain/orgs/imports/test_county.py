@@ -9,7 +9,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.imports.runs import apply_in_transaction
 from taizhang.domain.orgs.imports.storage import pack_files
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import Placement, Post
+from taizhang.domain.orgs.models import Membership, Placement, Post
 from tests.domain.orgs.imports.offering import sheet
 from tests.factories.orgs import DAY, SEED, id_number, organization
 
@@ -179,3 +179,21 @@ def test_what_came_of_a_list_of_posts_is_said():
     notes = offered({"干部": rows}).notes
     assert notes[0] == "Of 2 people listed for a post, 0 are appointed and 1 hold it already."
     assert "无此人（大安镇党委）" in notes[1]
+
+
+def test_branches_of_one_name_below_different_towns_are_different_branches():
+    rows = [HEADS, ["大安镇"], ["南关村"], person(120), ["赵庄村"], person(121), ["柳林镇"], ["南关村"], person(122)]
+    seen = offered({"名册": [*rows, ["支部书记：测某", "", "经办人：测某"]]})
+    assert (seen.run.questions, seen.run.refused) == ([], [])
+    apply_in_transaction(run=seen.run, **GIVEN)
+    members = Membership.objects.filter(person__name__in=["赵甲", "赵乙", "赵丙"])
+    assert dict(members.values_list("person__name", "organization__code")) == {
+        "赵甲": "T1-01",
+        "赵乙": "T1-02",
+        "赵丙": "T2-01",
+    }
+
+
+def test_one_answer_does_not_move_the_branches_of_one_name_below_two_places():
+    rows = [HEADS, ["东岗镇"], ["第九支部"], person(120), ["西岗镇"], ["第九支部"], person(121)]
+    assert [each["example"] for each in offered({"名册": rows}).run.questions] == ["赵甲", "赵乙"]

@@ -143,3 +143,10 @@ def test_the_year_of_days_without_one_is_asked_once(cast):
 def test_month_and_day_as_a_number_are_not_taken_for_year_and_month(cast):
     run = offer(workbook(["机井名称", "完工期限"], ["东井", 10.12]), cast.street)
     assert (keys(run), run.refused[0]["row"]) == ([], 2)
+
+
+@pytest.mark.parametrize(("beside", "refused"), [(2018.07, []), (2018.7, [2])])
+def test_the_other_months_of_a_column_tell_october_from_january(cast, beside, refused):
+    run = offer(workbook(["机井名称", "完工期限"], ["东井", 2018.1], ["西井", beside]), cast.street)
+    assert [fault["row"] for fault in run.refused] == refused
+    assert ("2018.10" in run.questions[0]["example"]) == (not refused)

@@ -116,3 +116,9 @@ def test_sheets_that_share_one_entry_keep_their_others(cast):
     sheets = {"在建": [HEADS, EAST, WEST, ["南井", 1]], "新建": [HEADS, ["东井", 2], ["北井", 3], ["中井", 4]]}
     assert take_in(workbook(**sheets), cast.street, sheet="新建").added == 5
     assert Entry.objects.get(name="东井").values["depth"] == 2
+
+
+def test_of_several_columns_of_places_the_one_with_keepers_decides(cast, other):
+    rows = [["机井名称", "所在社区", "单位", "所属街道"], ["东井", "汇金社区", "眼", "建中街街道"]]
+    take_in(workbook(*rows), cast.district)
+    assert keepers() == {"东井": other.code}
