@@ -1,6 +1,6 @@
 """Refuse an entry or a row of a log that breaks a rule of its register, or whose results are too large."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from taizhang.domain.registers.calculation import EntryState, RowState, explain_too_large
@@ -9,10 +9,9 @@ from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.kernel.errors import Refused, _
 
 
-def find_too_large(state: EntryState) -> Refused | None:
-    """Return the refusal for the first calculated field of an entry whose result is too large."""
-    fields = state.definition.fields.values()
-    return next((explain_too_large(field) for field in fields if state.is_too_large(field.code)), None)
+def find_too_large(state: EntryState, codes: Iterable[str]) -> Refused | None:
+    """Return the refusal for the first of these fields of an entry whose result is too large."""
+    return next((explain_too_large(state.definition.fields[code]) for code in codes if state.is_too_large(code)), None)
 
 
 def require_row_checks(log: LogDefinition, values: Mapping[str, Any]) -> None:
