@@ -7,6 +7,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.domain.access.models import Account
 from taizhang.domain.registers.actions.reviewing import hand_in, remove_step
 from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.closures import Closure, find_basis, find_closures, list_offices
@@ -21,12 +22,14 @@ REOPENED = "reopened"  # why a step was taken out
 Reopenings = list[tuple[Entry, Closure]]
 
 
-def find_locked_fields(states: Sequence[EntryState], by: Actor) -> dict[UUID, dict[str, Refused]]:
+def find_locked_fields(
+    states: Sequence[EntryState], by: Actor, account: Account | None = None
+) -> dict[UUID, dict[str, Refused]]:
     """Return for each entry the fields that somebody cannot change, with the reason."""
     if not any(state.definition.is_guarded for state in states):
         return {state.entry.pk: {} for state in states}
     closures = find_closures(states, by.on)
-    rights = Rights.of(by, {*(state.entry.organization_id for state in states), *list_offices(closures)})
+    rights = Rights.of(by, {*(state.entry.organization_id for state in states), *list_offices(closures)}, account)
     return {state.entry.pk: _lock_fields(state, closures.get(state.entry.pk, ()), rights) for state in states}
 
 

@@ -1,6 +1,5 @@
 """One entry: its values, its steps and its logs."""
 
-from collections.abc import Sequence
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -11,7 +10,6 @@ from django.utils.translation import gettext as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.confirmed import find_locked_fields
 from taizhang.domain.registers.actions.entries import (
     EntryInput,
     add_entry,
@@ -20,14 +18,13 @@ from taizhang.domain.registers.actions.entries import (
     restore_entry,
 )
 from taizhang.domain.registers.calculation import load_states
-from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.references import find_names
-from taizhang.domain.registers.rights import Rights, not_yours
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.registers.forms import EntryForm, ValuesForm
+from taizhang.web.registers.locks import lock_fields, lock_new_fields
 from taizhang.web.registers.log_cards import list_logs
 from taizhang.web.registers.lookups import (
     REVIEW,
@@ -94,32 +91,13 @@ def _may_review(request: PageRequest, entry: Entry) -> bool:
     return may and find_waiting_entries(request).filter(pk=entry.pk).exists()
 
 
-def _find_others_fields(
-    request: PageRequest, definition: RegisterDefinition, keepers: Sequence[tuple[str, str]]
-) -> dict[str, str]:
-    """Return the fields that the reader fills in for none of these organisations, and who does."""
-    fillers = [(field, field.filled_by) for field in definition.typed_fields.values() if field.filled_by]
-    if not fillers:
-        return {}
-    keys = list(Organization.objects.filter(code__in=[code for code, _name in keepers]).values_list("pk", flat=True))
-    rights = Rights.of(request.by, keys, request.account)
-    others = ((field, filler) for field, filler in fillers if not any(rights.may_fill(filler, key) for key in keys))
-    return {field.code: not_yours(field.label, filler).sentence(_) for field, filler in others}
-
-
-def _lock(request: PageRequest, entry: Entry) -> dict[str, str]:
-    """Return the fields of an entry that the reader cannot change, and why."""
-    locked = find_locked_fields(load_states([entry], request.today), request.by)[entry.pk]
-    return {code: refused.sentence(_) for code, refused in locked.items()}
-
-
 @page(WRITE, methods=("GET", "POST"))
 def new_entry(request: PageRequest, code: str) -> HttpResponse:
     """Add an entry."""
     register = get_register(request, code)
     keepers = require_keepers(request, register.definition)
     initial = {"id": uuid7(), "opened_on": request.today, "organization": keepers[0][0]}
-    locked = _find_others_fields(request, register.definition, keepers)
+    locked = lock_new_fields(request, register.definition, keepers)
     form = EntryForm(register.definition, request.lang, request.POST or None, keepers, initial=initial, locked=locked)
     if request.method == "POST" and form.is_valid():
         organization = Organization.objects.get(code=form.cleaned_data["organization"])
@@ -145,13 +123,8 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
     initial = build_initial(
         entry, request.lang, find_names(definition.typed_fields.values(), [entry.values], request.on)
     )
-    form = ValuesForm(
-        definition.typed_fields.values(),
-        request.lang,
-        request.POST or None,
-        initial=initial,
-        locked=_lock(request, entry),
-    )
+    fields, locked = definition.typed_fields.values(), lock_fields(request, [entry])[entry.pk]
+    form = ValuesForm(fields, request.lang, request.POST or None, initial=initial, locked=locked)
     if request.method == "POST" and form.is_valid():
         try:
             change_entry(entry=entry, values={code: form.values[code] for code in form.changed_data}, by=request.by)

@@ -17,7 +17,8 @@ from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.web.registers.forms import GridForm
-from taizhang.web.registers.lookups import WRITE, find_visible_entries, get_register, require_keepers
+from taizhang.web.registers.locks import lock_fields, lock_new_fields
+from taizhang.web.registers.lookups import WRITE, find_visible_entries, get_register, note_look, require_keepers
 from taizhang.web.registers.showing import build_initial
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.ui.forms import add_refusal
@@ -46,6 +47,7 @@ def grid(request: PageRequest, code: str) -> HttpResponse:
     if request.method == "POST" and (count := _save(register, rows, request)) is not None:
         show_message(request, _("%(count)s rows have been saved.") % {"count": count})
         return see_other(reverse("registers:entries", args=[code]))
+    note_look(request, [row.entry for row in rows if row.entry])
     context = {
         "definition": register.definition,
         "rows": rows,
@@ -67,15 +69,17 @@ def _build_rows(request: PageRequest, register: Register, keepers: Keepers) -> l
         entries = list(find_listed_entries(request, definition, visible).order_by("-year", "-serial")[:SHOWN])
         blank = BLANK
     names = find_names(definition.typed_fields.values(), [each.values for each in entries], request.on)
-    rows = []
+    rows, locks = [], lock_fields(request, entries)
     for entry in entries:
         initial = build_initial(entry, request.lang, names)
         for field in definition.typed_fields.values():
             if field.type is FieldType.CHOICES and field.code in initial:
                 initial[field.code] = field.words(initial[field.code], request.lang, names)
-        rows.append(Row(GridForm(definition, request.lang, data, (), prefix=str(entry.pk), initial=initial), entry))
+        options = {"prefix": str(entry.pk), "initial": initial, "locked": locks[entry.pk]}
+        rows.append(Row(GridForm(definition, request.lang, data, (), **options), entry))
     numbers = range(min(max(blank, 1), MOST_ADDED))
-    blank_row = {"empty_permitted": True, "use_required_attribute": False}
+    locked = lock_new_fields(request, definition, keepers)
+    blank_row = {"empty_permitted": True, "use_required_attribute": False, "locked": locked}
     new = [GridForm(definition, request.lang, data, keepers, prefix=f"new-{each}", **blank_row) for each in numbers]
     return rows + [Row(form) for form in new]
 

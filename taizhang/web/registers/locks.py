@@ -1,0 +1,36 @@
+"""The fields of entries that a form only shows, each with the sentence that says why."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from django.utils.translation import gettext as _
+
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.registers.actions.confirmed import find_locked_fields
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.rights import Rights, not_yours
+from taizhang.web.ui.pages import PageRequest
+
+
+def lock_new_fields(
+    request: PageRequest, definition: RegisterDefinition, keepers: Sequence[tuple[str, str]]
+) -> dict[str, str]:
+    """Return the fields that the reader fills in for none of these organisations, and who does."""
+    fillers = [(field, field.filled_by) for field in definition.typed_fields.values() if field.filled_by]
+    if not fillers:
+        return {}
+    keys = list(Organization.objects.filter(code__in=[code for code, _name in keepers]).values_list("pk", flat=True))
+    rights = Rights.of(request.by, keys, request.account)
+    others = ((field, filler) for field, filler in fillers if not any(rights.may_fill(filler, key) for key in keys))
+    return {field.code: not_yours(field.label, filler).sentence(_) for field, filler in others}
+
+
+def lock_fields(request: PageRequest, entries: Sequence[Entry]) -> dict[UUID, dict[str, str]]:
+    """Return for each entry the fields that the reader cannot change, and why."""
+    guarded = [entry for entry in entries if entry.register.definition.is_guarded]
+    locked = find_locked_fields(load_states(guarded, request.today), request.by, request.account) if guarded else {}
+    return {
+        entry.pk: {code: refused.sentence(_) for code, refused in locked.get(entry.pk, {}).items()} for entry in entries
+    }
