@@ -10,6 +10,7 @@ from uuid import UUID
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.calculation import calculate_row
 from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.formula_checks import require_row_checks
 from taizhang.domain.registers.log_rights import find_open_fields, require_filler
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.names import Names
@@ -128,9 +129,11 @@ class _Builder:
         return next((other for other in kept if not other.confirmed), None)
 
     def _read_values(self, change: RowChange, given: Mapping[str, Any], earlier: LogRow | None) -> dict[str, Any]:
-        log, kept = change.definition, set[str]()
+        log, organization_id, kept = change.definition, change.entry.organization_id, set[str]()
+        others = log.typed_fields.keys() - find_open_fields(log, self._rights, organization_id)
+        if others == log.typed_fields.keys():  # said before any fault of the values
+            self._rights.require(log.filled_by, organization_id, log.label)
         if earlier is not None:
-            others = log.typed_fields.keys() - find_open_fields(log, self._rights, change.entry.organization_id)
             kept = {code for code in others if given.get(code) in (None, "", [])}
             kept |= log.typed_fields.keys() - given.keys() if change.amends else set()
         fields = {code: field for code, field in log.typed_fields.items() if code not in kept}
@@ -138,6 +141,7 @@ class _Builder:
         values = read_values(fields, sent, Place(change.entry.organization, self._by.on, self._names))
         if earlier is not None:
             values |= {code: value for code, value in earlier.values.items() if code in kept}
+        require_row_checks(log, values)
         return values | calculate_row(log, values)
 
 

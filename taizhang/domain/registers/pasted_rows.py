@@ -3,9 +3,10 @@
 import csv
 import re
 import unicodedata
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
+from io import StringIO
 from typing import Any
 
 from taizhang.domain.registers.actions.logs import LogInput
@@ -18,7 +19,7 @@ from taizhang.kernel.tables.values import in_digits, read_amount, read_day, read
 from taizhang.kernel.tables.vocabulary import plain_heading, plain_word, row_words
 
 MOST_ROWS = 2000
-DAY = "on"  # the column with the days
+KEY = "#"  # a column with the days, or with the names of entries; no field has this code
 _DAYS = "日期 时间 月份 年月 月 季度 年度 年份 day month"
 DAY_HEADINGS = frozenset(map(plain_heading, _DAYS.split()))
 _MONTH = re.compile(r"(?:(\d{4})年?)?(\d{1,2})月份?(?:(\d{1,2})日?)?")
@@ -32,23 +33,33 @@ def read_pasted_rows(text: str, definition: LogDefinition, today: date) -> list[
 
     Totals are passed over, and months that are still empty.
     """
-    lines = [cells for cells in csv.reader(text.splitlines(), delimiter="\t") if any(each.strip() for each in cells)]
-    if len(lines) > MOST_ROWS:
-        rule, remedy = _("These are {count} rows."), _("Paste up to {most} at a time.")
-        raise Refused(rule, remedy, code="registers.rows", count=len(lines), most=MOST_ROWS)
-    columns = _Columns(definition, (DAY, *definition.typed_fields))
+    columns = Columns(definition, (KEY, *definition.typed_fields))
     rows = []
-    for cells in lines:
+    for cells in split_lines(text, MOST_ROWS):
         if _is_heading(cells, definition):
-            columns = _read_headings(cells, definition)
+            day_column = next((place for place, each in enumerate(cells) if plain_heading(each) in DAY_HEADINGS), 0)
+            columns = read_headings(cells, definition, {day_column})
         elif plain_word(cells[0]) not in row_words("totals") and (values := columns.read(cells)):
-            day = dict(zip(columns.codes, cells, strict=False)).get(DAY, "")
+            day = dict(zip(columns.codes, cells, strict=False)).get(KEY, "")
             rows.append(LogInput(read_log_day(day, definition.every, today), values))
     return rows
 
 
+def split_lines(text: str, most: int) -> list[list[str]]:
+    """Return the cells of the lines that are not empty; refuse too many."""
+    try:
+        lines = [cells for cells in csv.reader(StringIO(text, newline=None), delimiter="\t") if "".join(cells).strip()]
+    except csv.Error:
+        rule, remedy = _("This text cannot be read as rows."), _("Copy the cells in Excel again.")
+        raise Refused(rule, remedy, code="registers.rows") from None
+    if len(lines) > most:
+        rule, remedy = _("These are {count} rows."), _("Paste up to {most} at a time.")
+        raise Refused(rule, remedy, code="registers.rows", count=len(lines), most=most)
+    return lines
+
+
 @dataclass(frozen=True, slots=True)
-class _Columns:
+class Columns:
     """The field of each column, and the units that headings name."""
 
     definition: LogDefinition
@@ -58,7 +69,7 @@ class _Columns:
     def read(self, cells: Sequence[str]) -> dict[str, Any]:
         """Return the cells that are filled; an amount in yuan, by the unit that it or its heading names."""
         units = self.units or [""] * len(self.codes)
-        filled = [each for each in zip(self.codes, cells, units, strict=False) if each[0] != DAY and each[1].strip()]
+        filled = [each for each in zip(self.codes, cells, units, strict=False) if each[0] != KEY and each[1].strip()]
         return {code: self._read(code, cell, unit) for code, cell, unit in filled}
 
     def _read(self, code: str, cell: str, unit: str) -> Any:
@@ -72,16 +83,23 @@ class _Columns:
 
 def _is_heading(cells: Sequence[str], definition: LogDefinition) -> bool:
     """Whether a line names columns: its first cell does, or another one that names a field."""
-    labels = {plain_heading(each.label.zh) for each in definition.typed_fields.values()}
     named = {plain_heading(each) for each in cells if each.strip()}
-    return not any(map(str.isdecimal, cells[0])) and bool(named & (labels | DAY_HEADINGS))
+    return not any(map(str.isdecimal, cells[0])) and bool(named & (find_labels(definition).keys() | DAY_HEADINGS))
 
 
-def _read_headings(cells: Sequence[str], definition: LogDefinition) -> _Columns:
-    """Return the columns that headings name; refuse one that is no field, as what stands there would be lost."""
-    known = {plain_heading(each.label.zh): code for code, each in definition.typed_fields.items()}
-    day = next((place for place, each in enumerate(cells) if plain_heading(each) in DAY_HEADINGS), 0)
-    codes = [DAY if place == day else known.get(plain_heading(each), "") for place, each in enumerate(cells)]
+def find_labels(definition: LogDefinition) -> dict[str, str]:
+    """Return the codes of the fields by their headings, in either language."""
+    fields = definition.typed_fields.values()
+    return {plain_heading(field.label.words(lang)): field.code for lang in ("en", "zh-hans") for field in fields}
+
+
+def read_headings(cells: Sequence[str], definition: LogDefinition, keys: Collection[int]) -> Columns:
+    """Return the columns that headings name; refuse one that is no field, as what stands there would be lost.
+
+    The columns at `keys` say what a row is about, and hold no value.
+    """
+    known = find_labels(definition)
+    codes = [KEY if place in keys else known.get(plain_heading(each), "") for place, each in enumerate(cells)]
     if "" in codes:
         raise Refused(
             _("There is no field “{name}” to fill in."),
@@ -90,7 +108,7 @@ def _read_headings(cells: Sequence[str], definition: LogDefinition) -> _Columns:
             name=cells[codes.index("")][:40],
             known=[each.label for each in definition.typed_fields.values()],
         )
-    return _Columns(definition, codes, [find_unit(each) for each in cells])
+    return Columns(definition, codes, [find_unit(each) for each in cells])
 
 
 def read_log_day(text: str, every: Kind | None, today: date) -> date:

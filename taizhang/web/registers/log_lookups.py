@@ -1,9 +1,10 @@
 """Find the rows of logs that a person may change or confirm."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from uuid import UUID
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.definitions import LogDefinition
 from taizhang.domain.registers.log_rights import may_confirm
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.rights import Rights
@@ -23,6 +24,12 @@ def get_log_row(request: PageRequest, key: UUID, permission: Permission = WRITE)
     return row
 
 
+def find_rights(request: PageRequest, logs: Iterable[LogDefinition], organizations: Iterable[UUID]) -> Rights:
+    """Return what a person fills in; without a query where the logs name nobody."""
+    named = any(log.filled_by or any(field.filled_by for field in log.fields.values()) for log in logs)
+    return Rights.of(request.by, organizations, request.account) if named else Rights(operator=False)
+
+
 def find_waiting_rows(request: PageRequest) -> list[LogRow]:
     """Return the changes of logs that a person can confirm as the second one, longest waiting first."""
     entries = within(request, Entry.objects.standing().filter(register__withdrawn_at=None), WRITE)
@@ -39,5 +46,5 @@ def _has_log(row: LogRow) -> bool:
 
 
 def _keep_confirmable(request: PageRequest, rows: Sequence[LogRow]) -> list[LogRow]:
-    rights = Rights.of(request.by, {row.entry.organization_id for row in rows})
+    rights = Rights.of(request.by, {row.entry.organization_id for row in rows}, request.account)
     return [row for row in rows if may_confirm(row, rights, request.account.person_id)]

@@ -25,7 +25,7 @@ kept_by: [district, street, unit, community, branch]
 key: thing
 fields: {thing: {type: text, required: true, label: {zh: 物品}}}
 steps: {found: {label: {zh: 拾到}}, returned: {label: {zh: 归还}, review: true}}
-logs: {asked: {label: {zh: 询问}, fields: {words: {type: text, label: {zh: 内容}}}}}
+logs: {asked: {label: {zh: 询问}, every: month, fields: {words: {type: text, label: {zh: 内容}}}}}
 """
 
 
@@ -45,6 +45,7 @@ def entry(world: World, at: Organization) -> Keys:
 
     def make() -> Entry:
         values = {"values": {"thing": "雨伞"}, "opened_on": DAY, "added_at": MOMENT, "year": 2018}
+        values["register_code"] = "umbrellas"
         found = Register.objects.get(code="umbrellas")
         serial = Entry.objects.count() + 1
         return Entry.objects.create(register=found, organization=at, name="雨伞", serial=serial, **values)
@@ -76,7 +77,13 @@ def arrival(world: World, at: Organization) -> Keys:
 
     def make() -> StepTaken:
         values = {"name": "1号", "member": str(nouns.person(world, at)["key"]), "branch": at.code}
-        number = {"year": 2018, "serial": Entry.objects.count() + 1, "opened_on": DAY, "added_at": MOMENT}
+        number = {
+            "register_code": "transfers",
+            "year": 2018,
+            "serial": Entry.objects.count() + 1,
+            "opened_on": DAY,
+            "added_at": MOMENT,
+        }
         transfers = world.once("transfers", world.cast.district, make_register)
         letter = Entry.objects.create(register=transfers, organization=world.cast.joint, values=values, **number)
         taken = StepTaken.objects.create(entry=letter, step="received", place=1, on=DAY, confirmed=False, at=MOMENT)
@@ -115,6 +122,15 @@ def row(world: World, at: Organization) -> Keys:
     return {"key": world.once("register log row", at, make).pk}
 
 
+def log(world: World, at: Organization) -> Keys:
+    """Its log, which has one row a month."""
+    return {**register(world, at), "log": "asked"}
+
+
+def explained(_at: Any) -> dict[str, Any]:
+    return {"id": str(uuid7()), "because": "填错了"}
+
+
 def sent(at: Any) -> dict[str, Any]:
     """What a program sends, to any of the calls."""
     return {"id": str(uuid7()), "organization": at.code, "values": {"thing": "雨伞"}}
@@ -141,7 +157,8 @@ rows("registers.view", "registers:workbook", keys=register, over="whole")
 rows("registers.write", "registers:grid", keys=register, over="whole")
 rows("registers.view", "registers:file", keys=paper)
 rows("people.view", "registers:hours", keys=nouns.person)
-rows("people.view", "registers:new_certificate", keys=lambda world, at: nouns.person(world, at) | register(world, at))
+rows("registers.write", "registers:new_certificate",
+     keys=lambda world, at: nouns.person(world, at) | register(world, at))  # fmt: skip
 rows("public", "registers:certificate_search")
 rows("public", "registers:certificate", keys=certificate)
 rows("imports.run", "registers:upload", keys=register, over="whole")
@@ -160,4 +177,13 @@ rows("registers.write", "api:register_log_rows", keys=entry, body=logged, json=T
 rows("registers.write", "registers:logs", keys=lambda world, at: {**entry(world, at), "log": "asked"})
 rows("registers.write", "registers:undoing", keys=step)
 rows("records.review", "registers:confirmation", "registers:return", keys=step)
-rows("registers.write", "registers:row_removal", keys=row)
+rows("registers.write", "registers:row_removal", "registers:row_correction", "registers:row_confirmation",
+     "registers:row_return", "registers:row_withdrawal", keys=row)  # fmt: skip
+rows("registers.view", "registers:periods", keys=log, over="whole")
+rows("registers.write", "registers:period_filling", keys=log, over="whole")
+rows("registers.view", "api:register_entry_rows", keys=entry)
+rows("registers.view", "api:register_row", keys=row)
+rows("registers.write", "api:register_waiting_rows")
+rows("registers.write", "api:register_row_confirmation", keys=row, body=lambda _at: {"id": str(uuid7())}, json=True)
+rows("registers.write", "api:register_row_correction", "api:register_row_removal", "api:register_row_return",
+     "api:register_row_withdrawal", keys=row, body=explained, json=True)  # fmt: skip

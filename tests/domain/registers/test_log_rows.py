@@ -49,6 +49,7 @@ logs:
   progress:
     label: {zh: 进度, en: Progress}
     every: month
+    checks: {plan: {label: {zh: 不超计划, en: within the plan}, refuse_if: actual > planned}}
     fields:
       planned: {type: money, filled_by: district, label: {zh: 计划, en: Planned}}
       actual: {type: money, label: {zh: 完成, en: Actual}}
@@ -188,6 +189,8 @@ def test_a_field_with_fillers_of_its_own_stays_when_others_enter_the_month(proje
     project.report(project.first, planned=100)
     row = project.report(project.street, actual=80)[0]
     assert row.values == {"planned": "100", "actual": "80"}
+    with pytest.raises(Refused, match="within the plan"):
+        project.report(project.street, actual=101)
     for act in (
         lambda: project.report(project.street, planned=80, actual=80),
         lambda: remove_log_row(row=row, because="重填", by=project.street),

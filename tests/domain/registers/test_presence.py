@@ -1,6 +1,6 @@
 """Volunteers: hours count once for the same time, and a certificate that anyone can check says how many there were."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 
 import pytest
@@ -8,7 +8,7 @@ import pytest
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.actions.certificates import count_hours, find_certificate, issue_certificate
 from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row
 from taizhang.domain.registers.measures import calculate_measures
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
@@ -69,3 +69,24 @@ def test_a_certificate_says_what_was_recorded_and_its_code_finds_it():
         find_certificate("ABCD-EFGH-2345")
     with pytest.raises(Refused, match="No hours"):
         issue_certificate(person=other, register=found, by=SEED)
+
+
+def test_a_night_ends_on_the_next_day_and_overlaps_with_both_days():
+    here, volunteer, eve = station(), person(branch()), DAY - timedelta(days=1)
+    assert activity(here, [volunteer], "22:00", "02:00", eve).values["hours"] == "40"
+    with pytest.raises(Refused, match="The same time counts once"):
+        activity(here, [volunteer], "01:00", "03:00")
+    activity(here, [volunteer], "02:00", "03:00")
+    activity(here, [volunteer], "00:30", "01:00", eve)
+    with pytest.raises(Refused, match="The same time counts once"):
+        activity(here, [volunteer], "23:00", "00:45", eve - timedelta(days=1))
+    activity(here, [volunteer], "23:00", "24:00", eve - timedelta(days=1))
+    assert count_hours(volunteer.pk, DAY)["volunteer-stations"].hours == Decimal("6.5")
+
+
+def test_hours_follow_a_correction_which_does_not_collide_with_its_own_row():
+    here, volunteer = station(), person(branch())
+    given = LogInput(DAY, {"ends": "10:00", "volunteers": 5})
+    correct_log_row(row=activity(here, [volunteer]), given=given, because="多填了", by=SEED)
+    assert count_hours(volunteer.pk, DAY)["volunteer-stations"].hours == 1
+    assert calculate_measures("volunteer-stations", DAY)["hours"] == 5

@@ -27,6 +27,7 @@ from tests.factories import experts, inspections, registers
 from tests.factories.orgs import SEED, branch
 from tests.factories.orgs import person as member
 from tests.people import Cast
+from tests.web.api.logged import logged
 from tests.web.api.programs import key_of, new
 from tests.web.api.reported import REPORTS, told
 from tests.web.api.staffed import STAFFING, staffed
@@ -49,6 +50,8 @@ KEEPING: dict[str, Any] = {
     "register_entry_change": {"values": {"investment": 5000}},
     "register_step": {"step": "signed", "on": "2018-05-16"},
     "register_log_rows": {"log": "progress", "rows": [{"on": "2018-05-16", "values": {"planned": 2, "actual": 1}}]},
+    "register_row_correction": {"values": {"amount": 90}, "because": BECAUSE},
+    "register_row_confirmation": {},
 }  # of registers
 PARTS_OF_ADDRESSES = {"code": "HJ1", "kind": "monthly-report", "picture": new(), "item": new()}
 PARTS = ("district_officer", "recorder")  # between them they may do whatever the interface offers
@@ -80,7 +83,8 @@ def everything() -> Everything:
     return Everything(
         keys={part: key_of(cast.reloaded(part)) for part in PARTS},
         where=places(cast, waits, done, {"visits": visit.pk, "findings": late.pk, **in_hand(cast), **told(cast)})
-        | staffed(cast),
+        | staffed(cast)
+        | logged(cast),
         asked=questions(person.pk),
         sent=bodies(cast, waits),
     )

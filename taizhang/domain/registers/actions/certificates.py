@@ -71,6 +71,13 @@ def issue_certificate(*, person: Person, register: Register, by: Actor) -> Certi
     return certificate
 
 
+def find_corrected_hours(certificate: Certificate) -> Decimal | None:
+    """Return the hours that are recorded now, if a correction has left fewer than were certified."""
+    counted = count_hours(certificate.person_id, certificate.until).get(certificate.register_code)
+    hours = counted.hours if counted else Decimal(0)
+    return hours if hours < certificate.hours else None
+
+
 def find_certificate(code: str) -> Certificate:
     """Return the certificate with a code, however it was typed; refuse an unknown one."""
     plain = "".join(each for each in code.upper() if each.isalnum())

@@ -17,6 +17,7 @@ from taizhang.domain.registers.actions.presence import count_people
 from taizhang.domain.registers.log_changes import RowChange, build_log_rows
 from taizhang.domain.registers.log_rights import find_confirmers, find_log
 from taizhang.domain.registers.models import Entry, LogRow, Participation
+from taizhang.domain.registers.sealing import name_openly
 
 REPLACED = "replaced"  # by a later row of the same period
 
@@ -86,8 +87,7 @@ def _notify_confirmers(rows: Sequence[LogRow], by: Actor) -> None:
 
 def describe_row(row: LogRow) -> About:
     """Return a row as notices name it: without values, and an entry with personal details by its number."""
-    definition = row.entry.register.definition
-    name = f"{definition.title.zh} {row.entry.number}" if definition.sensitive else row.entry.name
+    name = name_openly(row.entry, "zh-hans")
     return About("logrow", row.pk, f"{name} · {find_log(row).label.zh} {row.on.isoformat()}")
 
 

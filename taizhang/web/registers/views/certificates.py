@@ -3,6 +3,7 @@
 from uuid import UUID
 
 import segno
+from django.conf import settings
 from django.http import HttpResponse
 from django.urls import reverse
 from markupsafe import Markup
@@ -10,7 +11,12 @@ from markupsafe import Markup
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Placement
-from taizhang.domain.registers.actions.certificates import count_hours, find_certificate, issue_certificate
+from taizhang.domain.registers.actions.certificates import (
+    count_hours,
+    find_certificate,
+    find_corrected_hours,
+    issue_certificate,
+)
 from taizhang.domain.registers.models import Certificate, Participation, Register
 from taizhang.domain.registers.sealing import name_openly
 from taizhang.domain.registers.versions import find_register
@@ -33,6 +39,7 @@ def hours(request: PageRequest, key: UUID) -> HttpResponse:
     context = {
         "person": person,
         "registers": [(each, counted[each.code]) for each in registers],
+        "may_certify": _may_certify(request, key),
         "rows": rows.order_by("-during")[:MOST_SHOWN],
         "name_openly": name_openly,
         "lang": request.lang,
@@ -42,10 +49,16 @@ def hours(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(signed_in=True, methods=("POST",))
 def new_certificate(request: PageRequest, key: UUID, code: str) -> HttpResponse:
-    """Certify the hours of a person."""
-    person, register = find_person(request, key), find_register(code, request.on, ended=True)
+    """Certify one's own hours, or those of a person for whose organisation one keeps registers."""
+    person = find_person(request, key, None if policy.is_self(request.account, key) else Permission.REGISTERS_WRITE)
+    register = find_register(code, request.on, ended=True)
     certificate = issue_certificate(person=person, register=register, by=request.by)
     return see_other(reverse("registers:certificate", args=[certificate.code]))
+
+
+def _may_certify(request: PageRequest, person_id: UUID) -> bool:
+    is_own = policy.is_self(request.account, person_id)
+    return is_own or permissions_over(request, person_id, Permission.REGISTERS_WRITE)[0]
 
 
 @page(public=True)
@@ -61,17 +74,22 @@ def certificate(request: PageRequest, code: str) -> HttpResponse:
     """Show what a certificate says; the whole name only to those who may see the person."""
     found = find_certificate(code)
     may_see = _may_see(request, found.person_id)
-    address = request.build_absolute_uri(reverse("registers:certificate", args=[found.code]))
-    drawn = segno.make(address, error="m").svg_inline(scale=4, border=2, light="#fff")
+    address = settings.SITE_URL and settings.SITE_URL + reverse("registers:certificate", args=[found.code])
     context = {
         "certificate": found,
         "name": found.person.name if may_see else mask(found.person.name, 1, 0),
         "own": may_see,
         "issuer": _find_issuer(found),
         "address": address,
-        "picture": Markup(drawn),  # noqa: S704  # drawn by us
+        "picture": _draw_code(address) if address else None,
+        "corrected": find_corrected_hours(found),
     }
     return render_page(request, "registers/certificate.html", context)
+
+
+def _draw_code(address: str) -> Markup:
+    """Draw an address for a camera, on the four light modules of margin that ISO/IEC 18004 asks for."""
+    return Markup(segno.make(address, error="m").svg_inline(scale=4, border=4, light="#fff"))  # noqa: S704  # ours
 
 
 def _find_issuer(certificate: Certificate) -> str:

@@ -1,5 +1,6 @@
-"""Add rows to the logs of entries, and take them out."""
+"""Add rows to the logs of entries, correct them, take them out, and confirm all this as the second person."""
 
+from collections.abc import Sequence
 from datetime import date
 from uuid import UUID
 
@@ -7,29 +8,35 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, remove_log_row
+from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row, require_log
 from taizhang.domain.registers.definitions import LogDefinition
-from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.log_rights import find_log
+from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.pasted_rows import read_log_day, read_pasted_rows
+from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.errors import _ as mark
-from taizhang.web.registers.forms import LogForm
-from taizhang.web.registers.lookups import WRITE, get_entry
+from taizhang.web.registers.forms import LogForm, ValuesForm
+from taizhang.web.registers.log_forms import CorrectionForm, find_locks, write_row
+from taizhang.web.registers.log_lookups import find_rights, get_log_row
+from taizhang.web.registers.lookups import WRITE, get_entry, note_look
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+WAITS = mark("The change counts once a second person confirms it.")
 
 
 @page(WRITE, methods=("POST",))
 def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
     """Add rows to a log: one from the form, or several that were pasted."""
     entry = get_entry(request, key, WRITE)
-    definition = entry.register.definition.logs.get(log)
-    if definition is None:
-        raise Refused(mark("This register has no such log."), mark("Open the entry again."), code="registers.log")
-    form = LogForm(definition, request.lang, request.POST, prefix=log)
+    require_log(entry, log)
+    definition = entry.register.definition.logs[log]
+    form = LogForm(definition, request.lang, request.POST, prefix=log, locked=_find_locks(request, entry, definition))
     if form.is_valid():
         try:
             made = add_log_rows(entry=entry, log=log, rows=_read_rows(form, definition, request.today), by=request.by)
@@ -38,7 +45,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
         except Refused as refused:
             add_refusal(form, refused)
         else:
-            show_message(request, _("%(count)s rows have been saved.") % {"count": len(made)})
+            show_message(request, describe_saved(made))
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, **{log: form})
 
@@ -50,13 +57,79 @@ def _read_rows(form: LogForm, definition: LogDefinition, today: date) -> list[Lo
     return [LogInput(on if isinstance(on, date) else read_log_day(on or "", definition.every, today), form.values)]
 
 
+def _find_locks(request: PageRequest, entry: Entry, log: LogDefinition) -> dict[str, str]:
+    return find_locks(log, find_rights(request, [log], [entry.organization_id]), entry.organization_id)
+
+
+def describe_saved(rows: Sequence[LogRow]) -> str:
+    """Say how many rows were saved, and whether they count yet."""
+    if not rows:
+        return _("Nothing was changed.")
+    if all(row.confirmed for row in rows):
+        return _("%(count)s rows have been saved.") % {"count": len(rows)}
+    return _("%(count)s rows have been saved. They count once a second person confirms them.") % {"count": len(rows)}
+
+
+@page(WRITE, methods=("GET", "POST"))
+def log_row_correction(request: PageRequest, key: UUID) -> HttpResponse:
+    """Correct a row of a log, or choose to remove it."""
+    row = get_log_row(request, key)
+    require_log(row.entry, row.log)
+    log, lang, data = find_log(row), request.lang, request.POST or None
+    initial = write_row(log, row.values, lang, find_names(log.typed_fields.values(), [row.values], request.today))
+    locks = _find_locks(request, row.entry, log)
+    values = ValuesForm(log.typed_fields.values(), lang, data, prefix="row", initial=initial, locked=locks)
+    form = CorrectionForm(log, row.on, request.today, lang, data)
+    if all([form.is_valid(), values.is_valid()]) and (corrected := _correct(request, row, form, values)):
+        return _return_to_entry(request, row, _("The row has been corrected.") if corrected.confirmed else _(WAITS))
+    note_look(request, [row.entry])
+    context = {"row": row, "log": log, "form": form, "values": values, "lang": lang}
+    return render_page(request, "registers/log_row.html", context, status=422 if data else 200)
+
+
+def _correct(request: PageRequest, row: LogRow, form: CorrectionForm, values: ValuesForm) -> LogRow | None:
+    given = LogInput(form.cleaned_data["on"], {code: values.values[code] for code in values.changed_data})
+    try:
+        return correct_log_row(row=row, given=given, because=form.cleaned_data["because"], by=request.by)
+    except ValuesRefused as refused:
+        values.refuse(refused)
+    except Refused as refused:
+        add_refusal(form, refused)
+    return None
+
+
 @page(WRITE, methods=("POST",))
 def log_row_removal(request: PageRequest, key: UUID) -> HttpResponse:
     """Take a row out of a log."""
-    row = LogRow.objects.select_related("entry").filter(pk=key).first()
-    if row is None:
-        raise Refused(mark("This row does not exist."), mark("Open the entry again."), code="registers.row")
-    get_entry(request, row.entry_id, WRITE)
-    remove_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
-    show_message(request, _("The row has been removed."))
+    row = get_log_row(request, key)
+    removal = remove_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
+    return _return_to_entry(request, row, _(WAITS) if removal else _("The row has been removed."))
+
+
+@page(WRITE, methods=("POST",))
+def log_row_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
+    """Confirm a change as the second person."""
+    row = get_log_row(request, key)
+    confirm_log_row(row=row, by=request.by)
+    return _return_to_entry(request, row, _("The change has been confirmed."))
+
+
+@page(WRITE, methods=("POST",))
+def log_row_return(request: PageRequest, key: UUID) -> HttpResponse:
+    """Send a change back as the second person."""
+    row = get_log_row(request, key)
+    return_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
+    return _return_to_entry(request, row, _("The change has been returned."))
+
+
+@page(WRITE, methods=("POST",))
+def log_row_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take back one's own change."""
+    row = get_log_row(request, key)
+    withdraw_log_row(row=row, because=request.POST.get("because", ""), by=request.by)
+    return _return_to_entry(request, row, _("The change has been withdrawn."))
+
+
+def _return_to_entry(request: PageRequest, row: LogRow, message: str) -> HttpResponse:
+    show_message(request, message)
     return see_other(reverse("registers:entry", args=[row.entry_id]))

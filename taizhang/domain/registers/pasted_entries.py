@@ -1,0 +1,58 @@
+"""Read one period of a log for many entries, pasted from a spreadsheet with their names in the first column."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass, field
+from typing import Any
+from uuid import UUID
+
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.draft_words import is_called
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.pasted_rows import KEY, Columns, find_labels, read_headings, split_lines
+from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.tables.vocabulary import plain_heading, plain_word, row_words
+
+
+@dataclass
+class PastedPeriod:
+    """The filled cells by entry; the lines that could not be placed are `left`, below their headings."""
+
+    cells: dict[UUID, dict[str, Any]] = field(default_factory=dict)
+    faults: list[Refused] = field(default_factory=list)
+    left: list[Sequence[str]] = field(default_factory=list)
+
+
+def read_pasted_period(text: str, log: LogDefinition, entries: Iterable[Entry], most: int) -> PastedPeriod:
+    """Read lines in any order: a name or number, then the fields in their order, unless headings say otherwise."""
+    known: defaultdict[str, set[UUID]] = defaultdict(set)
+    for entry in entries:
+        for name in (entry.name, entry.number):
+            known[plain_word(name)].add(entry.pk)
+    pasted, labels = PastedPeriod(), find_labels(log)
+    columns, name_column = Columns(log, (KEY, *log.typed_fields)), 0
+    for line in split_lines(text, most):
+        if plain_word(line[0]) not in known and any(plain_heading(cell) in labels for cell in line[1:]):
+            name_column = 1 if is_called("numbering", line[0].strip()) and plain_heading(line[1]) not in labels else 0
+            columns = read_headings(line, log, range(name_column + 1))
+            pasted.left.append(line)
+        elif not any(plain_word(cell) in row_words("totals") for cell in line[: name_column + 1]):
+            name = "".join(line[name_column : name_column + 1]).strip()
+            _place_line(pasted, line, name, known.get(plain_word(name), set()), columns)
+    return pasted
+
+
+def _place_line(pasted: PastedPeriod, line: Sequence[str], name: str, keys: set[UUID], columns: Columns) -> None:
+    if "".join(line[len(columns.codes) :]).strip():
+        rule, remedy = _("The row of “{name}” has more cells than there are columns."), _("Leave the others out.")
+    elif not keys:
+        rule, remedy = _("No open entry is called “{name}”."), _("Correct the name, or leave this row out.")
+    elif len(keys) > 1:
+        rule, remedy = _("Several entries are called “{name}”."), _("Write its number instead, such as 2018-0007.")
+    elif not keys.isdisjoint(pasted.cells):
+        rule, remedy = _("“{name}” has two rows here."), _("Keep one of the rows.")
+    else:
+        pasted.cells[next(iter(keys))] = columns.read(line)
+        return
+    pasted.faults.append(Refused(rule, remedy, code="registers.pasted", name=name[:60]))
+    pasted.left.append(line)

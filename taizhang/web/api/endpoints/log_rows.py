@@ -1,0 +1,146 @@
+"""The rows of the logs of registers: read, corrected, removed, and confirmed by a second person."""
+
+from collections.abc import Callable
+from datetime import date, datetime
+from typing import Literal
+from uuid import UUID
+
+from django.db.models import Q
+from ninja import Schema
+from pydantic import Field
+
+from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
+from taizhang.domain.registers.actions.logs import LogInput, correct_log_row, remove_log_row
+from taizhang.domain.registers.models import LogRow
+from taizhang.web.api.endpoint import get, post
+from taizhang.web.api.endpoints.registers import Values
+from taizhang.web.api.idempotency import run_once
+from taizhang.web.api.responses import Items, Page, api_address, paginate
+from taizhang.web.api.schemas import Because, Day, Sent
+from taizhang.web.registers.log_lookups import find_waiting_rows, get_log_row
+from taizhang.web.registers.lookups import VIEW, WRITE, get_entry, note_look
+from taizhang.web.ui.pages import PageRequest
+
+ROW = "registers/log-rows/{uuid:key}"
+
+
+class LogRowLine(Schema):
+    """A row of a log, or a change of it that waits for a second person."""
+
+    id: UUID
+    entry: str = Field(description="The address of its entry")
+    log: str
+    on: date = Field(description="Of a log with one row a period, the first day of the period")
+    values: Values
+    state: Literal["counts", "waiting", "ended"]
+    replaces: UUID | None = Field(description="The row that this one corrects or removes")
+    removes: bool
+    reason: str = Field(description="Of the correction or removal")
+    entered_at: datetime
+    entered_by: str
+    confirmed_by: str
+    href: str
+
+
+class LogRowAnswer(LogRowLine):
+    """A row, with the one that has taken its place or waits to."""
+
+    successor: UUID | None
+
+
+class LogRowCorrection(Because):
+    """Another day or other values for a row; what is not sent stays, and null empties a field."""
+
+    on: Day | None = None
+    values: Values = Field(default_factory=dict)
+
+
+@get("registers/entries/{uuid:key}/log-rows", "register_entry_rows", VIEW, Page[LogRowLine])
+def log_rows(request: PageRequest, key: UUID) -> Page[LogRowLine]:
+    """List the rows of an entry that count on a day, and today those that wait."""
+    entry = get_entry(request, key)
+    rows = LogRow.objects.standing(request.on)
+    if request.on == request.today:
+        rows |= LogRow.objects.waiting()
+    return paginate(request, rows.filter(entry=entry), ("on", "id"), lambda part: [_build_line(row) for row in part])
+
+
+@get("registers/log-rows/waiting", "register_waiting_rows", WRITE, Items[LogRowLine])
+def waiting_rows(request: PageRequest) -> Items[LogRowLine]:
+    """List the changes that one can confirm as the second person, longest waiting first."""
+    rows = find_waiting_rows(request)
+    note_look(request, [row.entry for row in rows])
+    return Items(items=[_build_line(row) for row in rows])
+
+
+@get(ROW, "register_row", VIEW, LogRowAnswer)
+def log_row(request: PageRequest, key: UUID) -> LogRowAnswer:
+    """Return one row, even if it was replaced or removed."""
+    return _build_answer(get_log_row(request, key, VIEW))
+
+
+@post(f"{ROW}/correction", "register_row_correction", WRITE, LogRowAnswer)
+def correction(request: PageRequest, key: UUID, body: LogRowCorrection) -> LogRowAnswer:
+    """Correct a row; its successor has the new values."""
+
+    def correct(row: LogRow) -> LogRow:
+        given = LogInput(body.on or row.on, body.values)
+        return correct_log_row(row=row, given=given, because=body.because, by=request.by)
+
+    return _change(request, key, body, correct)
+
+
+@post(f"{ROW}/removal", "register_row_removal", WRITE, LogRowAnswer)
+def removal(request: PageRequest, key: UUID, body: Because) -> LogRowAnswer:
+    """Take a row out; where a second person confirms, its successor is the request."""
+    return _change(request, key, body, lambda row: remove_log_row(row=row, because=body.because, by=request.by))
+
+
+@post(f"{ROW}/confirmation", "register_row_confirmation", WRITE, LogRowAnswer)
+def confirmation(request: PageRequest, key: UUID, body: Sent) -> LogRowAnswer:
+    """Confirm a change that another person entered."""
+    return _change(request, key, body, lambda row: confirm_log_row(row=row, by=request.by))
+
+
+@post(f"{ROW}/return", "register_row_return", WRITE, LogRowAnswer)
+def row_return(request: PageRequest, key: UUID, body: Because) -> LogRowAnswer:
+    """Return a change that another person entered."""
+    return _change(request, key, body, lambda row: return_log_row(row=row, because=body.because, by=request.by))
+
+
+@post(f"{ROW}/withdrawal", "register_row_withdrawal", WRITE, LogRowAnswer)
+def withdrawal(request: PageRequest, key: UUID, body: Because) -> LogRowAnswer:
+    """Withdraw one's own change before it is confirmed."""
+    return _change(request, key, body, lambda row: withdraw_log_row(row=row, because=body.because, by=request.by))
+
+
+def _change(request: PageRequest, key: UUID, body: Sent, act: Callable[[LogRow], object]) -> LogRowAnswer:
+    row = get_log_row(request, key)
+    with run_once(request, body) as before:
+        if not before:
+            act(row)
+    note_look(request, [row.entry])
+    return _build_answer(get_log_row(request, key))
+
+
+def _build_answer(row: LogRow) -> LogRowAnswer:
+    later = LogRow.objects.filter(Q(confirmed=True) | Q(removed_at=None), entry=row.entry_id, replaces=row)
+    return LogRowAnswer(**dict(_build_line(row)), successor=later.values_list("pk", flat=True).first())
+
+
+def _build_line(row: LogRow) -> LogRowLine:
+    return LogRowLine(
+        id=row.pk,
+        entry=api_address(f"registers/entries/{row.entry_id}"),
+        log=row.log,
+        on=row.on,
+        values=row.values,
+        state="ended" if row.removed_at else "counts" if row.confirmed else "waiting",
+        replaces=row.replaces_id,
+        removes=row.removes,
+        reason=row.reason,
+        entered_at=row.at,
+        entered_by=row.by_name,
+        confirmed_by=row.confirmed_by_name,
+        href=api_address(f"registers/log-rows/{row.pk}"),
+    )

@@ -1,0 +1,97 @@
+"""Forms that correct a row of a log, or fill in a period for many entries."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django import forms
+from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.registers.actions.entries import LONGEST_REASON
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.references import REFERENCES
+from taizhang.domain.registers.rights import Rights, not_yours
+from taizhang.kernel.periods import Period
+from taizhang.web.registers.forms import ValuesForm
+from taizhang.web.ui.forms import DayField
+
+OFFERED = 24  # periods in a list, back from the present one
+
+
+class CorrectionForm(forms.Form):
+    """The day or period of a corrected row, and the reason."""
+
+    on = DayField(label=_("Day"))
+    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+
+    def __init__(self, log: LogDefinition, on: date, today: date, lang: str, data: Any = None) -> None:
+        super().__init__(data, initial={"on": on})
+        if log.every is not None:
+            periods = list_periods(Period.containing(on, log.every), today)
+            self.fields["on"] = forms.TypedChoiceField(
+                label=pgettext("log", "Period"),
+                choices=[(period.first.isoformat(), period.words(lang)) for period in periods],
+                coerce=date.fromisoformat,
+            )
+
+
+class PeriodForm(ValuesForm):
+    """The cells of one entry in a period; it remembers what it showed, so that a colleague's later values stay."""
+
+    def build_field(self, field: FieldDefinition, lang: str) -> forms.Field:
+        """Return a cell of one line, in which an option may also be named by its label, as Excel has it."""
+        cell = forms.CharField(label=field.label.words(lang), required=False, show_hidden_initial=True)
+        usual = super().build_field(field, lang).widget
+        if isinstance(usual, forms.Select):
+            options, sent = dict(usual.choices), self.data.get(self.add_prefix(field.code), "")
+            cell.widget = forms.Select(choices=[*options.items(), *([] if sent in options else [(sent, sent)])])
+        elif "inputmode" in usual.attrs:
+            cell.widget.attrs["inputmode"] = usual.attrs["inputmode"]
+        return cell
+
+
+class PasteForm(forms.Form):
+    """Lines from a spreadsheet, each with the name of its entry."""
+
+    pasted = forms.CharField(
+        label=_("Or paste rows from Excel"),
+        required=False,
+        strip=False,
+        widget=forms.Textarea(attrs={"rows": 4}),
+        help_text=_("The name of the entry first, then the columns of this table. The rows may be in any order."),
+    )
+
+
+def list_periods(chosen: Period, today: date) -> list[Period]:
+    """Return the periods to choose from, the latest first."""
+    periods = [Period.containing(today, chosen.kind)]
+    while len(periods) < OFFERED:
+        periods.append(periods[-1].previous)
+    return sorted({*periods, chosen}, reverse=True)
+
+
+def find_locks(log: LogDefinition, rights: Rights, organization_id: UUID) -> dict[str, str]:
+    """Return the fields of a log that other people fill in, each with the sentence that says who."""
+    fillers = ((field, field.filled_by or log.filled_by) for field in log.typed_fields.values())
+    return {
+        field.code: not_yours(field.label, filler).sentence(gettext)
+        for field, filler in fillers
+        if filler and not rights.may_fill(filler, organization_id)
+    }
+
+
+def write_row(
+    log: LogDefinition, values: Mapping[str, Any], lang: str, names: Mapping[str, str], *, cells: bool = False
+) -> dict[str, Any]:
+    """Return the stored values of a row as its form shows them; in `cells`, several options are one line."""
+    spelled = REFERENCES | {FieldType.CHOICES} if cells else REFERENCES
+    initial = {}
+    for code, field in log.typed_fields.items():
+        if isinstance(value := values.get(code), bool):
+            initial[code] = "yes" if value else "no"
+        elif value is not None:
+            initial[code] = field.words(value, lang, names) if field.type in spelled else value
+    return initial

@@ -1,0 +1,187 @@
+"""One period of a log for many entries: a row for each, with the period before beside it."""
+
+import csv
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from io import StringIO
+from typing import Any
+from uuid import UUID
+
+from django.conf import settings
+from django.http import QueryDict
+from django.utils.translation import gettext as _
+
+from taizhang.domain.registers.actions.logs import LogInput, fill_periods
+from taizhang.domain.registers.definitions import LogDefinition
+from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
+from taizhang.domain.registers.pasted_entries import PastedPeriod, read_pasted_period
+from taizhang.domain.registers.references import find_names
+from taizhang.domain.registers.refusals import EntriesRefused
+from taizhang.domain.registers.values import ValuesRefused
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import _ as mark
+from taizhang.kernel.periods import Period
+from taizhang.web.registers.log_forms import PasteForm, PeriodForm, find_locks, write_row
+from taizhang.web.registers.log_lookups import find_rights
+from taizhang.web.registers.lookups import VIEW, WRITE, find_visible_entries
+from taizhang.web.registers.showing import show_masked, show_value
+from taizhang.web.ui.forms import add_refusal
+from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.pages import PageRequest
+
+PAGE = 100  # entries; a month of most registers is one page
+ORDER = ("year", "serial")
+
+
+@dataclass(frozen=True, slots=True)
+class PeriodRow:
+    """An entry with its cells, and as text the values of this period and of the one before."""
+
+    entry: Entry
+    form: PeriodForm
+    shown: Mapping[str, str | None]
+    before: Mapping[str, str | None]
+    waits: bool
+
+
+@dataclass(frozen=True, slots=True)
+class PeriodTable:
+    """A period of a log, for somebody who fills it in or only reads it."""
+
+    request: PageRequest
+    register: Register
+    log: LogDefinition
+    period: Period
+    editable: bool
+
+    @property
+    def page_size(self) -> int:
+        """The entries of a page; as many may be pasted beside them, or more."""
+        return min(PAGE, self._most_rows // 2)
+
+    @property
+    def _most_rows(self) -> int:
+        """The rows that a browser can send at once: each its entry, and each cell as shown and as it is now."""
+        return (settings.DATA_UPLOAD_MAX_NUMBER_FIELDS - PAGE) // (1 + 2 * len(self.log.typed_fields))
+
+    def find_entries(self) -> EntryQuerySet:
+        """Return the open entries in reach whose version has this log."""
+        code, definition = self.register.code, self.register.definition
+        versions = [version for version in Register.objects.filter(code=code) if self._has_log(version)]
+        closing = [step.code for step in definition.steps.values() if step.closes]
+        entries = find_visible_entries(self.request, code, WRITE if self.editable else VIEW)
+        return entries.filter(register__in=versions).exclude(step__in=closing)
+
+    def _has_log(self, version: Register) -> bool:
+        log = version.readable.logs.get(self.log.code) if version.readable else None
+        return log is not None and log.every is self.log.every
+
+    def build_rows(self, entries: Sequence[Entry], data: QueryDict | None = None) -> list[PeriodRow]:
+        """Return the rows of some entries; the queries do not grow with them."""
+        request, first, earlier = self.request, self.period.first, self.period.previous.first
+        stored = self._load_rows(entries, (earlier, first))
+        logs = {entry: entry.register.definition.logs[self.log.code] for entry in entries}
+        rights = find_rights(request, logs.values(), {entry.organization_id for entry in entries})
+        names = find_names(self.log.fields.values(), [row.values for row in stored.values()], request.on)
+        rows = []
+        for entry, log in logs.items():
+            row, before = stored.get((entry.pk, first)), stored.get((entry.pk, earlier))
+            waits = row is not None and not row.confirmed
+            closed = waits or not self.editable
+            locks = dict.fromkeys(log.fields, "") if closed else find_locks(log, rights, entry.organization_id)
+            initial = write_row(log, row.values if row else {}, request.lang, names, cells=True)
+            if data is not None:
+                _complete_data(data, entry, initial)
+            form = PeriodForm(
+                log.typed_fields.values(), request.lang, data, prefix=str(entry.pk), initial=initial, locked=locks
+            )
+            rows.append(PeriodRow(entry, form, self._show(log, row, names), self._show(log, before, names), waits))
+        return rows
+
+    def _load_rows(self, entries: Sequence[Entry], days: Iterable[date]) -> dict[tuple[UUID, date], LogRow]:
+        """Return the rows by entry and period; in the period to fill in, one that waits hides the one that counts."""
+        rows = LogRow.objects.standing(self.request.on).filter(on__in=days)
+        if self.request.on == self.request.today:
+            rows |= LogRow.objects.waiting().filter(on=self.period.first)
+        ordered = rows.filter(entry__in=entries, log=self.log.code).order_by("-confirmed")
+        return {(row.entry_id, row.on): row for row in ordered}
+
+    def _show(self, log: LogDefinition, row: LogRow | None, names: Mapping[str, str]) -> dict[str, str | None]:
+        show = show_masked if self.register.definition.sensitive else show_value
+        values = row.values if row else {}
+        return {code: show(field, values.get(code), self.request.lang, names) for code, field in log.fields.items()}
+
+    def read_post(self) -> tuple[list[PeriodRow], PasteForm]:
+        """Return the rows that were sent, with pasted lines in their cells, and the lines that found no entry."""
+        data, entries = self.request.POST.copy(), self.find_entries()
+        pasted = self._read_pasted(data, entries)
+        for key, cells in pasted.cells.items():
+            data.update({f"{key}-{code}": str(value) for code, value in cells.items()})
+        keys = {*read_identifiers(data.getlist("row")[: self._most_rows]), *pasted.cells}
+        rows = self.build_rows(list(entries.filter(pk__in=keys).order_by(*ORDER)), data)
+        if len(rows) < len(keys):
+            pasted.faults.append(_closed_meanwhile())
+        for row in rows:
+            _refuse_locked(row, data)
+        paste_form = PasteForm({"pasted": data.get("pasted", "")})
+        for fault in pasted.faults:
+            add_refusal(paste_form, fault, "pasted")
+        return rows, paste_form
+
+    def _read_pasted(self, data: QueryDict, entries: EntryQuerySet) -> PastedPeriod:
+        """Read what was pasted, and leave in the box only what has to be corrected there."""
+        if not (text := data.get("pasted", "")).strip():
+            return PastedPeriod()
+        named = entries.select_related(None).only("name", *ORDER)
+        try:
+            pasted = read_pasted_period(text, self.log, named, self._most_rows - self.page_size)
+        except Refused as refused:
+            return PastedPeriod(faults=[refused])
+        left = StringIO()
+        csv.writer(left, delimiter="\t").writerows(pasted.left if pasted.faults else ())
+        data["pasted"] = left.getvalue()
+        return pasted
+
+    def save(self, rows: Sequence[PeriodRow]) -> list[LogRow] | None:
+        """Write the cells that were changed; nothing while one is refused, and then its form says why."""
+        if not all([row.form.is_valid() for row in rows]):  # noqa: C419  # each form shows its own faults
+            return None
+        forms = {row.entry.pk: row.form for row in rows if row.form.has_changed()}
+        given = {
+            key: LogInput(self.period.first, {code: form.values[code] for code in form.changed_data})
+            for key, form in forms.items()
+        }
+        try:
+            return fill_periods(log=self.log.code, rows=given, by=self.request.by)
+        except EntriesRefused as refused:
+            for key, fault in refused.faults.items():
+                if isinstance(fault, ValuesRefused):
+                    forms[key].refuse(fault)
+                else:
+                    add_refusal(forms[key], fault)
+        return None
+
+
+def _complete_data(data: QueryDict, entry: Entry, initial: Mapping[str, Any]) -> None:
+    """Let an entry that was pasted from another page show what its other cells have."""
+    for code, value in initial.items():
+        if (shown := f"initial-{entry.pk}-{code}") not in data:
+            data[shown] = str(value)
+            data.setdefault(f"{entry.pk}-{code}", str(value))
+
+
+def _refuse_locked(row: PeriodRow, data: QueryDict) -> None:
+    """Refuse another value for a locked cell, which would be lost in silence."""
+    for code, field in row.form.fields.items():
+        sent, shown = data.get(f"{row.entry.pk}-{code}", ""), data.get(f"initial-{row.entry.pk}-{code}")
+        if field.disabled and sent.strip() not in ("", shown, row.shown[code]):
+            row.form.add_error(code, field.help_text or _("This row is waiting for a second person."))
+
+
+def _closed_meanwhile() -> Refused:
+    return Refused(
+        mark("An entry of this table has been closed or removed in the meantime."),
+        mark("Save the others again."),
+        code="registers.closed",
+    )

@@ -1,0 +1,69 @@
+"""Fill in one period of a log for all entries, in one table."""
+
+from typing import Any
+
+from django.http import HttpResponse
+from django.urls import reverse
+
+from taizhang.domain.access import policy
+from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.periods import Kind, Period
+from taizhang.web.registers.log_forms import PasteForm, list_periods
+from taizhang.web.registers.lookups import VIEW, WRITE, get_register, note_look
+from taizhang.web.registers.period_table import ORDER, PeriodTable
+from taizhang.web.registers.views.logs import describe_saved
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.paging import page_links, slice_rows
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+EARLIEST = 1900  # year of a period
+
+
+@page(VIEW)
+def period_table(request: PageRequest, code: str, log: str) -> HttpResponse:
+    """Show a period with a row for each open entry; those who keep the register can type in it."""
+    table = _build_table(request, code, log)
+    part = slice_rows(table.find_entries(), ORDER, request.GET, table.page_size)
+    context = {"rows": table.build_rows(part.rows), "paste_form": PasteForm(), **page_links(request.GET, part)}
+    return _render_table(table, context)
+
+
+@page(WRITE, methods=("POST",))
+def period_filling(request: PageRequest, code: str, log: str) -> HttpResponse:
+    """Save the cells that were typed or pasted: all, or none."""
+    table = _build_table(request, code, log)
+    if not table.editable:
+        raise Refused(_("This table can only be read."), _("Open the register again."), code="registers.withdrawn")
+    rows, paste_form = table.read_post()
+    if paste_form.is_valid() and (saved := table.save(rows)) is not None:
+        show_message(request, describe_saved(saved))
+        return see_other(reverse("registers:periods", args=[code, log], query=request.GET))
+    return _render_table(table, {"rows": rows, "paste_form": paste_form, "refused": True}, status=422)
+
+
+def _build_table(request: PageRequest, code: str, log: str) -> PeriodTable:
+    register = get_register(request, code)
+    definition = register.definition.logs.get(log)
+    if definition is None or definition.every is None:
+        raise Refused(_("This register has no such log."), _("Open the register again."), code="registers.log.unknown")
+    is_open = request.on == request.today and register.withdrawn_at is None
+    editable = is_open and policy.may(request.account, WRITE, on=request.today)
+    return PeriodTable(request, register, definition, _read_period(request, definition.every), editable)
+
+
+def _read_period(request: PageRequest, kind: Kind) -> Period:
+    """Return the period that the address names, else the present one."""
+    present = Period.containing(request.on, kind)
+    period = Period.parse(text) if (text := request.GET.get("period")) else present
+    if period.kind is not kind or period.year < EARLIEST or present < period:
+        rule, remedy = _("{period} cannot be filled in here."), _("Choose a period from the list.")
+        raise Refused(rule, remedy, code="registers.period", period=period)
+    return period
+
+
+def _render_table(table: PeriodTable, context: dict[str, Any], status: int = 200) -> HttpResponse:
+    request = table.request
+    note_look(request, [row.entry for row in context["rows"]])
+    periods = [(str(period), period.words(request.lang)) for period in list_periods(table.period, request.on)]
+    context |= {"sheet": table, "definition": table.register.definition, "periods": periods, "lang": request.lang}
+    return render_page(request, "registers/periods.html", context, status=status)

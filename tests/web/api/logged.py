@@ -1,0 +1,28 @@
+"""Rows of a log, each standing where some calls can do something with it."""
+
+from datetime import date
+from typing import Any
+
+from taizhang.core.actor import Actor
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from tests.domain.registers.test_log_rows import TEXT
+from tests.factories.orgs import SEED
+from tests.factories.registers import entry, register
+from tests.people import Cast
+from tests.web.district import actor
+
+
+def logged(cast: Cast) -> dict[str, dict[str, Any]]:
+    """The rows in addresses, by call: one that counts, one of the district's officer, and one of the street's."""
+    project = entry(register("grants", text=TEXT), cast.street, name="夜校", granted=1000)
+
+    def enter(month: int, by: Actor) -> dict[str, Any]:
+        rows = [LogInput(date(2018, month, 1), {"amount": 100})]
+        return {"key": str(add_log_rows(entry=project, log="allowances", rows=rows, by=by)[0].pk)}
+
+    return {
+        **dict.fromkeys(("register_row", "register_row_correction", "register_row_removal"), enter(1, SEED)),
+        **dict.fromkeys(("register_row_confirmation", "register_row_return"), enter(2, actor(cast.street_officer))),
+        "register_row_withdrawal": enter(3, actor(cast.district_officer)),
+        "register_entry_rows": {"key": str(project.pk)},
+    }

@@ -1,0 +1,130 @@
+"""Rows of logs on the page of their entry and through the API: corrected, removed, confirmed; certificates follow."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.access.roles import Role
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.models import Certificate, LogRow
+from tests.domain.registers.test_log_rows import TEXT
+from tests.domain.registers.test_presence import activity
+from tests.factories.access import account, grant
+from tests.factories.registers import entry, register
+from tests.web.api.programs import new, program_of
+from tests.web.district import actor, browser_of
+from tests.web.registers.test_pages import at, said
+from tests.web.registers.test_periods import read_inputs
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def project(town):
+    return entry(register("grants", text=TEXT), town.street, date(2018, 1, 1), name="夜校", granted=1000)
+
+
+@pytest.fixture
+def colleague(town):
+    return grant(account(), Role.DISTRICT_OFFICE, town.district).person.account
+
+
+@pytest.fixture
+def service(town):
+    station = entry(register("volunteer-stations"), town.street, name="建中街志愿者服务站")
+    return activity(station, [town.member.person])
+
+
+def test_a_row_is_corrected_and_removed_from_the_page_of_its_entry(town, service):
+    street, address = browser_of(town.street_officer), at("row_correction", service.pk)
+    assert address in said(street.get(at("entry", service.entry_id)))
+    assert address not in said(browser_of(town.leader).get(at("entry", service.entry_id)))
+    sent = read_inputs(said(street.get(address)))
+    sent |= {"row-volunteers": "五百多"}
+    assert 'aria-invalid="true"' in said(street.post(address, sent), 422)
+    assert "五百多" in said(street.post(address, sent | {"because": "多填了"}), 422)
+    assert street.post(address, sent | {"row-volunteers": "4", "because": "多填了"}).status_code == 303
+    corrected = LogRow.objects.standing().get()
+    assert (corrected.values["hours"], corrected.values["members"]) == ("10", service.values["members"])
+    assert "赵敏" in said(street.get(at("entry", service.entry_id)))
+    assert street.post(at("row_removal", corrected.pk), {"because": "没有举行"}).status_code == 303
+    assert not LogRow.objects.standing().exists()
+
+
+def test_the_day_of_entry_stands_beside_a_period_that_was_long_past(town):
+    made = entry(register(), town.street)
+    for on in (date(2018, 4, 1), date(2018, 3, 1)):
+        add_log_rows(
+            entry=made, log="progress", rows=[LogInput(on, {"planned": 1, "actual": 1})], by=actor(town.street_officer)
+        )
+    page = said(browser_of(town.leader).get(at("entry", made.pk)))
+    assert (page.count("赵敏录入"), page.count("赵敏于2018年5月")) == (1, 1)
+
+
+def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, project, colleague):
+    first, second, street = map(browser_of, (town.district_officer, colleague, town.street_officer))
+    sent, page = {"payments-on": "2018-05-02", "payments-amount": "600"}, at("entry", project.pk)
+    assert at("logs", project.pk, "payments") not in said(street.get(page))
+    refusal = said(street.post(at("logs", project.pk, "payments"), sent), 422)
+    assert "“拨付”由" in refusal
+    assert not LogRow.objects.exists()
+    first.post(at("logs", project.pk, "payments"), sent)
+    row = LogRow.objects.waiting().get()
+    offered = [
+        [at(name, row.pk) in said(reader.get(page)) for name in ("row_confirmation", "row_withdrawal")]
+        for reader in (first, second, street)
+    ]
+    assert offered == [[False, True], [True, False], [False, False]]
+    for reader in (first, street):
+        reader.post(at("row_confirmation", row.pk))
+    assert not LogRow.objects.standing().exists()
+    assert second.post(at("row_confirmation", row.pk)).status_code == 303
+    second.post(at("row_removal", row.pk), {"because": "重复拨付"})
+    assert "重复拨付" in said(first.get(page))
+    first.post(at("row_return", LogRow.objects.waiting().get().pk), {"because": "并未重复"})
+    assert (LogRow.objects.standing().get(), LogRow.objects.waiting().count()) == (row, 0)
+
+
+def test_programs_correct_confirm_and_remove_rows(town, project, colleague):
+    first, second = program_of(town.reloaded("district_officer")), program_of(colleague)
+    rows = f"registers/entries/{project.pk}/log-rows"
+    first.post(rows, {"id": new(), "log": "payments", "rows": [{"on": "2018-05-02", "values": {"amount": 600}}]})
+    assert first.get("registers/log-rows/waiting").json()["items"] == []
+    (waiting,) = second.get("registers/log-rows/waiting").json()["items"]
+    row, once = f"registers/log-rows/{waiting['id']}", {"id": new()}
+    assert first.post(f"{row}/confirmation", {"id": new()}).status_code >= 400
+    assert [second.post(f"{row}/confirmation", once).json()["state"] for _ in range(2)] == ["counts", "counts"]
+    answer = second.post(f"{row}/correction", {"id": new(), "because": "少记", "values": {"amount": 650}}).json()
+    listed = [(each["state"], each["values"]["amount"]) for each in first.get(rows).json()["items"]]
+    assert listed == [("counts", "600"), ("waiting", "650")]
+    row = f"registers/log-rows/{answer['successor']}"
+    first.post(f"{row}/confirmation", {"id": new()})
+    request = first.post(f"{row}/removal", {"id": new(), "because": "重复"}).json()["successor"]
+    second.post(f"registers/log-rows/{request}/confirmation", {"id": new()})
+    assert (first.get(rows).json()["items"], first.get(row).json()["state"]) == ([], "ended")
+
+
+def test_a_leader_issues_no_certificate(town, service):
+    leader, key = browser_of(town.leader), town.member.person_id
+    address = at("new_certificate", key, "volunteer-stations")
+    assert address not in said(leader.get(at("hours", key)))
+    assert (leader.post(address).status_code, Certificate.objects.count()) == (404, 0)
+    assert browser_of(town.secretary).post(address).status_code == 303
+
+
+def test_a_certificate_leads_to_the_address_of_the_site_or_nowhere(town, service, settings, client):
+    address = browser_of(town.member).post(at("new_certificate", town.member.person_id, "volunteer-stations")).url
+    settings.SITE_URL = ""
+    page = said(client.get(address))
+    assert "segno" not in page and "testserver" not in page
+    settings.SITE_URL = "https://taizhang.example"
+    page = said(client.get(address))
+    assert f"https://taizhang.example{address}" in page
+    assert 'class="qrline" stroke="#000" d="M4 4.5' in page  # the first dark module, after four light ones
+
+
+def test_a_certificate_of_hours_that_were_taken_out_says_that_it_is_no_longer_valid(town, service, client):
+    address = browser_of(town.member).post(at("new_certificate", town.member.person_id, "volunteer-stations")).url
+    assert "已失效" not in said(client.get(address))
+    browser_of(town.street_officer).post(at("row_removal", service.pk), {"because": "没有举行"})
+    assert "已失效" in said(client.get(address))

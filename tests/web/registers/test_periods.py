@@ -1,0 +1,161 @@
+"""One table with a row for each open entry and one period to fill in, typed or pasted."""
+
+import re
+from datetime import date
+from html import unescape
+
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from taizhang.domain.registers.actions.entries import EntryInput, add_entries
+from taizhang.domain.registers.models import Entry, LogRow
+from taizhang.web.registers import period_table
+from tests.domain.registers.test_log_rows import TEXT
+from tests.factories.orgs import SEED
+from tests.factories.registers import entry, log_row, register
+from tests.web.district import browser_of
+from tests.web.registers.test_pages import at, said
+
+pytestmark = pytest.mark.django_db
+
+APRIL, MAY = date(2018, 4, 1), date(2018, 5, 1)
+CODE = "investment-projects"
+
+
+def read_inputs(page: str) -> dict:
+    """What a browser without scripts sends of a page."""
+    sent: dict = {}
+    for name, value, rest in re.findall(r'<input[^>]*? name="([^"]+)"[^>]*? value="([^"]*)"([^>]*)>', page):
+        if "disabled" not in rest:
+            sent.setdefault(name, []).append(unescape(value))
+    return sent | {name: unescape(text) for name, text in re.findall(r'<textarea[^>]* name="(\w+)"[^>]*>([^<]*)', page)}
+
+
+def projects(town, *names: str) -> list[Entry]:
+    given = [EntryInput(town.street, {"name": name, "tier": "district", "investment": 10**8}, APRIL) for name in names]
+    return add_entries(register=register(), entries=given, by=SEED)
+
+
+def month(on: date = MAY) -> dict[str, list[str]]:
+    rows = LogRow.objects.standing().filter(on=on)
+    return {row.entry.name: [row.values.get("planned"), row.values.get("actual")] for row in rows}
+
+
+@pytest.fixture
+def street(town):
+    return browser_of(town.street_officer)
+
+
+def fill(client, cells: dict, *, code: str = CODE, log: str = "progress", query: str = ""):
+    shown = read_inputs(said(client.get(at("periods", code, log) + query)))
+    return client.post(at("period_filling", code, log) + query, shown | cells)
+
+
+def test_the_table_is_a_tab_of_the_register_with_the_period_before_beside_each_cell(town, street):
+    one, closed = projects(town, "甲园", "乙园")
+    Entry.objects.filter(pk=closed.pk).update(step="finished")
+    log_row(one, APRIL, planned=1234, actual=1100)
+    assert at("periods", CODE, "progress") in said(street.get(at("entries", CODE)))
+    page = said(street.get(at("periods", CODE, "progress")))
+    assert "上期 1,234" in page and "乙园" not in page
+    april = at("periods", CODE, "progress") + "?period=2018-M04"
+    assert read_inputs(said(street.get(april)))[f"{one.pk}-planned"] == ["1234"]
+    read = said(browser_of(town.leader).get(april))
+    assert "1,234" in read and f"{one.pk}-planned" not in read
+
+
+@pytest.mark.parametrize("period", ["2018-M06", "2018-Q1", "0001-M01", "五月"])
+def test_a_period_that_is_ahead_or_of_another_kind_is_refused(town, street, period):
+    projects(town, "甲园")
+    assert street.get(at("periods", CODE, "progress"), {"period": period}).status_code in (400, 422)
+
+
+def test_only_changed_cells_are_written_so_that_a_colleagues_values_stay(town, street):
+    one, other, _empty = projects(town, "甲园", "乙园", "丙园")
+    for each in (one, other):
+        log_row(each, MAY, planned=10, actual=1)
+    shown = read_inputs(said(street.get(at("periods", CODE, "progress"))))
+    for each in (one, other):
+        log_row(each, MAY, planned=20, actual=1)
+    assert street.post(at("period_filling", CODE, "progress"), shown | {f"{one.pk}-actual": "1.5万"}).status_code == 303
+    assert month() == {"甲园": ["20", "15000"], "乙园": ["20", "1"]}
+    assert LogRow.objects.count() == 5
+
+
+def test_nothing_is_saved_while_a_cell_is_wrong_and_each_fault_stands_beside_its_cell(town, street):
+    one, other, third = projects(town, "甲园", "乙园", "丙园")
+    cells = {
+        f"{one.pk}-planned": "1",
+        f"{one.pk}-actual": "1",
+        f"{other.pk}-planned": "许多",
+        f"{third.pk}-planned": "3",
+    }
+    page = said(fill(street, cells), 422)
+    marked = re.findall(r'name="([^"]+)"[^>]*aria-invalid', page)
+    assert (marked, month()) == ([f"{other.pk}-planned", f"{other.pk}-actual", f"{third.pk}-actual"], {})
+    mended = read_inputs(page) | dict.fromkeys(marked, "2")
+    assert street.post(at("period_filling", CODE, "progress"), mended).status_code == 303
+    assert month() == {"甲园": ["1", "1"], "乙园": ["2", "2"], "丙园": ["3", "2"]}
+
+
+def test_pasted_rows_find_their_entries_by_name_or_number_in_any_order_and_on_any_page(town, street, monkeypatch):
+    monkeypatch.setattr(period_table, "PAGE", 2)
+    *_others, last = projects(town, "甲园", "乙园", "丙园（二期）")
+    log_row(last, APRIL, planned=7, actual=7)
+    page = said(street.get(at("periods", CODE, "progress")))
+    following = unescape(re.findall(r'rel="next" href="([^"]+)"', page)[0])
+    assert "丙园" not in page and "丙园" in said(street.get(at("periods", CODE, "progress") + following))
+    lines = "序号\t项目\t完成投资（万元）\t计划投资（万元）\r\n"
+    lines += "1\t丙园(二期)\t3\t\r\n2\t 甲 园\t1\t2\r\n3\t2018-0002\t0\t4\r\n\t合计\t4\t6"
+    assert fill(street, {"pasted": lines}, query="?period=2018-M04").status_code == 303
+    assert month(APRIL) == {"甲园": ["20000", "10000"], "乙园": ["40000", "0"], "丙园（二期）": ["7", "30000"]}
+
+
+def test_pasted_rows_that_find_no_single_entry_stay_in_the_box_and_the_others_in_their_cells(town, street):
+    projects(town, "甲园", "乙园", "丙园")
+    entry(register(), town.unit, name="丙园", tier="district", investment=1)
+    officer = browser_of(town.district_officer)
+    page = said(fill(officer, {"pasted": "甲园\t1\t2\n丁园\t1\t1\n丙园\t1\t1\n甲园\t3\t3\n乙园\t1\t1\t1"}), 422)
+    sent = read_inputs(page)
+    assert ([line[:2] for line in sent["pasted"].splitlines()], month()) == (["丁园", "丙园", "甲园", "乙园"], {})
+    assert page.count('class="tz-wrong"') == 4
+    assert officer.post(at("period_filling", CODE, "progress"), sent | {"pasted": ""}).status_code == 303
+    assert month() == {"甲园": ["1", "2"]}
+
+
+def test_entries_out_of_reach_are_neither_shown_nor_filled(town, street):
+    foreign = entry(register(), town.unit, name="校园", tier="district", investment=1)
+    assert "校园" not in said(street.get(at("periods", CODE, "progress")))
+    typed = {"row": foreign.pk, f"{foreign.pk}-planned": "1", f"{foreign.pk}-actual": "1"}
+    assert [fill(street, sent).status_code for sent in (typed, {"pasted": "校园\t1\t1"})] == [422, 422]
+    assert month() == {}
+
+
+def test_cells_of_other_people_and_rows_that_wait_are_locked(town, street):
+    made = entry(register("grants", text=TEXT), town.street, name="夜校", granted=1000)
+    assert "“计划”由" in said(fill(street, {"pasted": "夜校\t7\t6"}, code="grants"), 422).split("tz-wrong")[1]
+    assert fill(street, {"pasted": "夜校\t\t6"}, code="grants").status_code == 303
+    assert month() == {"夜校": [None, "6"]}
+    assert fill(street, {f"{made.pk}-amount": "5"}, code="grants", log="allowances").status_code == 303
+    assert f"{made.pk}-amount" not in read_inputs(said(street.get(at("periods", "grants", "allowances"))))
+    assert fill(street, {"pasted": "夜校\t6"}, code="grants", log="allowances").status_code == 422
+    assert LogRow.objects.waiting().get().values == {"amount": "5"}
+
+
+def test_the_queries_do_not_grow_with_the_entries(town, street):
+    def count(names: list[str]) -> tuple[int, int]:
+        for made in projects(town, *names):
+            log_row(made, MAY)
+        with CaptureQueriesContext(connection) as reading:
+            street.get(at("periods", CODE, "progress"))
+        read = len(reading)
+        with CaptureQueriesContext(connection) as writing:
+            pasted = "\n".join(f"{name}\t1\t1" for name in names)
+            assert street.post(at("period_filling", CODE, "progress"), {"pasted": pasted}).status_code == 303
+        return read, len(writing)
+
+    street.get(at("registers"))
+    few = count(["甲园"])
+    assert few == count([f"第{number}园" for number in range(6)])
+    assert few[0] <= 15
