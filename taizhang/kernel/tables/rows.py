@@ -49,7 +49,7 @@ class StatedTotal:
 class RowReader:
     """Reads the rows of one table in their order; afterwards it knows which rows it left out."""
 
-    def __init__(self, sheet: Sheet, head: Head, items: Mapping[str, Item], end: int) -> None:
+    def __init__(self, sheet: Sheet, head: Head, items: Mapping[str, Item], end: int, above: Sequence[str]) -> None:
         self._sheet, self._head, self._end = sheet, head, end
         self._titles = [plain_heading(title) for title in head.titles]
         self._columns = [(key, places) for key, places in head.columns.items() if key != "faults"]
@@ -59,8 +59,7 @@ class RowReader:
         self._unsaid = frozenset(word[:1] for word in (*self._nothing, *self._ditto))
         self._before: dict[str, Any] = {}
         self._closed = False  # by a note or a signature; lines that follow belong to it
-        lines = (cell for row in sheet.rows[: head.first] for cell in row if isinstance(cell, str))
-        self._above = {plain_title(line) for line in lines if is_title(line) or find_unit_above([line])}
+        self._above = {plain_title(line) for line in above if is_title(line) or find_unit_above([line])}
         self._merged: dict[tuple[int, int], bool] = {}  # cells that repeat the one above: by row and column from 0
         self._sections = Sections(sheet, head, end)
         self.left_out: list[int] = []

@@ -5,7 +5,7 @@ from __future__ import annotations
 from bisect import bisect_left
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
-from itertools import islice
+from itertools import islice, pairwise
 from typing import Any
 
 from taizhang.kernel.errors import Refused, _
@@ -23,13 +23,12 @@ from taizhang.kernel.tables.heads import (
 )
 from taizhang.kernel.tables.lines import is_title, names_organization, plain_title
 from taizhang.kernel.tables.rows import Entry, RowReader, StatedTotal
-from taizhang.kernel.tables.sections import WIDE
 from taizhang.kernel.tables.sum_rows import SumRowFinder
 from taizhang.kernel.tables.totals import Total, compare_totals
 from taizhang.kernel.tables.units import find_unit_above
 from taizhang.kernel.tables.vocabulary import Headings, Item, plain_heading, plain_word, row_words
 
-MOST_REMARKS = 50  # rows
+MOST_REMARKS, TITLE_ROWS = 50, 6  # rows
 UNIT_LABELS = ("单位", "金额单位", "（单位", "(单位")
 
 
@@ -45,6 +44,7 @@ class Table:
     sections: dict[int, str] = field(default_factory=dict)  # rows that only name an organisation or group, cleaned
     hidden: list[int] = field(default_factory=list)  # rows that a filter hides; they are not read
     unread: tuple[str, ...] = ()  # headings that mean nothing here, with cells below them
+    unit: str = ""  # of money, as the lines around it name it
     units: dict[str, str] = field(default_factory=dict)  # by item: 万元, 元, %, or nothing
     totals: list[Total] = field(default_factory=list)  # that the sheet states, beside what was read
     shared: list[int] = field(default_factory=list)  # rows of which a number is merged with the one above
@@ -58,9 +58,8 @@ def find_tables(sheets: Iterable[Sheet], columns: Sequence[Item], needed: Needed
     `entry` names the items of which a row holds at least one: without them it is no entry.
     """
     headings = Headings(columns)
-    return [
-        table for sheet in sheets if not _is_passed_over(sheet) for table in _read_sheet(sheet, headings, needed, entry)
-    ]
+    read = (sheet for sheet in sheets if not _is_passed_over(sheet))
+    return _pass_on_units([table for sheet in read for table in _read_sheet(sheet, headings, needed, entry)])
 
 
 def outline_tables(sheets: Iterable[Sheet]) -> list[Table]:
@@ -75,6 +74,15 @@ def outline_tables(sheets: Iterable[Sheet]) -> list[Table]:
                 same = part if part.columns == head.columns else replace(part, columns=columns)
                 tables.append(_read_table(sheet, same, Headings(()), (), range(start, end)))
             start, head = end, find_head_by_shape(sheet, end) if end < len(sheet.rows) else None
+    return _pass_on_units(tables)
+
+
+def _pass_on_units(tables: list[Table]) -> list[Table]:
+    """Let the unit of a table hold for those below it on its sheet, until one names another."""
+    for before, table in pairwise(tables):
+        if table.sheet is before.sheet and not table.unit:
+            table.unit = before.unit
+            table.units = {key: unit or before.unit for key, unit in table.units.items()}
     return tables
 
 
@@ -112,7 +120,7 @@ def find_end(sheet: Sheet, head: Head) -> int:
 
 def _find_own_title(sheet: Sheet, number: int, head: Head) -> int | None:
     """Return the first row above repeated headings that has another title or unit than the page before."""
-    before = _list_lines(sheet, range(head.first))
+    before = _list_lines(sheet, range(max(head.first - TITLE_ROWS, 0), head.first))
     titles, unit = set(map(plain_title, before)), find_unit_above(before)
     for row in range(_find_title(sheet, number, head.last), number):
         (line,) = _list_lines(sheet, range(row, row + 1)) or [""]
@@ -189,9 +197,9 @@ def _read_table(sheet: Sheet, head: Head, headings: Headings, entry: Sequence[st
     head = choose_columns(sheet, head, headings.items, frozenset(entry), end)
     lines = _list_lines(sheet, range(rows.start, head.first))
     table = Table(sheet, head, tuple(dict.fromkeys(line for line in lines if line and not headings.find(line))))
-    reader = RowReader(sheet, head, headings.items, end)
+    reader = RowReader(sheet, head, headings.items, end, lines)
     _read_entries(table, reader, headings, entry)
-    unit = _find_unit(table, lines, reader.left_out)
+    unit = table.unit = _find_unit(table, lines, reader.left_out)
     table.units = {key: head.unit(places[0]) or unit for key, places in head.columns.items()}
     read = {column for places in (*head.columns.values(), *shown.values()) for column in places}
     others = [column for column, title in enumerate(head.titles) if title and column not in read]
@@ -207,7 +215,7 @@ def _read_entries(table: Table, reader: RowReader, headings: Headings, needed: S
     summed = any(key not in headings.items or headings.items[key].summed for key in table.head.columns)
     found = SumRowFinder(entries, reader.numbering, {total.before for total in stated}).find() if summed else []
     places = [row.place for row in found if row.sure]
-    for row in sorted((row for row in found if row.organization), key=lambda row: len(row.span)):
+    for row in sorted((row for row in found if row.organization and row.sure), key=lambda row: len(row.span)):
         for each in entries[row.span.start : row.span.stop]:
             each.section, each.sections = each.section or row.organization, (row.organization, *each.sections)
     sums = [StatedTotal(entries[place].number, entries[place].cells, place) for place in places]
@@ -221,16 +229,10 @@ def _read_entries(table: Table, reader: RowReader, headings: Headings, needed: S
 
 
 def _find_unit(table: Table, lines: Sequence[str], remarks: Iterable[int]) -> str:
-    """Return the unit of a table: above it, beside its headings, in a note, or above the tables before it."""
-    sheet = table.sheet
+    """Return the unit of a table: above it, beside its headings, in the name of its sheet or in a note."""
     beside = [title for title in table.head.titles if title.startswith(UNIT_LABELS)]
-    earlier = (row for row in sheet.rows[: table.head.first] if len(list(islice(filled(row), WIDE))) < WIDE)
-    before = [cell for row in earlier for cell in row if isinstance(cell, str) and "单位" in cell]
-    return (
-        find_unit_above([*lines, *beside])
-        or find_unit_above([sheet.name, *_list_remarks(sheet, remarks)])
-        or find_unit_above(reversed(before))
-    )
+    noted = [table.sheet.name, *_list_remarks(table.sheet, remarks)]
+    return find_unit_above([*lines, *beside]) or find_unit_above(noted)
 
 
 def _has_cells(table: Table, column: int) -> bool:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from bisect import bisect_left
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from taizhang.kernel.tables.cells import Percent
@@ -15,6 +16,8 @@ from taizhang.kernel.tables.totals import TOLERANCE, Sums, read_summand
 from taizhang.kernel.tables.vocabulary import row_words
 
 WHOLE = re.compile(r"\s*(?:全\s*(?:区|县|市|镇|乡|村|街道|社区|部|年|体|局|单位)\w{0,3}|总\s*\w{1,3}|[Σ∑])\s*[:：]?\s*")
+RANKS = (("村", "社区"), ("街道", "镇", "乡", "办事处", "管委会", "党工委"))
+NO_PLACE = len(RANKS) + 1
 LEVELS = 3  # of sums within sums: communities, streets, the district
 FEWEST, ENOUGH = 2, 3  # rows that a sum stands for: where something else speaks for it, and where nothing does
 
@@ -35,6 +38,7 @@ class _Candidate:
 
     place: int
     name: str
+    rank: int
     numbers: Mapping[str, Decimal]
     hinted: bool  # by its name, or as it lacks a name or a running number
     sparse: bool
@@ -59,7 +63,7 @@ class SumRowFinder:
         for _level in range(LEVELS):
             sure = {place for place, row in found.items() if row.sure}
             left = [candidate for candidate in left if candidate.place not in sure]
-            new = {row.place: row for row in self._compare(left, sure)}
+            new = {row.place: row for row in _confirm(self._compare(left, sure), left)}
             found |= new
             if not any(row.sure for row in new.values()):
                 break
@@ -71,51 +75,80 @@ class SumRowFinder:
     def _read(self, place: int) -> _Candidate | None:
         entry = self._entries[place]
         cells = {key: cell for key, cell in entry.cells.items() if key not in self._numbering}
-        first = next((cell for cell in cells.values() if isinstance(cell, str)), "")
-        hinted = bool(WHOLE.fullmatch(first)) or clean_section(first).endswith(self._endings)
+        name = _find_name(entry)
+        hinted = bool(WHOLE.fullmatch(name)) or name.endswith(self._endings)
         sparse = len(entry.cells) < self._usual and not self._has_number(entry)
         if not (hinted or sparse or place in (0, len(self._entries) - 1)):
             return None
-        numbers, texts = {}, list[str]()
+        numbers, texts = {}, 0
         for key, cell in cells.items():
             if (number := read_summand(cell)) is None and not isinstance(cell, Percent):
-                texts.append(str(cell))
+                texts += 1
             elif number:
                 numbers[key] = number
-            if len(texts) > 1:
+            if texts > 1:
                 return None
         hinted = hinted or not texts or (self._numbered and sparse)
-        return _Candidate(place, "".join(texts), numbers, hinted, sparse) if numbers else None
+        return _Candidate(place, name, _rank(name), numbers, hinted, sparse) if numbers else None
 
     def _compare(self, candidates: Sequence[_Candidate], sure: Collection[int]) -> Iterator[SumRow]:
         """Yield those that sum up the rows to the next break above or below them, or all on one side."""
         sums = Sums(self._entries, {key for each in candidates for key in each.numbers}, without=sure)
-        breaks = sorted(self._breaks | {each.place + side for each in candidates if each.hinted for side in (0, 1)})
+        breaks = {rank: self._list_breaks(candidates, rank) for rank in {each.rank for each in candidates}}
         last, end = 0, len(self._entries)
         for candidate in candidates:
-            place = candidate.place
-            above = breaks[max(bisect_left(breaks, place) - 1, 0)]
-            below = breaks[min(bisect_left(breaks, place + 2), len(breaks) - 1)]
+            place, own = candidate.place, breaks[candidate.rank]
+            above, below = own[max(bisect_left(own, place) - 1, 0)], own[min(bisect_left(own, place + 2), len(own) - 1)]
             spans = (range(above, place), range(place + 1, below), range(last, place), range(place + 1, end))
             rows = (self._judge(candidate, span) for span in spans if _adds_up(candidate, sums, span))
             if row := next(filter(None, rows), None):
-                last = place + 1 if row.sure else last
+                last = place + 1 if row.sure or row.organization else last
                 yield row
+
+    def _list_breaks(self, candidates: Sequence[_Candidate], rank: int) -> list[int]:
+        """Return where the rows of a sum may begin and end: those of a street go on across its communities."""
+        places = (each.place for each in candidates if each.hinted and each.rank >= rank)
+        return sorted(self._breaks | {place + side for place in places for side in (0, 1)})
 
     def _judge(self, candidate: _Candidate, span: range) -> SumRow | None:
         """Return what a row is that equals the sum of others; None where that says nothing."""
-        name, rows = clean_section(candidate.name), self._entries[span.start : span.stop]
-        if kind := find_kind(name):
-            alike = any(find_kind(cell) == kind for row in rows for cell in row.cells.values() if isinstance(cell, str))
-            if not alike:
-                return SumRow(candidate.place, span, name, sure=True)
-        elif candidate.hinted and len(span) >= FEWEST:
+        rows = self._entries[span.start : span.stop]
+        apart = _vary_apart(candidate.numbers, rows)
+        if candidate.rank < NO_PLACE:
+            if any(candidate.rank <= _rank(_find_name(row)) < NO_PLACE for row in rows):
+                return None
+            return SumRow(candidate.place, span, candidate.name, apart or (candidate.sparse and len(span) >= FEWEST))
+        if candidate.hinted and len(span) >= FEWEST:
             return SumRow(candidate.place, span, "", sure=True)
         if len(span) < (FEWEST if candidate.sparse and len(candidate.numbers) > 1 else ENOUGH):
             return None
-        sure = _vary_apart(candidate.numbers, rows)
         is_plain_entry = self._has_number(self._entries[candidate.place])
-        return SumRow(candidate.place, span, "", sure) if sure or not is_plain_entry else None
+        return SumRow(candidate.place, span, "", apart) if apart or not is_plain_entry else None
+
+
+def _confirm(found: Iterable[SumRow], candidates: Sequence[_Candidate]) -> Iterator[SumRow]:
+    """Yield the sums; those of places prove each other where all streets have one, else one row alone is chance."""
+    rows = list(found)
+    named = Counter(each.rank for each in candidates)
+    summing = Counter(_rank(row.organization) for row in rows if row.organization)
+    for row in rows:
+        rank = _rank(row.organization)
+        if row.organization and summing[rank] == named[rank] > 1:
+            yield replace(row, sure=True)
+        elif len(row.span) >= FEWEST:
+            yield row
+
+
+def _find_name(entry: Entry) -> str:
+    return clean_section(
+        next((cell for cell in entry.cells.values() if isinstance(cell, str) and not cell.isdecimal()), "")
+    )
+
+
+def _rank(name: str) -> int:
+    """Return how high a place stands by its name: 0 for a branch, 1 for a village, 2 for a street."""
+    kind = find_kind(name)
+    return next((rank for rank, kinds in enumerate(RANKS, start=1) if kind in kinds), 0) if kind else NO_PLACE
 
 
 def _adds_up(candidate: _Candidate, sums: Sums, span: range) -> bool:

@@ -37,6 +37,12 @@ def test_sums_under_the_names_of_streets_say_whose_the_rows_are():
     assert [total.agrees for total in table.totals] == [True] * 3
 
 
+def test_the_sum_of_a_street_stands_for_its_communities():
+    rows = [["淮河路街道", 30], ["淮河社区", 10], ["东岗村", 20], ["铭功路街道", 20], ["西彩社区", 20]]
+    (table,) = tables(HEADS, *rows)
+    assert (names(table), table.left_out) == (["淮河社区", "东岗村", "西彩社区"], [2, 5])
+
+
 def test_a_total_may_have_a_running_number():
     rows = [[1, "甲院", 100, 1], [2, "乙院", 200, 2], [3, "丙院", 50, 3], [4, "二七", 350, 6]]
     (table,) = outline_tables([Sheet("", [["序号", "楼院", "预算", "户数"], *rows])])
@@ -47,6 +53,9 @@ def test_a_total_may_have_a_running_number():
     ("rows", "doubtful"),
     [
         ([["甲院", 100], ["乙院", 100], ["丙院", 200]], []),
+        ([["东岗村", 100], ["汇金社区", 100], ["西岗村", 100], ["祥和社区", 100]], []),
+        ([["甲院", 100], ["幸福村", 100], ["乙院", 7]], []),
+        ([["甲院", 100], ["乙院", 100], ["幸福村", 200]], [4]),
         ([["淮河社区", 100], ["汇金社区", 100], ["祥和社区", 200]], []),
         ([["甲院", 100], ["乙院", 100], ["丙院", 100], ["丁院", 300]], [5]),
         ([["甲院", 400, 1], ["乙院", 400, 1], ["丙院", 400, 1], ["丁院", 1200, 3]], [5]),

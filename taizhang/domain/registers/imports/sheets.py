@@ -66,4 +66,9 @@ def _leave_out(
     keys = {name: {key for _office, key in entries} for name, entries in passed_over.items() if entries}
     text = gettext("%(count)s rows of the sheet “%(name)s” are not read, as another sheet counts.")
     reading.notes += tuple(text % {"count": len(passed_over[name]), "name": name} for name in keys)
-    return [matter for matter in matters if matter.identity[1] not in keys.get(matter.row.table.sheet.name, ())]
+
+    def is_repeated(matter: Matter) -> bool:
+        sheet, names_nobody = matter.row.table.sheet.name, matter.place.organization.code == reading.default
+        return matter.identity[1] in keys.get(sheet, ()) and (names_nobody or matter.identity in passed_over[sheet])
+
+    return [matter for matter in matters if not is_repeated(matter)]
