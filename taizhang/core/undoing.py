@@ -1,7 +1,7 @@
 """Take back what an act did to its rows, as long as nothing was built on them."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, cast
 
@@ -89,6 +89,18 @@ def undo_changes(changes: Changes, since: int) -> None:
         raise _built_on_error([]) from error
 
 
+def refuse_later_acts(act: AuditEntry, verbs: Collection[str]) -> None:
+    """Refuse to undo an act after which one of these was done with something that it was about."""
+    subjects = AuditSubject.objects.filter(entry=act.number).values("subject_id")
+    later = AuditEntry.objects.filter(number__gt=act.number, verb__in=verbs, subject_id__in=subjects)
+    if named := [_name_act(each) for each in later[:MOST_NAMED]]:
+        raise _built_on_error(named)
+
+
+def _name_act(act: AuditEntry) -> str:
+    return f"{act.subject_label or act.actor_name}（{act.actor_name}，{act.at:%Y-%m-%d}）"
+
+
 def _select(keys: Iterable[str]) -> RawSQL:
     """Return identifiers as one parameter, however many there are."""
     return RawSQL("SELECT unnest(%s::uuid[])", [list(keys)])
@@ -120,7 +132,7 @@ def _name_rows(keys: set[str], since: int, *, acts_only: bool = False) -> list[s
     many = AuditSubject.objects.filter(subject_id__in=_select(keys), entry__gt=since).values("entry")
     later = AuditEntry.objects.filter(number__gt=since).exclude(verb__in=HARMLESS_VERBS)
     acts = later.filter(models.Q(subject_id__in=_select(keys)) | models.Q(number__in=many))[:MOST_NAMED]
-    names = [f"{each.subject_label or each.actor_name}（{each.actor_name}，{each.at:%Y-%m-%d}）" for each in acts]
+    names = [_name_act(each) for each in acts]
     return names or ([] if acts_only else [str(len(keys))])
 
 

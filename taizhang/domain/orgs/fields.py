@@ -9,6 +9,7 @@ from django.db import models
 
 from taizhang.domain.orgs.models.person import Person, Sex
 from taizhang.domain.orgs.secrets import blind_index, seal
+from taizhang.kernel.periods import add_years
 from taizhang.kernel.errors import Refused, Word, _
 from taizhang.kernel.identity import IdNumber, check_phone, mask_phone
 
@@ -58,7 +59,21 @@ EARLIEST = date(1900, 1, 1)
 LONGEST_PLAN = timedelta(days=366)  # how far ahead a change may be planned
 LONGEST_TERM = timedelta(days=10 * 366)  # two terms of a committee
 LONGEST_REASON = 200
+LEAST_AGE = 18  # years, of a member (the Party's constitution, article 1)
 ONE_DAY = timedelta(days=1)
+
+
+def require_of_age(name: str, born_on: date | None, on: date) -> None:
+    """Refuse somebody who is too young to be a member on a day."""
+    if born_on is not None and on < add_years(born_on, LEAST_AGE):
+        raise Refused(
+            _("{name} is not yet {age} years old on {day}, and cannot be a member."),
+            _("Check the date of birth."),
+            code="orgs.under-age",
+            name=name,
+            age=LEAST_AGE,
+            day=on,
+        )
 
 
 def require_past(day: date | None, today: date) -> None:

@@ -5,26 +5,12 @@ from datetime import date
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.actions.people import check_accepts_members, check_person
-from taizhang.domain.orgs.fields import ONE_DAY, require_past, require_reason
+from taizhang.domain.orgs.fields import ONE_DAY, require_of_age, require_past, require_reason
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.periods import add_years
 
-LEAST_AGE = 18  # years (the Party's constitution, article 1)
-
-
-def require_of_age(name: str, born_on: date | None, on: date) -> None:
-    """Refuse somebody who is too young to be a member on a day."""
-    if born_on is not None and on < add_years(born_on, LEAST_AGE):
-        raise Refused(
-            _("{name} is not yet {age} years old on {day}, and cannot be a member."),
-            _("Check the date of birth."),
-            code="orgs.under-age",
-            name=name,
-            age=LEAST_AGE,
-            day=on,
-        )
 
 
 @action

@@ -14,6 +14,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
 from taizhang.domain.orgs import secrets
+from taizhang.domain.orgs.fields import require_of_age
 from taizhang.domain.orgs.fields import (
     field_label,
     require_past,
@@ -94,6 +95,7 @@ def check_person(person: Person, today: date) -> None:
     for name in MONTH_FIELDS:
         _normalize_month(person, name)
     _check_day_order(person)
+    require_of_age(person.name, person.born_on, today)
     person.search = search_text(person.name, surname=True)[:240]
     person.sort_key = sort_key(person.name)
 

@@ -213,7 +213,7 @@ def _read_rows(
         within = entry.sections[: entry.sections.index(entry.section)] if entry.section else ()
         row = RosterRow(entry.number, {}, table, sheet, entry.section, (*within, *around), within)
         wrong = _read_cells(row, entry, readers)
-        for key, contradiction in check_row(row.said):
+        for key, contradiction in check_row(row.said, reader.today):
             wrong.setdefault(key, contradiction)
         row.said.pop("born_on", None)  # the identity number says it
         for key, fault in wrong.items():

@@ -6,6 +6,7 @@ from datetime import date
 from itertools import pairwise
 from typing import TYPE_CHECKING, Any
 
+from taizhang.domain.orgs.fields import require_of_age
 from taizhang.domain.orgs.models.person import Sex, Standing
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.values import KnownDay
@@ -39,7 +40,7 @@ def is_birthday(meanings: Iterable[KnownDay], born_on: date) -> bool:
     return any(each.day in (born_on, born_on.replace(day=1)) for each in meanings)
 
 
-def check_row(said: Mapping[str, Any]) -> Iterator[tuple[str, Refused]]:
+def check_row(said: Mapping[str, Any], today: date) -> Iterator[tuple[str, Refused]]:
     """Yield the items of a row that are missing or contradict others, each with its refusal."""
     yield from _check_missing(said)
     if "id_number" in said:
@@ -54,6 +55,10 @@ def check_row(said: Mapping[str, Any]) -> Iterator[tuple[str, Refused]]:
             ),
         )
     born_on = said["id_number"].born_on if "id_number" in said else None
+    try:
+        require_of_age(said.get("name", ""), born_on, today)
+    except Refused as refused:
+        yield "id_number", refused
     yield from check_day_order({**said, "born_on": born_on})
     yield from _check_whereabouts(said)
 

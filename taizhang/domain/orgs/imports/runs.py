@@ -65,6 +65,7 @@ class ImportKind:
     write: Callable[[Any, Actor, Step], ImportSummary]
     tables: Callable[[Path, Answers], Iterable[tuple[str, Table]]] | None = None
     show: Callable[[Any], list[PreviewTable]] | None = None
+    built_on_by: tuple[str, ...] = ()  # verbs of acts that rest on what it wrote, and so end its undoing
 
 
 def _district_kind(key: str, about: str) -> ImportKind:

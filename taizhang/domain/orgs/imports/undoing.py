@@ -6,7 +6,8 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import find_retention_rule
-from taizhang.core.undoing import undo_changes
+from taizhang.core.undoing import refuse_later_acts, undo_changes
+from taizhang.domain.orgs.imports.runs import IMPORT_KINDS
 from taizhang.domain.orgs.models import ImportRun, ImportUndo
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.errors import Refused, _
@@ -32,6 +33,7 @@ def undo_import(*, run: ImportRun, by: Actor) -> ImportRun:
         )
     kept = ImportUndo.objects.get(run=run)
     applied = AuditEntry.objects.about(run.pk).filter(verb="imports.apply").latest("number")
+    refuse_later_acts(applied, IMPORT_KINDS[run.kind].built_on_by)
     undo_changes(kept.changes, applied.number)
     kept.delete()
     run.state = ImportState.UNDONE

@@ -6,10 +6,10 @@ from uuid import UUID, uuid5
 from django.db.models import Q
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.actions.admissions import admit_person, require_of_age, undo_membership_change
+from taizhang.domain.orgs.actions.admissions import admit_person, undo_membership_change
 from taizhang.domain.orgs.actions.memberships import confirm_member, end_membership, transfer_member
 from taizhang.domain.orgs.actions.people import PersonEntry, check_accepts_members, register_person
-from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.fields import ONE_DAY, require_of_age
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.closures import find_receiver

@@ -24,6 +24,8 @@ from taizhang.domain.registers.refusals import EntriesRefused
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.sheets import Table
 
+BUILT_ON_BY = ("registers.step", "registers.confirm", "registers.log-confirm")
+
 
 def write_entries(plan: EntryPlan, by: Actor, step: Step) -> ImportSummary:
     """Add and change the entries, and remember which the file has; what is refused becomes a fault of its row."""
@@ -84,4 +86,4 @@ def list_sent_tables(path: Path, answers: Answers) -> Iterable[tuple[str, Table]
     return {table.sheet.name: table for table in reversed(tables)}.items()
 
 
-KIND = ImportKind("register", read_entries, plan_entries, sample_entries, write_entries, list_sent_tables, show_entries)
+KIND = ImportKind("register", read_entries, plan_entries, sample_entries, write_entries, list_sent_tables, show_entries, BUILT_ON_BY)

@@ -11,7 +11,8 @@ from taizhang.domain.registers.actions.entries import remove_entry, restore_entr
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook
 from tests.factories.orgs import SEED
-from tests.factories.registers import register
+from tests.factories.registers import register, step_taken
+from taizhang.kernel.errors import Refused
 
 pytestmark = pytest.mark.django_db
 LIMITED = WELLS.replace("tested: {label: {zh: 试水}}", "tested: {label: {zh: 试水}, within: {after: begun, days: 30}}")
@@ -121,3 +122,11 @@ def test_nothing_is_owed_any_more_for_what_is_finished_or_removed(cast):
     assert owed() == 0
     restore_entry(entry=west, by=SEED)
     assert owed() == 1
+
+
+def test_an_import_is_not_undone_once_a_step_rests_on_its_values(cast):
+    take_in(workbook(HEADS, *MAY), cast.street)
+    run = take_in(workbook(HEADS, ["东井", 120, *MAY[0][2:]], *MAY[1:]), cast.street)
+    step_taken(Entry.objects.get(name="东井"), "tested")
+    with pytest.raises(Refused, match="later entries build on it: 东井"):
+        undo_import(run=run, by=SEED)

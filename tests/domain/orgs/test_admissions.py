@@ -1,0 +1,42 @@
+"""No door lets a child in, and a change of a membership is undone only while it is the last."""
+
+from datetime import date
+from types import SimpleNamespace
+
+import pytest
+
+from taizhang.domain.orgs.actions.admissions import undo_membership_change
+from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.orgs.actions.people import update_person
+from taizhang.domain.orgs.imports.row_checks import check_row
+from taizhang.domain.orgs.models import Membership
+from taizhang.kernel.errors import Refused
+from tests.factories.orgs import DAY, SEED, branch, person
+
+pytestmark = pytest.mark.django_db
+APRIL, MAY = date(2018, 4, 2), date(2018, 5, 2)
+
+
+def test_a_child_is_neither_registered_nor_made_of_a_member():
+    with pytest.raises(Refused, match="not yet 18"):
+        person(branch(), born_on=date(2005, 1, 1))
+    with pytest.raises(Refused, match="not yet 18"):
+        update_person(person=person(branch()), changes={"born_on": date(2005, 1, 1)}, because="更正", by=SEED)
+
+
+def test_a_roster_names_the_row_of_a_child():
+    number = SimpleNamespace(born_on=date(2005, 1, 1), sex=None)
+    faults = dict(check_row({"name": "刘新", "id_number": number}, DAY))
+    assert faults["id_number"].code == "orgs.under-age"
+
+
+def test_only_the_last_change_is_undone():
+    home, second, third = branch(), branch(), branch()
+    moving = person(home)
+    for to, on in ((second, APRIL), (third, MAY)):
+        transfer_member(person=moving, to=to, on=on, because="调动", by=SEED)
+    with pytest.raises(Refused, match="have changed again"):
+        undo_membership_change(person=moving, on=APRIL, because="填错", by=SEED)
+    for on in (MAY, APRIL):
+        undo_membership_change(person=moving, on=on, because="填错", by=SEED)
+    assert list(Membership.objects.filter(person=moving).values_list("organization", "ends_on")) == [(home.pk, None)]

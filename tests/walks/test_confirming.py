@@ -1,0 +1,161 @@
+"""What needs a second person, at a desk and on a phone: a centre's grade and payment, applicants, a transfer."""
+
+from datetime import date
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from taizhang.domain.access.models import Account
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.registers.models import Entry
+from tests.domain.registers import test_membership as joining
+from tests.domain.registers.offices import Offices
+from tests.factories.registers import entry, register, step_taken
+from tests.walks.test_registers import confirm, press
+from tests.web.district import enter
+
+pytestmark = pytest.mark.browser
+MAY = date(2018, 5, 18)
+
+
+def visit(screen: Page, live: str, found: Entry, account: Account | None = None, part: str = "") -> None:
+    if account:
+        enter(screen, live, account)
+    screen.goto(f"{live}/registers/entries/{found.pk}/{part}")
+
+
+def take(screen: Page, step: str, on: date = MAY, words: str = "") -> None:
+    """Take a step on the page of its entry, unfolding it if it may never come."""
+    form = screen.locator("form", has=screen.locator(f"button:text-is('{step}'), button :text-is('{step}')")).first
+    if not form.is_visible():
+        screen.locator("summary", has_text=step).first.click()
+    form.locator("[name=on]").fill(on.isoformat())
+    form.locator("[name=words]").fill(words)
+    with screen.expect_navigation():
+        form.get_by_role("button", name=step, exact=True).click()
+
+
+def test_a_centre_is_graded_paid_and_corrected(district, live, screen, photograph):
+    offices = Offices.of(district)
+    centre = entry(register("building-sites"), district.community, name="汇金党群服务中心", kind="community")
+    for step in ("planned", "built", "in_use"):
+        step_taken(centre, step, MAY)
+    visit(screen, live, centre, offices.street, "change/")
+    expect(screen.get_by_label("核定等次")).to_be_disabled()
+    screen.get_by_label("自评等次").select_option("A")
+    screen.get_by_label("街道考评等次").select_option("B")
+    screen.get_by_label("收款单位").fill("汇金社区")
+    press(screen, "保存")
+    take(screen, "自评")
+    take(screen, "街道考评")
+    confirm(screen, live, centre, offices.street_colleague, offices.district)
+    visit(screen, live, centre, part="change/")
+    screen.get_by_label("核定等次").select_option("B")
+    screen.get_by_label("审定造价（元）").fill("1,200,000")
+    press(screen, "保存")
+    take(screen, "区级复核定级")
+    confirm(screen, live, centre, offices.district_colleague, offices.street)
+    visit(screen, live, centre)
+    expect(screen.locator("main")).to_contain_text("720,000")
+    expect(screen.locator("summary", has_text="撤销")).to_have_count(0)
+    expect(screen.locator("[name=payments-amount]")).to_have_count(0)
+    visit(screen, live, centre, part="change/")
+    expect(screen.get_by_label("收款单位")).to_be_disabled()
+    photograph("centre-closed-for-the-street")
+    pay(screen, live, centre, offices)
+    correct(screen, live, centre, offices, photograph)
+
+
+def pay(screen: Page, live: str, centre: Entry, offices: Offices) -> None:
+    visit(screen, live, centre, offices.district)
+    screen.get_by_text("添加明细").last.click()
+    screen.locator("[name=payments-pasted]").fill("2018-05-17\t720000")
+    screen.locator("form", has=screen.locator("[name=payments-pasted]")).get_by_role("button").click()
+    take(screen, "奖补到位")
+    expect(screen.get_by_role("alert")).to_contain_text("奖补到位")  # nobody has confirmed the payment
+    enter(screen, live, offices.district_colleague)
+    screen.goto(f"{live}/registers/steps/")
+    screen.get_by_role("link", name=centre.name).click()
+    press(screen, "确认")
+    take(screen, "奖补到位")
+    assert Entry.objects.get().step == "subsidised"
+
+
+def correct(screen: Page, live: str, centre: Entry, offices: Offices, photograph) -> None:
+    visit(screen, live, centre, offices.district, "change/")
+    screen.get_by_label("核定等次").select_option("A")
+    press(screen, "保存")
+    expect(screen.get_by_role("button", name="确认", exact=True)).to_have_count(0)
+    visit(screen, live, centre, offices.district_colleague)
+    expect(screen.locator("main")).to_contain_text("核定等次: B → A")
+    photograph("centre-reopened")
+    press(screen, "确认")
+    expect(screen.get_by_role("button", name="奖补到位", exact=True)).to_be_visible()
+    expect(screen.locator("main")).to_contain_text("180,000")
+
+
+def applicant(district, name: str) -> Entry:
+    mentors = [district.secretary.person.name, district.member.person.name]
+    values = {"name": name, "born_on": "1995-03-04", "contacts": mentors, "sponsors": mentors}
+    return entry(register("joining-the-party"), district.first, **values)
+
+
+def test_an_applicant_is_a_full_member_three_years_later(district, live, screen, photograph, settings):
+    found = applicant(district, "刘新")
+    visit(screen, live, found, district.secretary)
+    photograph("applicant")
+    years = {"applied": MAY, "trained": date(2019, 6, 3), "confirmed": date(2021, 5, 18)}
+    for step in [each for each in found.register.definition.steps.values() if each.expected]:
+        settings.TODAY = on = years.get(step.code, settings.TODAY)
+        visit(screen, live, found)
+        take(screen, step.label.zh, on, "存支部档案")
+        if step.review:
+            confirm(screen, live, found, district.street_officer, district.secretary)
+    assert Membership.objects.get(person__name="刘新", ends_on=None).standing == Standing.FORMAL
+
+
+def test_one_applicant_is_refused_and_the_probation_of_another_is_extended(
+    district, live, screen, photograph, settings
+):
+    refused, extended = applicant(district, "刘新"), joining.admit(applicant(district, "何平"))
+    joining.take_all(extended, "asked", date(2019, 7, 1))
+    settings.TODAY = today = date(2020, 8, 3)
+    visit(screen, live, refused, district.secretary)
+    take(screen, "递交入党申请书")
+    expect(screen.get_by_role("alert")).to_contain_text("须有材料")
+    take(screen, "递交入党申请书", words="存支部档案")
+    take(screen, "不予接收", today, "支部大会决议第3号")
+    expect(screen.locator("main")).to_contain_text("补录")
+    visit(screen, live, extended, part="change/")
+    screen.get_by_label("延长预备期（月）").fill("6")
+    press(screen, "保存")
+    take(screen, "延长预备期", date(2020, 6, 22), "支部大会决议第2号")
+    visit(screen, live, extended, district.street_officer)
+    expect(screen.locator("main")).to_contain_text("请留意这些日期")
+    photograph("applicant-extended")
+    press(screen, "确认")
+    visit(screen, live, extended, district.secretary)
+    take(screen, "支部大会讨论转正", today, "支部大会决议第4号")
+    expect(screen.get_by_role("alert")).to_contain_text("2020年12月20日")
+    assert Entry.objects.get(pk=refused.pk).step == "refused"
+
+
+def test_a_transfer_is_refused_by_the_other_side(district, live, screen, photograph):
+    values = {"name": "转1号", "member": str(district.member.person_id), "to": "汇金二支部", "branch": "HJ2"}
+    letter = entry(register("transfers"), district.first, **values)
+    visit(screen, live, letter, district.secretary)
+    take(screen, "开具介绍信")
+    take(screen, "收到回执")
+    enter(screen, live, district.other_secretary)
+    screen.goto(f"{live}/registers/")
+    screen.get_by_role("link", name="转入党员").click()
+    expect(screen.locator("main")).to_contain_text("王师傅")
+    photograph("arrivals")
+    screen.locator("summary", has_text="不接收").click()
+    screen.get_by_label("理由").fill("本人不在本社区居住")
+    press(screen, "不接收")
+    expect(screen.locator("main")).to_contain_text("没有等待接收的党员")
+    visit(screen, live, letter, district.secretary)
+    expect(screen.locator("main")).to_contain_text("本人不在本社区居住")
+    assert Membership.objects.get(person=district.member.person).organization == district.first
