@@ -9,9 +9,9 @@ from django.db import models
 
 from taizhang.domain.orgs.models.person import Person, Sex
 from taizhang.domain.orgs.secrets import blind_index, seal
-from taizhang.kernel.periods import add_years
 from taizhang.kernel.errors import Refused, Word, _
 from taizhang.kernel.identity import IdNumber, check_phone, mask_phone
+from taizhang.kernel.periods import add_years
 
 FIELD_LABELS: Mapping[str, str] = {
     "name": _("Name"),

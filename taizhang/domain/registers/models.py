@@ -22,7 +22,7 @@ from taizhang.domain.registers.definitions import RegisterDefinition
 
 @lru_cache(maxsize=100)
 def _parse(text: str, name: str) -> RegisterDefinition:
-    return parse_definition(text.encode(), name)
+    return parse_definition(text.encode(), name, stored=True)
 
 
 class RegisterQuerySet(models.QuerySet[Any]):

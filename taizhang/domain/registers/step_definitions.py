@@ -98,8 +98,3 @@ class StepDefinition:
     def intervals(self) -> list[Interval]:
         """All its times."""
         return [each for each in (self.within, self.earliest, self.latest) if each]
-
-    @property
-    def is_plain(self) -> bool:
-        """Whether it stands in the order, and its deadline is months and days after another step."""
-        return not (self.between or self.due or (self.within and (self.within.working_days or self.within.extended_by)))

@@ -25,7 +25,7 @@ def test_a_child_is_neither_registered_nor_made_of_a_member():
 
 
 def test_a_roster_names_the_row_of_a_child():
-    number = SimpleNamespace(born_on=date(2005, 1, 1), sex=None)
+    number = SimpleNamespace(born_on=date(2005, 1, 1), sex=1)
     faults = dict(check_row({"name": "刘新", "id_number": number}, DAY))
     assert faults["id_number"].code == "orgs.under-age"
 

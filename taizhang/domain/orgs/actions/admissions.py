@@ -9,8 +9,6 @@ from taizhang.domain.orgs.fields import ONE_DAY, require_of_age, require_past, r
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.kernel.errors import Refused, _
-from taizhang.kernel.periods import add_years
-
 
 
 @action

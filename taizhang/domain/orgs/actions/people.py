@@ -14,9 +14,9 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
 from taizhang.domain.orgs import secrets
-from taizhang.domain.orgs.fields import require_of_age
 from taizhang.domain.orgs.fields import (
     field_label,
+    require_of_age,
     require_past,
     require_reason,
     set_address,

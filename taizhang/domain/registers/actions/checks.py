@@ -5,6 +5,7 @@ from collections.abc import Collection, Sequence
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.definitions import Check
+from taizhang.domain.registers.formula_checks import find_too_large
 from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.refusals import EntriesRefused
@@ -14,7 +15,7 @@ from taizhang.kernel.errors import Refused, _
 def require_checks(
     register: Register, entries: Sequence[Entry], by: Actor, touched: Collection[str] | None = None
 ) -> None:
-    """Refuse a change that breaks a rule, naming all its entries; called after it, so that all of it is undone.
+    """Refuse a change that breaks a rule or makes a result too large; called after it, so that all of it is undone.
 
     With `touched` fields, logs and steps, only the rules that read one of them count: what else is wrong with an entry
     does not keep anybody from mending this.
@@ -25,8 +26,17 @@ def require_checks(
         for check in definition.checks
         if touched is None or not definition.sources_of(check.refuse_if).isdisjoint(touched)
     ]
-    states = load_states(entries, by.on) if checks else ()
-    faults = {state.entry.pk: fault for state in states if (fault := _find_fault(state, checks))}
+    results = [
+        code
+        for code, field in definition.fields.items()
+        if field.formula and (touched is None or not definition.sources_of(field.formula).isdisjoint(touched))
+    ]
+    states = load_states(entries, by.on) if checks or results else ()
+    faults = {
+        state.entry.pk: fault
+        for state in states
+        if (fault := find_too_large(state, results) or _find_fault(state, checks))
+    }
     if faults:
         raise EntriesRefused(faults)
 

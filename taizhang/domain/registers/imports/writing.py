@@ -86,4 +86,6 @@ def list_sent_tables(path: Path, answers: Answers) -> Iterable[tuple[str, Table]
     return {table.sheet.name: table for table in reversed(tables)}.items()
 
 
-KIND = ImportKind("register", read_entries, plan_entries, sample_entries, write_entries, list_sent_tables, show_entries, BUILT_ON_BY)
+KIND = ImportKind(
+    "register", read_entries, plan_entries, sample_entries, write_entries, list_sent_tables, show_entries, BUILT_ON_BY
+)

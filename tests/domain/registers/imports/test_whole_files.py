@@ -9,10 +9,10 @@ from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.orgs.imports.undoing import undo_import
 from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
+from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook
 from tests.factories.orgs import SEED
 from tests.factories.registers import register, step_taken
-from taizhang.kernel.errors import Refused
 
 pytestmark = pytest.mark.django_db
 LIMITED = WELLS.replace("tested: {label: {zh: 试水}}", "tested: {label: {zh: 试水}, within: {after: begun, days: 30}}")
