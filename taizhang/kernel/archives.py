@@ -14,7 +14,7 @@ from copy import copy
 from functools import partial
 from io import SEEK_END, BytesIO
 from pathlib import Path
-from tempfile import SpooledTemporaryFile
+from tempfile import TemporaryFile
 from typing import IO
 
 MOST_PARTS = 5_000
@@ -72,7 +72,7 @@ class Archive:
     @contextmanager
     def repack(self) -> Iterator[IO[bytes]]:
         """Yield an uncompressed copy for a library that opens archives by itself."""
-        with SpooledTemporaryFile(SMALL) as file:
+        with TemporaryFile() as file:
             with zipfile.ZipFile(file, "w") as plain:
                 for name in self.sizes:
                     with plain.open(name, "w") as part:

@@ -4,58 +4,46 @@ PDFium unpacks a stream whole and draws a page of any size, so a few kilobytes c
 """
 
 import re
-import resource
-import subprocess
-import sys
-from collections.abc import Iterator
+from collections.abc import Callable
 from hashlib import sha256
-from typing import Any
+from tempfile import TemporaryFile
+from typing import IO
 
-MOST_MEMORY = 400 * 1024 * 1024  # bytes
-MOST_SECONDS = 30
+from taizhang.kernel.isolation import ReaderFailed, read_isolated
+
 # Some programs escape the quotes again.
 CODE_PATTERN = re.compile(rb'(?:"|&quot;)code(?:"|&quot;): (?:"|&quot;)([0-9a-f]{64})')
 
 
 def find_pdf_code(file: bytes) -> str:
     """Find the code of a report in a PDF's attachments; empty if there is none, or the file cannot be read."""
-    return next(iter(_run("codes", file)), "")
+    return next(iter(_run(_read_codes, file)), "")
 
 
 def hash_pdf_pages(file: bytes) -> list[str]:
     """Return the size of each page with the hash of its picture; nothing if the file cannot be read."""
-    return _run("pages", file)
+    return _run(_hash_pages, file)
 
 
-def _run(task: str, file: bytes) -> list[str]:
-    command = [sys.executable, "-P", __file__, task]
-    try:
-        result = subprocess.run(command, input=file, capture_output=True, timeout=MOST_SECONDS, check=True)
-    except (subprocess.CalledProcessError, subprocess.TimeoutExpired):
-        return []
-    return result.stdout.decode().splitlines()
+def _run(reader: Callable[[IO[bytes]], list[str]], content: bytes) -> list[str]:
+    with TemporaryFile() as file:
+        file.write(content)
+        try:
+            return read_isolated(reader, file)
+        except ReaderFailed:
+            return []
 
 
-def _read_codes(document: Any) -> Iterator[str]:
-    for number in range(document.count_attachments()):
-        if code := CODE_PATTERN.search(bytes(document.get_attachment(number).get_data())):
-            yield code[1].decode()
-
-
-def _hash_pages(document: Any) -> Iterator[str]:
-    for page in document:
-        yield f"{page.get_size()} {sha256(page.render().buffer).hexdigest()}"
-
-
-def _main(task: str) -> None:
+def _read_codes(file: IO[bytes]) -> list[str]:
     import pypdfium2 as pdfium
 
-    resource.setrlimit(resource.RLIMIT_DATA, (MOST_MEMORY, MOST_MEMORY))
-    resource.setrlimit(resource.RLIMIT_CORE, (0, 0))
-    with pdfium.PdfDocument(sys.stdin.buffer.read()) as document:
-        for line in {"codes": _read_codes, "pages": _hash_pages}[task](document):
-            print(line)
+    with pdfium.PdfDocument(file.read()) as document:
+        attachments = (document.get_attachment(number).get_data() for number in range(document.count_attachments()))
+        return [code[1].decode() for content in attachments if (code := CODE_PATTERN.search(bytes(content)))]
 
 
-if __name__ == "__main__":
-    _main(sys.argv[1])
+def _hash_pages(file: IO[bytes]) -> list[str]:
+    import pypdfium2 as pdfium
+
+    with pdfium.PdfDocument(file.read()) as document:
+        return [f"{page.get_size()} {sha256(page.render().buffer).hexdigest()}" for page in document]

@@ -1,0 +1,74 @@
+"""Read a file from outside in a process with limited memory and time.
+
+Libraries for workbooks and PDFs reserve whatever a file announces, and some end their process when that fails.
+"""
+
+from __future__ import annotations
+
+import os
+import pickle
+import resource
+import signal
+import subprocess
+import sys
+from collections.abc import Callable
+from importlib import import_module
+from typing import IO, TypeVar
+
+from taizhang.kernel.errors import Refused
+
+LEAST_MEMORY, MOST_MEMORY = 400 * 1024 * 1024, 1600 * 1024 * 1024  # bytes
+MEMORY_RATIO = 12  # further bytes for each byte of the file
+MOST_SECONDS = 120  # of the processor
+EXHAUSTED = 3  # exit code
+# How the process ends: by Python without memory, by a library without memory, by the system.
+ENDS_BY_LIMIT = frozenset({EXHAUSTED, -signal.SIGABRT, -signal.SIGKILL})
+
+Result = TypeVar("Result")
+
+
+class ReaderFailed(Exception):
+    """The reader could not make sense of the file; the text is what its process wrote."""
+
+
+class ReaderExhausted(ReaderFailed):
+    """The file asked for too much memory or time."""
+
+
+def read_isolated(reader: Callable[[IO[bytes]], Result], file: IO[bytes]) -> Result:
+    """Return what a module's function makes of a file on disk, or raise its refusal. Keep that module's imports few."""
+    file.seek(0)
+    command = [sys.executable, "-P", "-m", __name__, reader.__module__, reader.__name__]
+    process = subprocess.run(command, stdin=file, capture_output=True, check=False)
+    if process.returncode:
+        failure = ReaderExhausted if process.returncode in ENDS_BY_LIMIT else ReaderFailed
+        raise failure(process.stderr.decode(errors="replace"))
+    result: Result | Refused = pickle.loads(process.stdout)  # noqa: S301  # written by `_main`
+    if isinstance(result, Refused):
+        raise result
+    return result
+
+
+def _main(module: str, name: str) -> None:
+    reader, file = getattr(import_module(module), name), sys.stdin.buffer
+    file.seek(0)
+    _limit(resource.RLIMIT_DATA, min(MOST_MEMORY, LEAST_MEMORY + MEMORY_RATIO * os.fstat(file.fileno()).st_size))
+    _limit(resource.RLIMIT_CPU, MOST_SECONDS)
+    _limit(resource.RLIMIT_CORE, 0)
+    try:
+        pickle.dump(reader(file), sys.stdout.buffer)
+    except Refused as refusal:
+        pickle.dump(refusal, sys.stdout.buffer)
+    except MemoryError:
+        sys.exit(EXHAUSTED)
+
+
+def _limit(kind: int, most: int) -> None:
+    """Set a limit, unless the operator has set a lower one."""
+    current, _ceiling = resource.getrlimit(kind)
+    if current == resource.RLIM_INFINITY or most < current:
+        resource.setrlimit(kind, (most, most))
+
+
+if __name__ == "__main__":
+    _main(*sys.argv[1:])
