@@ -5,9 +5,8 @@ from uuid import UUID
 
 from django.db import connection, transaction
 
-from taizhang.core.actions import CHAIN_LOCK
 from taizhang.core.actor import Actor
-from taizhang.core.audit_trail import GENESIS, hash_entry
+from taizhang.core.audit_trail import CHAIN_LOCK, GENESIS, hash_entry
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.packs import pack_in_force

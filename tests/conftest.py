@@ -6,6 +6,7 @@ import shutil
 import sys
 import tempfile
 from collections.abc import Iterator
+from importlib import import_module
 from itertools import count
 from pathlib import Path
 from types import SimpleNamespace
@@ -168,6 +169,12 @@ def _page(browser: Browser, width: int, height: int, **more: bool) -> Iterator[P
     yield page
     context.close()
     assert not errors
+
+
+@pytest.fixture(autouse=True)
+def no_witness() -> None:
+    """Each test begins without the witness of the last one, whose actions are no longer in the database."""
+    import_module("taizhang.core.witness").witness_path().unlink(missing_ok=True)
 
 
 @pytest.fixture(autouse=True)

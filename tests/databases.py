@@ -55,12 +55,12 @@ def create(name: str) -> None:
         connection.execute(f"CREATE DATABASE {name} TEMPLATE {TEMPLATE} OWNER {OWNER_ROLE} STRATEGY FILE_COPY")
 
 
-def restore(name: str, dump: Path) -> None:
-    """A new database with what a backup holds, brought up to date."""
+def restore(name: str, dump: Path, **variables: str) -> None:
+    """A new database with what a backup holds, brought up to date; `variables` are those of its installation."""
     with _superuser() as connection:
         connection.execute(f"CREATE DATABASE {name} OWNER {OWNER_ROLE}")
     _client("psql", name, "--quiet", "--set=ON_ERROR_STOP=1", f"--file={dump}", role=OWNER_ROLE)
-    _migrate(name)
+    _migrate(name, **variables)
 
 
 def drop(name: str) -> None:
@@ -99,11 +99,11 @@ def _client(program: str, name: str, *options: str, role: str = SUPERUSER) -> No
     subprocess.run([find_binaries() / program, *options, address], check=True, stdout=subprocess.DEVNULL)
 
 
-def _migrate(name: str) -> None:
+def _migrate(name: str, **variables: str) -> None:
     addresses = {"TAIZHANG_DATABASE_URL": SERVING_ROLE, "TAIZHANG_OWNER_URL": OWNER_ROLE}
     environment = {**os.environ, **{variable: server().dsn(role, name) for variable, role in addresses.items()}}
     command = [sys.executable, "-m", "taizhang.config.cli", "migrate", "--quiet"]
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    done = subprocess.run(command, env=environment | variables, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
     with psycopg.connect(server().dsn(OWNER_ROLE, name)) as connection:
         # Only Django's clean-up after a test that commits needs this; the serving role has no such right.

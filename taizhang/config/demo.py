@@ -105,6 +105,9 @@ def _empty(address: str) -> bool:
 
 def _start_over(owner: str) -> None:
     """Drop the district's schema and create it again, since rows of ledgers cannot be deleted."""
+    from taizhang.core.witness import witness_path
+
+    witness_path().unlink(missing_ok=True)
     with psycopg.connect(owner) as connection:
         connection.execute(sql.SQL("DROP SCHEMA {} CASCADE").format(sql.Identifier(database.schema_name())))
     run_taizhang("migrate", "--quiet")

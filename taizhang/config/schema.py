@@ -29,10 +29,13 @@ def migrate(serving_role: str, *, verbosity: int = 1) -> None:
 
     A second process waits until the first has finished, and then finds nothing to do.
     """
+    from taizhang.core.digests import track_migration
+
     with connection.cursor() as cursor:
         cursor.execute("SELECT pg_advisory_lock(%s)", [MIGRATING])  # ends with this connection
     _prepare()
-    call_command("migrate", interactive=False, verbosity=verbosity)
+    with track_migration():
+        call_command("migrate", interactive=False, verbosity=verbosity)
     with connection.cursor() as cursor:
         cursor.execute("SELECT current_user")
         owner = cursor.fetchone()[0]

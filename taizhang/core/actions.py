@@ -5,18 +5,22 @@ from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from functools import wraps
+from functools import partial, wraps
 from hashlib import sha256
 from typing import Any, ParamSpec, TypeVar
 from uuid import UUID
 
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import connection, models, transaction
+from django.utils import timezone
 
+from taizhang.core import witness
 from taizhang.core.actor import Actor
-from taizhang.core.audit_trail import GENESIS, hash_entry
+from taizhang.core.audit_trail import hash_entry, lock_chain, read_chain_head
 from taizhang.core.bulk import insert_many, uuid_array
+from taizhang.core.digests import write_digests
 from taizhang.core.models import AuditEntry
+from taizhang.core.tracking import Changes, track_changes
 from taizhang.kernel.identity import mask_numbers
 
 P = ParamSpec("P")
@@ -24,12 +28,6 @@ R = TypeVar("R")
 
 _JSON = DjangoJSONEncoder(allow_nan=False, ensure_ascii=False)
 _INSERT_SUBJECTS = "INSERT INTO audit_auditsubject (entry_id, subject_id) SELECT %s, unnest(%s::uuid[])"
-CHAIN_LOCK = 0x7A_68_61_6E  # one advisory lock per database for the head of the chain
-# Foreign keys are checked when a transaction ends. Existing rows are checked before the lock, to keep it short.
-_LOCK = """
-    SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED;
-    SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))
-"""
 
 
 @dataclass(slots=True)
@@ -52,7 +50,7 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
     """Run a function as one act: all or nothing, its notes chained in the same transaction.
 
     Actions may call actions; the outermost writes the notes of all just before it commits, so that the lock
-    on the chain's head is held only for the last insert.
+    on the chain's head is held only for the last inserts. With them it writes the digests of the tracked rows.
     """
 
     @wraps(function)
@@ -64,8 +62,9 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
         token = _pending.set(notes)
         try:
             with transaction.atomic():
-                result = function(*args, **values)
-                _write(notes)
+                with track_changes() as changes:
+                    result = function(*args, **values)
+                _finish(notes, changes)
             return result
         finally:
             _pending.reset(token)
@@ -95,7 +94,7 @@ def note(notes: Note) -> None:
 
 def last_entry_number() -> int:
     """Return the number of the last committed action: while it stays the same, no fact has changed."""
-    return _last_entry()[0]
+    return read_chain_head()[0]
 
 
 def lock_audit_trail() -> int:
@@ -103,28 +102,24 @@ def lock_audit_trail() -> int:
 
     Only for the end of an action whose result depends on many facts: all others wait meanwhile.
     """
-    _lock_trail()
-    return _last_entry()[0]
+    lock_chain()
+    return read_chain_head()[0]
 
 
-def _lock_trail() -> None:
-    with connection.cursor() as cursor:
-        cursor.execute(_LOCK, [CHAIN_LOCK])
-
-
-def _last_entry() -> tuple[int, str]:
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT number, hash FROM audit_auditentry ORDER BY number DESC LIMIT 1")
-        number, previous = cursor.fetchone() or (0, GENESIS)
-    return number, previous
-
-
-def _write(notes: list[Note]) -> None:
-    """Number, chain and insert the notes of one act."""
-    if not notes:
+def _finish(notes: list[Note], changes: Changes) -> None:
+    """Write the entries and the digests of one act, and tell the witness once they are committed."""
+    if not notes and not any(table.before for table in changes.values()):
         return
-    _lock_trail()
-    number, previous = _last_entry()
+    lock_chain()
+    head = _write(notes)
+    digests = write_digests(changes, head)
+    at = notes[-1].by.at if notes else timezone.now()
+    transaction.on_commit(partial(witness.add_line, at, head, digests[-1] if digests else None))
+
+
+def _write(notes: list[Note]) -> tuple[int, str]:
+    """Number, chain and insert the notes of one act; return the number and the hash of the last entry."""
+    number, previous = read_chain_head()
     entries = []
     for place, note_ in enumerate(notes, start=1):
         entry = _entry(number + place, note_)
@@ -136,6 +131,7 @@ def _write(notes: list[Note]) -> None:
         if note_.subjects:
             with connection.cursor() as cursor:
                 cursor.execute(_INSERT_SUBJECTS, [entry.number, uuid_array(note_.subjects)])
+    return number + len(notes), previous
 
 
 def _entry(number: int, note_: Note) -> AuditEntry:

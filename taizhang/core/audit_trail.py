@@ -5,18 +5,38 @@ import json
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from datetime import UTC, datetime
-from typing import TYPE_CHECKING
+
+from django.db import connection
 
 from taizhang.core.models import AuditEntry
-
-if TYPE_CHECKING:
-    from taizhang.core.models import AuditEntry
+from taizhang.core.witness import find_lost
 
 GENESIS = "0" * 64
 _JSON = json.JSONEncoder(ensure_ascii=False, sort_keys=True, separators=(",", ":"))
+CHUNK_SIZE = 2000  # rows held in memory at a time
+CHAIN_LOCK = 0x7A_68_61_6E  # one advisory lock per database for the head of the chain
+# Foreign keys are checked when a transaction ends. Existing rows are checked before the lock, to keep it short.
+_LOCK = """
+    SET CONSTRAINTS ALL IMMEDIATE; SET CONSTRAINTS ALL DEFERRED;
+    SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))
+"""
 
 
-def canonical_json(entry: "AuditEntry") -> str:
+def lock_chain() -> None:
+    """Wait for other actions that are writing their entries; then they wait until this transaction ends."""
+    with connection.cursor() as cursor:
+        cursor.execute(_LOCK, [CHAIN_LOCK])
+
+
+def read_chain_head() -> tuple[int, str]:
+    """Return the number and the hash of the last entry."""
+    with connection.cursor() as cursor:
+        cursor.execute("SELECT number, hash FROM audit_auditentry ORDER BY number DESC LIMIT 1")
+        number, previous = cursor.fetchone() or (0, GENESIS)
+    return number, previous
+
+
+def canonical_json(entry: AuditEntry) -> str:
     """Return the hashed fields of an entry as JSON with sorted keys and UTC times."""
     fields = {
         "number": entry.number,
@@ -34,7 +54,7 @@ def canonical_json(entry: "AuditEntry") -> str:
     return _JSON.encode(fields)
 
 
-def hash_entry(entry: "AuditEntry", previous: str) -> str:
+def hash_entry(entry: AuditEntry, previous: str) -> str:
     """Hash an entry together with the hash before it."""
     return hashlib.sha256(f"{previous}\n{canonical_json(entry)}".encode()).hexdigest()
 
@@ -48,7 +68,7 @@ class ChainBreak:
     because: str
 
 
-def find_first_break(entries: Iterable["AuditEntry"], after: "AuditEntry | None" = None) -> ChainBreak | None:
+def find_first_break(entries: Iterable[AuditEntry], after: AuditEntry | None = None) -> ChainBreak | None:
     """Walk the chain from its beginning, or on from a row, and name the first broken row, if any."""
     previous, expected = (after.hash, after.number + 1) if after else (GENESIS, 1)
     for entry in entries:
@@ -60,9 +80,6 @@ def find_first_break(entries: Iterable["AuditEntry"], after: "AuditEntry | None"
             return ChainBreak(entry.number, entry.at, "content")
         previous, expected = entry.hash, expected + 1
     return None
-
-
-CHUNK_SIZE = 2000  # rows held in memory at a time
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,10 +96,21 @@ class AuditVerification:
 
 
 def verify_audit_trail() -> AuditVerification:
-    """Walk the chain from its first row; stops at the first row that does not hold."""
+    """Walk the chain from its first row; stops at the first row that does not hold. Then ask the witness."""
     rows = _Counted(AuditEntry.objects.order_by("number").iterator(chunk_size=CHUNK_SIZE))
     broken = find_first_break(rows)
-    return AuditVerification(rows.count, broken)
+    return AuditVerification(rows.count, broken or _find_lost_end())
+
+
+def _find_lost_end() -> ChainBreak | None:
+    """Find where a chain that holds in itself was cut off, or written again."""
+    lost = find_lost()
+    if lost is None:
+        return None
+    last, _hash = read_chain_head()
+    if lost.entry_number > last:
+        return ChainBreak(last + 1, lost.at, "missing")
+    return ChainBreak(lost.entry_number, lost.at, "content")
 
 
 @dataclass

@@ -11,6 +11,7 @@ from django.db.models import Max, QuerySet
 from psycopg import sql
 
 from taizhang.core.row_log import log_added, log_changed
+from taizhang.core.tracking import track_copied
 
 SMALL_BATCH = 8  # rows that one INSERT brings sooner than COPY, which takes two turns more with the server
 
@@ -26,7 +27,7 @@ def copy_rows(model: type[models.Model], columns: Sequence[str], rows: Iterable[
     )
     count = 0
     with connection.wrap_database_errors, connection.cursor() as cursor, cursor.copy(statement.as_string()) as copy:
-        for row in log_added(model, columns, rows):
+        for row in log_added(model, columns, track_copied(model, columns, rows)):
             copy.write_row(row)
             count += 1
     return count

@@ -2,11 +2,14 @@
 
 Apps add their own comparisons: a file `comparisons.py` of an app holds functions marked with
 `register_comparison(key)`. Each reads its rows once and returns those that differ; it changes nothing.
+A table that only actions write needs no function: its app names it in `tracking.py` (see `core/tracking.py`).
 """
 
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from functools import partial
+from importlib import import_module
 from typing import Any
 
 from django.db import connection, transaction
@@ -57,13 +60,26 @@ def register_comparison(key: str) -> Callable[[Comparison], Comparison]:
 
 def find_discrepancies(*, files: bool = True) -> Iterator[Discrepancy]:
     """Find everything that differs from its record, kind by kind; concurrent changes are ignored."""
+    with snapshot():
+        for key, differing in sorted(load_comparisons().items()):
+            if files or key != FILES:
+                yield from differing()
+
+
+def load_comparisons() -> dict[str, Comparison]:
+    """Return the comparisons of all apps by their keys."""
     autodiscover_modules("comparisons")
+    import_module("taizhang.core.row_comparison")
+    return COMPARISONS
+
+
+@contextmanager
+def snapshot() -> Iterator[None]:
+    """Read the database as it was at one moment."""
     with transaction.atomic():
         with connection.cursor() as cursor:
             cursor.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ, READ ONLY")
-        for key, differing in sorted(COMPARISONS.items()):
-            if files or key != FILES:
-                yield from differing()
+        yield
 
 
 def compare_parts(what: str, name: object, key: object, parts: Iterable[Part]) -> Iterator[Discrepancy]:

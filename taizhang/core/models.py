@@ -135,3 +135,22 @@ class AuditSubject(AppendOnly):
 
     def __str__(self) -> str:
         return f"{self.entry_id} {self.subject_id}"
+
+
+class AuditDigest(AppendOnly):
+    """The digests of the rows of one table that an action wrote, signed together with its last audit entry."""
+
+    number = models.BigIntegerField(primary_key=True)
+    entry_number = models.BigIntegerField()  # 0 before the first entry
+    entry_hash = models.CharField(max_length=64)
+    table = models.CharField(max_length=63)
+    read_after = models.BigIntegerField(null=True)  # the last digests that were committed when the rows were read
+    lines = models.TextField()  # one a row: its key, its digest before, its digest after
+    signature = models.CharField(max_length=64)
+
+    class Meta:
+        ordering = ("number",)
+        indexes = [models.Index(fields=["table", "number"], name="audit_digest_of_table")]
+
+    def __str__(self) -> str:
+        return f"{self.number} {self.table}"

@@ -12,6 +12,7 @@ from psycopg import sql
 from taizhang.config.postgres_server import OWNER_ROLE
 from taizhang.core.audit_trail import verify_audit_trail
 from taizhang.core.comparisons import find_discrepancies
+from taizhang.core.witness import witness_path
 from taizhang.domain.access.actions.accounts import set_password
 from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.points.actions.entries import reverse_entry
@@ -26,6 +27,7 @@ from tests import databases
 from tests.domain.assessments import quarter
 from tests.domain.refusals import refused
 from tests.factories import inspections, reports
+from tests.factories.audit import accept_factory_rows
 from tests.factories.records import Upload
 from tests.people import Cast, assemble
 
@@ -83,6 +85,7 @@ def cast(own_database: str, settings, tmp_path: Path) -> Cast:
     reverse_entry(entry=PointEntry.objects.filter(person=None)[0], because="录错", by=quarter.by(cast.district_officer))
     set_password(account=cast.secretary, password="金山银山2018", by=quarter.by(cast.secretary))
     end_grant(grant=cast.leader.person.grants.get(), on=quarter.AFTER, by=quarter.by(cast.security_admin))
+    accept_factory_rows()
     return cast
 
 
@@ -139,7 +142,8 @@ def test_a_stored_file_that_was_altered_is_named_and_not_served(cast: Cast) -> N
 
 
 def test_an_act_whose_entry_was_cut_off_the_end_of_the_trail_is_missed(cast: Cast, owner: psycopg.Connection) -> None:
-    """The chain itself cannot tell that its end is gone."""
+    """Also where the witness is gone, as in a restored backup."""
+    witness_path().unlink()
     last = "SELECT max(number) FROM audit_auditentry WHERE verb = 'reviews.return'"
     owner.execute(f"DELETE FROM audit_auditsubject WHERE entry_id >= ({last})")
     owner.execute(f"DELETE FROM audit_auditentry WHERE number >= ({last})")

@@ -1,10 +1,13 @@
 """Rows of the audit trail, made by an act."""
 
+from datetime import date
 from uuid import UUID
 
+from taizhang.core.acceptance import accept_rows
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.models import AuditEntry, AuditSubject
+from taizhang.core.models import AuditDigest, AuditEntry, AuditSubject
+from taizhang.domain.orgs.models import CalendarDay
 from taizhang.kernel.ids import uuid7
 from tests.factories.orgs import SEED
 
@@ -31,3 +34,14 @@ def audit_entry() -> AuditEntry:
     """The trace of an act."""
     act()
     return AuditEntry.objects.latest("number")
+
+
+def audit_digest() -> AuditDigest:
+    """What an act left of the row that it wrote."""
+    action(CalendarDay.objects.create)(day=date(2031, 1, 1), is_workday=False, name="元旦")
+    return AuditDigest.objects.latest("number")
+
+
+def accept_factory_rows() -> None:
+    """Take rows that factories made past the actions as they are, so that they are no discrepancies."""
+    accept_rows(discrepancies=(), because="测试数据", by=SEED)

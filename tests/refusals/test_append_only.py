@@ -11,7 +11,7 @@ from django.db.models import ProtectedError
 
 from taizhang.config.postgres_server import SUPERUSER
 from taizhang.config.schema import append_only_tables
-from taizhang.core.models import AppendOnly, AuditEntry, AuditSubject
+from taizhang.core.models import AppendOnly, AuditDigest, AuditEntry, AuditSubject
 from taizhang.domain.assessments.models import FrozenFacts, Result, SchemeVersion
 from taizhang.domain.inspections.models import Draw, DrawResult, Observation, Recount
 from taizhang.domain.oddities.models import Clarification, Oddity
@@ -24,13 +24,14 @@ from tests.factories import assessments, audit, inspections, oddities, points, r
 
 LEDGERS = (
     *(AuditEntry, AuditSubject, PointEntry, Reversal, Step, FrozenFacts, Result, SchemeVersion),
-    *(Observation, Recount, Draw, DrawResult, Oddity, Clarification, ReportStep),
+    *(Observation, Recount, Draw, DrawResult, Oddity, Clarification, ReportStep, AuditDigest),
 )
 NAMES = [ledger.__name__ for ledger in LEDGERS]
 
 
 def row_of(ledger: type) -> AppendOnly:
     make = {
+        AuditDigest: audit.audit_digest,
         AuditEntry: audit.audit_entry,
         AuditSubject: audit.audit_subject,
         PointEntry: points.point_entry,

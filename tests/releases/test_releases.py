@@ -47,7 +47,7 @@ def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> I
         shutil.unpack_archive(kept / f"{part}.tar.xz", home)
     dump = home / "district.sql"
     dump.write_bytes(lzma.decompress((kept / "district.sql.xz").read_bytes()))
-    databases.restore(name, dump)
+    databases.restore(name, dump, TAIZHANG_INDEX_KEY=load_key(home, "index").hex())
     keys = {
         "FIELD_KEY": load_key(home, "field"),
         "INDEX_KEY": load_key(home, "index"),

@@ -151,4 +151,4 @@ def test_queries_do_not_grow_with_the_district():
         ) as queries:
             issue_may()
         counts.append(len(queries))
-    assert counts[0] == counts[1] <= 15
+    assert counts[0] == counts[1] <= 17

@@ -60,7 +60,7 @@ def test_a_thousand_organisations_are_founded_in_a_fixed_number_of_queries(cast,
         OrganizationEntry(f"M{number}", f"第{number}支部", "", Kind.BRANCH, Category.RURAL, FOUNDED, cast.community)
         for number in range(60)
     ]
-    with django_assert_max_num_queries(14):
+    with django_assert_max_num_queries(16):
         made = create_organizations(entries=entries, by=SEED)
     assert len({each.label for each in made}) == 60
     assert AuditEntry.objects.filter(verb="orgs.found", organization_id__in=[each.pk for each in made]).count() == 60

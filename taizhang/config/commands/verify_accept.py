@@ -1,0 +1,26 @@
+"""Accept the rows that were changed past the program, with a reason for the audit trail: `taizhang verify accept`."""
+
+from argparse import ArgumentParser, Namespace
+
+
+def arguments(parser: ArgumentParser) -> None:
+    """Add the reason."""
+    parser.add_argument("--because", required=True, metavar="REASON", help="who changed the rows, and why")
+
+
+def run(options: Namespace) -> None:
+    """Names each row that differs, and takes it as it is from now on."""
+    from django.utils.translation import gettext
+
+    from taizhang.core.acceptance import accept_rows
+    from taizhang.core.actor import system_actor
+    from taizhang.core.comparisons import snapshot
+    from taizhang.core.row_comparison import compare_rows
+    from taizhang.web.ui.clock import now
+
+    with snapshot():
+        discrepancies = list(compare_rows())
+    accept_rows(discrepancies=discrepancies, because=options.because, by=system_actor(now()))
+    for discrepancy in discrepancies:
+        print(discrepancy)
+    print(gettext("Differences accepted: {count}. The audit trail keeps the reason.").format(count=len(discrepancies)))

@@ -1,0 +1,19 @@
+"""Compare the definitions of registers with their SHA-256; `tracking.py` covers every row."""
+
+from collections.abc import Iterator
+from hashlib import sha256
+
+from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.domain.registers.models import Register
+from taizhang.kernel.errors import _
+
+
+@register_comparison("registers")
+def compare_definitions() -> Iterator[Discrepancy]:
+    """Check that every definition is unchanged since it was published."""
+    for register in Register.objects.order_by("pk").annotate(recorded=last_recorded_details("registers.publish")):
+        parts = [
+            (_("SHA-256 of the content"), sha256(register.text.encode()).hexdigest(), register.sha256),
+            (_("SHA-256"), register.sha256, (register.recorded or {}).get("sha256", register.sha256)),
+        ]
+        yield from compare_parts(_("register definition"), register, register.pk, parts)
