@@ -93,8 +93,8 @@ sections:
           en: "{projects.signed} major industry projects were signed, with an investment of {projects.signed_yuan} yuan."
       - unless_none: projects.planned
         text:
-          zh: 年度计划开工的项目有{projects.planned}个，已开工{projects.started}个；省重点{projects.key_provincial}个、市重点{projects.key_municipal}个，其中投资完成率最低的为{projects.key_completion}。
-          en: "{projects.planned} projects are to start this year and {projects.started} have; {projects.key_provincial} are provincial and {projects.key_municipal} municipal key projects, of which {projects.key_completion} of the plan was invested at least."
+          zh: 年度计划开工的项目有{projects.planned}个，已开工{projects.started}个；省重点{projects.key_provincial}个、市重点{projects.key_municipal}个，其中序时进度完成率最低的为{projects.key_completion}。
+          en: "{projects.planned} projects are to start this year and {projects.started} have; {projects.key_provincial} are provincial and {projects.key_municipal} municipal key projects, of which {projects.key_completion} of the plan so far was invested at least."
   - code: service
     name: {zh: 服务群众, en: Service}
     sentences:

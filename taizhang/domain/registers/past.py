@@ -5,14 +5,14 @@ from copy import copy
 from datetime import date
 from typing import Any
 
-from django.db.models import F, JSONField, OuterRef, QuerySet, Subquery
+from django.db.models import Case, F, JSONField, OuterRef, QuerySet, Subquery, TextField, Value, When
+from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Coalesce
 
 from taizhang.core.cache import cached
 from taizhang.domain.duties.revocation import end_of_day
-from taizhang.domain.registers.models import Correction, Entry, EntryQuerySet
-
-THEN = "values_then"  # what filters name in place of `values`
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.models import Correction, Entry, EntryQuerySet, StepTaken
 
 
 @cached
@@ -33,10 +33,29 @@ def select_values(on: date) -> Any:
     return Coalesce(Subquery(first.values("before")[:1]), F("values"), output_field=JSONField())
 
 
-def alias_values(entries: EntryQuerySet, on: date) -> EntryQuerySet:
-    """Let entries be filtered by their values at the end of a day."""
-    aliased: EntryQuerySet = entries.alias(**{THEN: select_values(on)})
-    return aliased
+def annotate_past(entries: EntryQuerySet, definition: RegisterDefinition, on: date, today: date) -> EntryQuerySet:
+    """Let entries be filtered, counted and sorted as they were at the end of a day.
+
+    `values_then`, `name_then`, `step_then` and `step_on_then` stand for the columns; today they are these.
+    """
+    values = select_values(on)
+    past: dict[str, Any] = {f"{column}_then": F(column) for column in ("name", "step", "step_on")}
+    if has_later_corrections(on) and not definition.of_person:
+        past["name_then"] = Coalesce(KeyTextTransform(definition.key, values), F("name"), output_field=TextField())
+    if on < today and definition.steps:
+        last = _find_last_steps(definition, on)
+        past["step_then"] = Coalesce(Subquery(last.values("step")[:1]), Value(""))
+        past["step_on_then"] = Subquery(last.values("on")[:1])
+    annotated: EntryQuerySet = entries.alias(values_then=values).annotate(**past)
+    return annotated
+
+
+def _find_last_steps(definition: RegisterDefinition, on: date) -> QuerySet[StepTaken]:
+    """Return the steps of an entry, first the one at which it stood, as `find_last_step` chooses it."""
+    counted = [code for code, step in definition.steps.items() if step.closes or not step.between]
+    closing = [code for code, step in definition.steps.items() if step.closes]
+    taken = StepTaken.objects.standing(on).filter(entry=OuterRef("pk"), confirmed=True, step__in=counted)
+    return taken.order_by(Case(When(step__in=closing, then=0), default=1), "-place")
 
 
 def recall_entries(entries: Sequence[Entry], on: date) -> list[Entry]:

@@ -1,6 +1,6 @@
 # 年度目标任务：一项目标一行，按月记进度。
 register: annual-targets
-version: 1
+version: 2
 title: {zh: 年度目标任务, en: Annual targets}
 basis: {document: 二七区2018年基层党建工作要点, clause: 年度目标任务}
 source: {zh: "报道：“明确24项年度目标任务”。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. The document is named for the demo; put your own."}
@@ -17,13 +17,13 @@ fields:
 steps:
   agreed: {label: {zh: 确定目标, en: Agreed}}
   under_way: {label: {zh: 推进落实, en: Under way}}
-  met: {label: {zh: 完成, en: Met}, requires: latest(progress.percent) >= 100, closes: true}
+  met: {label: {zh: 完成, en: Met}, due: due_on, requires: latest(progress.percent) >= 100, closes: true}
 logs:
   progress:
     label: {zh: 每月进度, en: Progress by month}
     every: month
     fields:
-      percent: {type: decimal, required: true, label: {zh: 完成进度（%）, en: Progress (%)}}
+      percent: {type: decimal, required: true, least: 0, most: 100, label: {zh: 完成进度（%）, en: Progress (%)}}
       words: {type: text, label: {zh: 进展情况, en: Notes}}
 measures:
   annual: {label: {zh: 年度目标任务, en: Annual targets}, count: true, where: done(agreed), figure: targets.annual}

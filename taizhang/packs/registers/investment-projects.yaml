@@ -1,6 +1,6 @@
 # 重大产业项目：五个环节，按月填报投资。
 register: investment-projects
-version: 1
+version: 2
 title: {zh: 重大产业项目, en: Investment projects}
 basis: {document: 二七区2018年项目建设全力攻坚年方案, clause: 第二部分}
 source: {zh: "报道：重大产业项目。时限和亮灯标准是建议值。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. Days and limits of the lights are proposals. The document is named for the demo; put your own."}
@@ -8,7 +8,7 @@ valid: {from: 2018-01-01, to: 2018-12-31}
 of: organization
 kept_by: [district, street, unit]
 key: name
-columns: [name, kind, tier, investment, completion]
+columns: [name, kind, tier, investment, completion, pace]
 fields:
   name: {type: text, required: true, label: {zh: 项目名称, en: Project}}
   kind:
@@ -20,18 +20,25 @@ fields:
     required: true
     label: {zh: 项目级别, en: Tier}
     options: {provincial: {zh: 省重点, en: Provincial}, municipal: {zh: 市重点, en: Municipal}, district: {zh: 区重点, en: District}}
-  investment: {type: money, required_from: signed, label: {zh: 总投资（元）, en: Total investment (yuan)}}
-  planned_year: {type: money, label: {zh: 年度计划投资（元）, en: Investment planned this year (yuan)}}
+  investment: {type: money, least: 0, required_from: signed, label: {zh: 总投资（元）, en: Total investment (yuan)}}
+  planned_year: {type: money, least: 0, label: {zh: 年度计划投资（元）, en: Investment planned this year (yuan)}}
   starts_on: {type: day, label: {zh: 计划开工日期, en: Planned start}}
   lead: {type: text, label: {zh: 责任领导, en: Responsible leader}}
   completion:
     type: decimal
     label: {zh: 年度投资完成率（%）, en: Completion this year (%)}
     formula: total(progress.actual) * 100 / planned_year
+  pace:
+    type: decimal
+    label: {zh: 序时进度完成率（%）, en: Completion of the plan so far (%)}
+    formula: total(progress.actual) * 100 / total(progress.planned)
 checks:
   months:
     label: {zh: 各月计划投资之和不能超过年度计划, en: the months add up to no more than the plan of the year}
     refuse_if: total(progress.planned) > planned_year
+  invested:
+    label: {zh: 各月完成投资之和不能超过总投资，追加投资时先更正总投资, en: "the months add up to no more than the total investment, which is corrected first when it grows"}
+    refuse_if: total(progress.actual) > investment
 steps:
   signed: {label: {zh: 招商签约, en: Signed}, evidence: [{zh: 投资协议, en: Investment agreement}]}
   planned: {label: {zh: 规划实施, en: Planned}, within: {after: signed, days: 90}}
@@ -43,16 +50,23 @@ logs:
     label: {zh: 每月投资, en: Investment by month}
     every: month
     fields:
-      planned: {type: money, required: true, label: {zh: 计划投资（元）, en: Planned (yuan)}}
-      actual: {type: money, required: true, label: {zh: 完成投资（元）, en: Invested (yuan)}}
+      planned: {type: money, required: true, least: 0, label: {zh: 计划投资（元）, en: Planned (yuan)}}
+      actual: {type: money, required: true, least: 0, label: {zh: 完成投资（元）, en: Invested (yuan)}}
   issues:
     label: {zh: 存在问题, en: Open issues}
     fields:
       issue: {type: long_text, required: true, label: {zh: 问题, en: Issue}}
       owner: {type: text, required: true, label: {zh: 牵头单位, en: Owner}}
+# 不报不算正常。月报记在当月1日：75天即下个月的月报到再下个月中旬还没有报。
 lights:
-  red: {if: lag(progress) > 30 or late(days=90) or not done(started) and days_since(starts_on) > 90}
-  yellow: {if: lag(progress) >= 10 or late(days=30) or not done(started) and days_since(starts_on) > 30}
+  red:
+    if: >-
+      lag(progress) > 30 or late(days=90) or not done(started) and days_since(starts_on) > 90
+      or not done(finished) and days_since(started) > 90 and (count(progress) == 0 or days_since(progress) > 135)
+  yellow:
+    if: >-
+      lag(progress) >= 10 or late(days=30) or not done(started) and days_since(starts_on) > 30
+      or not done(finished) and (count(progress) == 0 or days_since(progress) > 75)
 measures:
   signed: {label: {zh: 签约重大产业项目, en: Major industry projects signed}, count: true, where: kind == industry and done(signed), figure: projects.signed}
   signed_yuan: {label: {zh: 签约总投资（元）, en: Their investment (yuan)}, sum: investment, where: kind == industry and done(signed), figure: projects.signed_yuan}
@@ -61,7 +75,7 @@ measures:
   key_provincial: {label: {zh: 省重点项目, en: Provincial key projects}, count: true, where: tier == provincial, figure: projects.key_provincial}
   key_municipal: {label: {zh: 市重点项目, en: Municipal key projects}, count: true, where: tier == municipal, figure: projects.key_municipal}
   key_completion:
-    label: {zh: 省市重点项目最低投资完成率, en: Least completion among key projects}
-    least: total(progress.actual) / total(progress.planned)
-    where: tier in (provincial, municipal)
+    label: {zh: 省市重点项目最低序时进度完成率（1即100%）, en: Least completion of the plan so far (key projects; 1 = 100%)}
+    least: pace / 100
+    where: tier in (provincial, municipal) and not empty(pace)
     figure: projects.key_completion

@@ -1,6 +1,6 @@
 # 结对共建：区直单位与社区结对，记每次活动。
 register: pairings
-version: 1
+version: 2
 title: {zh: 结对共建, en: Pairings}
 basis: {document: 二七区区直单位结对共建方案, clause: 结对任务}
 source: {zh: "报道：结对服务进社区。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. The document is named for the demo; put your own."}
@@ -19,7 +19,7 @@ logs:
     label: {zh: 共建活动, en: Sessions}
     fields:
       what: {type: text, required: true, label: {zh: 共建内容, en: What was done}}
-      served: {type: whole, required: true, label: {zh: 受惠人次, en: People served}}
+      served: {type: whole, required: true, least: 0, label: {zh: 受惠人次, en: People served}}
 measures:
   units: {label: {zh: 结对单位, en: Units}, count: true, where: done(paired), figure: pairing.units}
   sessions: {label: {zh: 共建活动场次, en: Sessions}, sum: count(sessions), figure: pairing.sessions}

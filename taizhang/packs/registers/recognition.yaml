@@ -1,6 +1,6 @@
 # 荣誉品牌：刊发、表彰和来访观摩，核实后公布。
 register: recognition
-version: 1
+version: 2
 title: {zh: 荣誉品牌, en: Recognition}
 basis: {document: 二七区党建品牌管理办法, clause: 登记核实}
 source: {zh: "报道：媒体刊发和上级肯定。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. The document is named for the demo; put your own."}
@@ -14,8 +14,8 @@ fields:
   kind: {type: choice, required: true, label: {zh: 荣誉类别, en: Kind}, options: {press: {zh: 刊发推广, en: Published}, praise: {zh: 表彰肯定, en: Praised}, visit: {zh: 观摩调研, en: Study visit}}}
 steps:
   nominated: {label: {zh: 申报, en: Nominated}}
-  verified: {label: {zh: 核实, en: Verified}}
-  published: {label: {zh: 公布, en: Published}}
+  verified: {label: {zh: 核实, en: Verified}, filled_by: district}
+  published: {label: {zh: 公布, en: Published}, filled_by: district}
 logs:
   adopted:
     label: {zh: 推广应用, en: Adopted by}

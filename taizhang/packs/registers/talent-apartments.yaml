@@ -1,6 +1,6 @@
 # 人才公寓：一套一行，同一套不能重复分配。
 register: talent-apartments
-version: 1
+version: 2
 title: {zh: 人才公寓, en: Talent apartments}
 basis: {document: 二七区人才公寓管理办法, clause: 分配}
 source: {zh: "报道：人才公寓。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. The document is named for the demo; put your own."}
@@ -10,7 +10,7 @@ kept_by: [district, unit]
 key: name
 fields:
   name: {type: text, required: true, label: {zh: 房号, en: Apartment}}
-  area: {type: decimal, label: {zh: 面积（平方米）, en: Area (m²)}}
+  area: {type: decimal, least: 0, label: {zh: 面积（平方米）, en: Area (m²)}}
   unit: {type: text, required_from: allotted, label: {zh: 入住人所在单位, en: Unit of the tenant}}
 steps:
   built: {label: {zh: 建成, en: Built}}

@@ -1,6 +1,6 @@
 # 教育培训：一期一行，按场次记参训人数，不记名单。支部的集中学习记在工作记录里，不在这里重复。
 register: trainings
-version: 1
+version: 2
 title: {zh: 党员干部培训, en: Training}
 basis: {document: 中国共产党党员教育管理工作条例, clause: 第二十条}
 source: {zh: "条例文本（转载）；报道：集中轮训、大宣讲和主题活动。", en: "Text of the regulation (copy); the article of 2018."}
@@ -25,8 +25,8 @@ logs:
   sessions:
     label: {zh: 培训场次, en: Sessions}
     fields:
-      people: {type: whole, required: true, label: {zh: 参训人数, en: People}}
-      hours: {type: decimal, label: {zh: 培训学时, en: Hours of study}}
+      people: {type: whole, required: true, least: 0, label: {zh: 参训人数, en: People}}
+      hours: {type: decimal, least: 0, label: {zh: 培训学时, en: Hours of study}}
 measures:
   rotations: {label: {zh: 集中轮训期数, en: Rotation courses}, count: true, where: kind == rotation and done(held), figure: training.rotation_sessions}
   rotation_people: {label: {zh: 集中轮训人数, en: People in rotation courses}, sum: people, where: kind == rotation and done(held), figure: training.rotation_people}

@@ -1,6 +1,6 @@
 # 志愿者服务站：参加全凭自愿，只加不减。同一时段只记一次时数。以前年度账本的数字记为期初结转。
 register: volunteer-stations
-version: 1
+version: 2
 title: {zh: 志愿者服务站, en: Volunteer stations}
 basis: {document: 志愿服务条例, clause: 第十九条}
 source: {zh: "条例文本（转载）；报道：志愿者服务站。", en: "Text of the regulation (copy); the article of 2018."}
@@ -24,15 +24,18 @@ logs:
       what: {type: text, required: true, label: {zh: 服务内容, en: Activity}}
       begins: {type: time, label: {zh: 开始时间, en: From}}
       ends: {type: time, label: {zh: 结束时间, en: Until}}
-      volunteers: {type: whole, required: true, label: {zh: 志愿者人数, en: Volunteers}}
+      volunteers: {type: whole, required: true, least: 1, label: {zh: 志愿者人数, en: Volunteers}}
       members: {type: people, label: {zh: 其中党员, en: Members among them}}
       hours: {type: decimal, label: {zh: 服务时数合计, en: Hours in total}, formula: volunteers * duration}
-      served: {type: whole, required: true, label: {zh: 服务人次, en: People served}}
+      served: {type: whole, required: true, least: 0, label: {zh: 服务人次, en: People served}}
+    checks:
+      members: {label: {zh: 志愿者人数不能少于其中的党员, en: the volunteers include the members who are named}, refuse_if: volunteers < count(members)}
   carried:
     label: {zh: 以前年度结转, en: Carried forward from earlier years}
+    filled_by: district
     fields:
-      hours: {type: decimal, required: true, label: {zh: 结转时数, en: Hours}}
-      served: {type: whole, required: true, label: {zh: 结转服务人次, en: People served}}
+      hours: {type: decimal, required: true, least: 0, label: {zh: 结转时数, en: Hours}}
+      served: {type: whole, required: true, least: 0, label: {zh: 结转服务人次, en: People served}}
 measures:
   stations: {label: {zh: 服务站, en: Stations}, count: true, where: done(open) and not done(closed), figure: volunteer.stations}
   activities: {label: {zh: 服务活动场次, en: Activities}, sum: count(activities), figure: volunteer.activities}

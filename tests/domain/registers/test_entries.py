@@ -147,12 +147,12 @@ def test_a_month_has_one_row_and_the_light_follows_the_numbers():
 
 def test_measures_count_what_was_known_on_a_day():
     found, place = register(), street()
-    one = entry(found, place, date(2018, 1, 5), name="甲", tier="provincial", kind="industry", investment=10)
+    one = entry(found, place, date(2018, 1, 5), name="甲", tier="provincial", kind="industry", investment=1000)
     entry(found, place, date(2018, 1, 5), name="乙", tier="district")
     step_taken(one, "signed", date(2018, 4, 1))
     log_row(one, date(2018, 4, 1), planned=800, actual=700)
     now = calculate_measures(found.code, DAY)
-    assert (now["signed"], now["signed_yuan"], now["planned"], now["key_completion"]) == (1, 10, 0, Decimal("0.875"))
+    assert (now["signed"], now["signed_yuan"], now["planned"], now["key_completion"]) == (1, 1000, 0, Decimal("0.875"))
     assert calculate_measures(found.code, date(2018, 3, 31))["signed"] == 0
 
 

@@ -67,6 +67,7 @@ def test_the_street_checks_a_centre_and_the_district_grades_it():
 )
 def test_a_project_that_has_not_started_changes_its_light_after_a_month_and_after_three(starts_on, light):
     late = entry(name="甲", tier="district", starts_on=starts_on)
+    add_log_rows(entry=late, log="progress", rows=[LogInput(DAY, {"planned": 0, "actual": 0})], by=SEED)
     assert state(late).light == light
     ahead = entry(name="乙", tier="district")
     add_log_rows(entry=ahead, log="progress", rows=[LogInput(DAY, {"planned": 100, "actual": 90})], by=SEED)

@@ -87,7 +87,7 @@ def test_filters_find_by_field_step_light_and_measure(town, officer):
     late = entry(found, town.street, name="甲园", tier="provincial", kind="industry", investment=5)
     entry(found, town.street, name="乙园", tier="district", investment=50)
     step_taken(late)
-    log_row(late, planned=100, actual=10)
+    log_row(late, planned=100, actual=1)
     list_ = at("entries", found.code)
     for query in ("field_tier=provincial", "step=signed", "light=red", "measure=signed", "q=甲"):
         page = said(officer.get(f"{list_}?{query}"))
