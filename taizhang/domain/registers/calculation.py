@@ -24,7 +24,7 @@ from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition
 from taizhang.domain.registers.known import load_known
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register, StepTaken
 from taizhang.domain.registers.past import recall_entries
-from taizhang.domain.registers.progress import find_due_day, find_next_steps, load_working_days
+from taizhang.domain.registers.progress import find_due_day, find_next_steps, find_steps_ahead, load_working_days
 from taizhang.domain.registers.step_definitions import WEEK, StepDefinition
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.terms import TOO_LARGE, Scope, Value
@@ -135,6 +135,12 @@ class EntryState:
         return find_due_day(self, step)
 
     @property
+    def deadlines(self) -> list[date]:
+        """The last days for the next steps, and for later ones whose day stands in a field."""
+        later = [] if self.waiting else [step for step in find_steps_ahead(self) if step.due]
+        return [due for step in (*self.next_steps, *later) if (due := self.due_on(step))]
+
+    @property
     def light(self) -> str:
         """The colour of the entry: the first of red and yellow whose condition holds, else green; "" without rules."""
         lights = self.definition.lights
@@ -182,7 +188,7 @@ class EntryState:
     def _list_days_late(self) -> list[int]:
         if self._days_late is None:
             self._days_late = []  # for a condition of a step that asks whether that step is late
-            self._days_late = [(self.on - due).days for step in self.next_steps if (due := self.due_on(step))]
+            self._days_late = [(self.on - due).days for due in self.deadlines]
         return self._days_late
 
     def numbers(self, name: str) -> list[Decimal]:

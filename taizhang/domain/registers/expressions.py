@@ -177,25 +177,26 @@ def _days_since(entry: EntryExpressions, term: Term) -> Built:
 
 
 def _late(entry: EntryExpressions, term: Term) -> Built:
-    """Return whether a step that can be taken now should have been more than so many days ago."""
+    """Return whether a step should have been more than so many days ago."""
     day, steps = entry.on - timedelta(days=term.options.get("days", 0)), entry.definition.steps
     timed = [step for step in steps.values() if step.due or step.within]
     if not timed:
         return build_literal(False, FLAG)
-    late = any_of(_is_next(entry, step) & _is_due(entry, step, day) for step in timed)
+    late = any_of(_is_owed(entry, step) & _is_due(entry, step, day) for step in timed)
     closing = [code for code, step in steps.items() if step.closes]
     return as_flag(late & ~Exists(entry.find_taken(*steps, confirmed=False)) & ~Exists(entry.find_taken(*closing)))
 
 
-def _is_next(entry: EntryExpressions, step: StepDefinition) -> Q:
-    """Return whether a step can be taken, as `find_next_steps` says it."""
-    if entry.definition.any_order and step.requires:
+def _is_owed(entry: EntryExpressions, step: StepDefinition) -> Q:
+    """Return whether the last day of a step counts, as `EntryState.deadlines` says it."""
+    if entry.definition.any_order and step.requires and not step.due:
         raise OnlyOneByOne
     line = [code for code, other in entry.definition.steps.items() if not other.between]
     if step.between or entry.definition.any_order:
         before, later = list(step.between[:1]), [step.code, *step.between[1:]]
     else:
-        before, later = line[: line.index(step.code)][-1:], line[line.index(step.code) :]
+        place = line.index(step.code)
+        before, later = [] if step.due else line[:place][-1:], line[place:]
     return Q(*(Exists(entry.find_taken(code)) for code in before), ~Exists(entry.find_taken(*later)))
 
 

@@ -68,3 +68,4 @@ def test_the_day_of_a_target_is_its_deadline():
     target = entry(register("annual-targets"), district(), **values)
     step_taken(target, "agreed")
     assert [deadline.step for deadline in target.deadlines.all()] == ["met"]
+    assert load_states([target], DAY)[0].deadlines == [date(2018, 9, 30)]
