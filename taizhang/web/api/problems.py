@@ -9,7 +9,7 @@ from ninja import Schema
 from pydantic import Field
 
 from taizhang.kernel.errors import Refused, _
-from taizhang.web.ui.errors import FAILURE_SENTENCES, STORAGE, is_disk_full
+from taizhang.web.ui.errors import FAILURE_SENTENCES, STORAGE, TIMEOUT, is_disk_full, is_timeout
 from taizhang.web.ui.http import refusal_status
 
 MEDIA = "application/problem+json"
@@ -40,6 +40,7 @@ TITLES: Mapping[int, str] = {
     428: _("You must state which version this is based on."),
     429: _("Too many calls."),
     500: _("Something failed."),
+    503: _("This took too long."),
     507: _("There is not enough space."),
 }
 
@@ -106,10 +107,12 @@ def error_problem(found: ApiError) -> HttpResponse:
     return response
 
 
-def failure_problem(failure: Exception) -> HttpResponse:
-    """Return the response to an unexpected failure; it mentions a full disk."""
+def failure_problem(failure: BaseException) -> HttpResponse:
+    """Return the response to an unexpected failure; it mentions a full disk, and a time limit."""
     if is_disk_full(failure):
         return problem_response(507, Refused(*FAILURE_SENTENCES[STORAGE], code="api.disk-full"))
+    if is_timeout(failure):
+        return problem_response(TIMEOUT, Refused(*FAILURE_SENTENCES[TIMEOUT], code="api.timeout"))
     return problem_response(
         500,
         Refused(
