@@ -174,6 +174,7 @@ VERBS: Mapping[str, StrPromise] = {
     "records.return": _("returned a record"),
     "records.recall": _("revoked the return of a record"),
     "records.undo": _("revoked an approval"),
+    "audit.accept": _("accepted changes made past the program"),
     "retention.clear": _("deleted expired data"),
     "samples.decline": _("declined to review a record"),
     "samples.draw": _("drew the monthly sample"),
