@@ -384,7 +384,8 @@ def build_history_page(
     shown = rows.filter(at__lt=end_of_day(request.on)) if past else rows
     part = slice_rows(shown, ("-number",), request.GET)
     everything = list(rows.order_by("-number")[:MOST]) if past else []
-    seal(request, part.rows)
+    if teller is None or not teller.detailed:  # a reader who may open an entry reads all of its history
+        seal(request, part.rows)
     teller = teller or ChangeFormatter(request, [*part.rows, *everything], detailed=detailed)
     events = [_event(entry, teller) for entry in part.rows]
     return HistoryPage(

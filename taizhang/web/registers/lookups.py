@@ -7,12 +7,11 @@ from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
-from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.registers.actions import looks
 from taizhang.domain.registers.actions.deadlines import SUBJECT
+from taizhang.domain.registers.actions.looks import log_access
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, StepTaken
 from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
@@ -78,7 +77,7 @@ def note_look(request: PageRequest, entries: Iterable[Entry]) -> None:
     versions = find_sealed_versions() if new else {}
     sealed = {each.pk: each for each in new if each.register_id in versions}
     if sealed:
-        looks.log_access(entries=list(sealed.values()), by=request.by)
+        log_access(entries=list(sealed.values()), by=request.by)
         request.looked_at.update(sealed)
         request.no_store = True
 
@@ -178,8 +177,3 @@ def require_keepers(
             code="registers.keeper",
         )
     return keepers
-
-
-def log_access(*, entry: Entry, by: Actor) -> None:
-    """Record that somebody looked at an entry of a sensitive register."""
-    looks.log_access(entries=[entry], by=by)

@@ -38,9 +38,10 @@ def waiting_steps(request: PageRequest) -> HttpResponse:
     rows = [each for each in find_waiting_entries(request)[:MOST_WAITING] if each.register.readable]
     waiting = [each for each in load_states(rows, request.today) if each.waiting]
     states = sorted(waiting, key=lambda each: each.waiting.at if each.waiting else request.by.at)
-    note_look(request, [each.entry for each in states])
+    changes = find_waiting_rows(request)
+    note_look(request, [*(each.entry for each in states), *(each.entry for each in changes)])
     marked = {state.entry.pk for state in states if _has_remarks(state)}
-    context = {"states": states, "marked": marked, "rows": find_waiting_rows(request), "lang": request.lang}
+    context = {"states": states, "marked": marked, "rows": changes, "lang": request.lang}
     return render_page(request, "registers/waiting.html", context)
 
 
