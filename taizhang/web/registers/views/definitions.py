@@ -17,6 +17,7 @@ from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.drafts import draft_register
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.repetition import find_hints, find_repeated_fields
+from taizhang.domain.registers.supplied import find_demo_document
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import decode_text
 from taizhang.packs import REGISTERS
@@ -41,6 +42,7 @@ def publication(request: PageRequest) -> HttpResponse:
         if text:
             context["definition"] = definition = parse_definition(text.encode(), _("definition"))
             context["open"] = _find_open_entries(request, definition)
+            context["demo_document"] = find_demo_document(definition)
             context["hints"] = [hint.sentence(_) for hint in find_hints(definition, request.today)]
             context["repeated"] = list(find_repeated_fields(definition, request.today))
             if "publish" in request.POST:

@@ -1,8 +1,10 @@
 """The registers, and the entries of one as a list, board or chart."""
 
+from collections import defaultdict
 from typing import Any
 
-from django.db.models import Count, Sum
+from django.db.models import Count, F, Sum, Window
+from django.db.models.functions import RowNumber
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -17,9 +19,11 @@ from taizhang.domain.registers.measures import find_counted_entries, measure_reg
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
 from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.stored_forms import cast_readable
+from taizhang.domain.registers.supplied import find_demo_document
 from taizhang.kernel.trees import ROOT
 from taizhang.web.registers.arrivals import find_arrivals
-from taizhang.web.registers.lists import NOT_BEGUN, build_filter, build_listing, keep_light
+from taizhang.web.registers.description import describe_register
+from taizhang.web.registers.lists import NOT_BEGUN, EntryFilter, build_filter, build_listing, keep_light
 from taizhang.web.registers.lookups import (
     IMPORT,
     PUBLISH,
@@ -52,8 +56,8 @@ def register_list(request: PageRequest) -> HttpResponse:
     context = {
         "registers": [(each, counts.get(each.code, 0)) for each in registers if not _is_gone(each)],
         "closed": () if policy.may(request.account, REVEAL, on=request.today) else find_sealed_versions(),
-        "may_publish": policy.may(request.account, PUBLISH, on=request.today),
         "arrivals": find_arrivals(request),
+        "may_publish": _may_publish(request),
         "lang": request.lang,
     }
     return render_page(request, "registers/registers.html", context)
@@ -66,7 +70,7 @@ def _is_gone(register: Register) -> bool:
 
 @page(VIEW)
 def entries(request: PageRequest, code: str) -> HttpResponseBase:
-    """List the entries of a register, with totals; ?view= shows a board, a timeline or charts."""
+    """List the entries of a register, with totals; ?view= shows a board, a timeline, charts or its description."""
     register = get_register(request, code)
     definition = register.readable
     if definition is None:
@@ -74,10 +78,20 @@ def entries(request: PageRequest, code: str) -> HttpResponseBase:
     asked = build_filter(definition, request.lang).from_query(request.GET)
     rows = _narrow(request, definition, asked, find_visible_entries(request, code))
     context = {"definition": definition, "register": register, "lang": request.lang, "view": asked.view}
+    context |= {"demo_document": find_demo_document(definition), "may_publish": _may_publish(request)}
     if asked.view in VIEWS and (shown := VIEWS[asked.view](request, definition, asked.apply(rows))):
         return render_page(request, TEMPLATES[asked.view], context | shown)
+    return _render_entries(request, register, asked, rows, context)
+
+
+def _render_entries(
+    request: PageRequest, register: Register, asked: EntryFilter, rows: EntryQuerySet, context: dict[str, Any]
+) -> HttpResponseBase:
+    """Show the list with its totals, or give it out as a workbook or in print."""
+    definition = register.definition
     numbers = calculate_numbers(definition, asked.apply(rows), request.on)
-    may_add = _may_add(request, register)
+    keepers = find_keepers(request, definition)
+    may_add = bool(keepers) and _is_open(request, register)
     context |= {
         "may_write": may_add,
         "may_import": may_add and _may_import(request, register),
@@ -88,7 +102,9 @@ def entries(request: PageRequest, code: str) -> HttpResponseBase:
     }
     listed: list[Entry] = []
     listing = build_listing(definition, request.lang, request.on, numbers, asked, listed)
-    response = render_list(request, listing, asked, rows, options=_options(request, definition), context=context)
+    response = render_list(
+        request, listing, asked, rows, options=_options(request, definition, keepers), context=context
+    )
     note_look(request, listed)
     return response
 
@@ -117,9 +133,8 @@ def _list_problems(register: Register) -> list[str]:
     return []
 
 
-def _may_add(request: PageRequest, register: Register) -> bool:
-    is_open = request.on == request.today and register.withdrawn_at is None
-    return is_open and bool(find_keepers(request, register.definition)[:1])
+def _is_open(request: PageRequest, register: Register) -> bool:
+    return request.on == request.today and register.withdrawn_at is None
 
 
 def _may_import(request: PageRequest, register: Register) -> bool:
@@ -129,8 +144,11 @@ def _may_import(request: PageRequest, register: Register) -> bool:
 
 
 def _may_withdraw(request: PageRequest, register: Register) -> bool:
-    is_open = request.on == request.today and register.withdrawn_at is None
-    return is_open and policy.may(request.account, PUBLISH, on=request.today)
+    return _is_open(request, register) and _may_publish(request)
+
+
+def _may_publish(request: PageRequest) -> bool:
+    return policy.may(request.account, PUBLISH, on=request.today)
 
 
 @page(PUBLISH, methods=("POST",))
@@ -148,12 +166,12 @@ def find_listed_entries(request: PageRequest, definition: RegisterDefinition, ro
     return found
 
 
-def _options(request: PageRequest, definition: RegisterDefinition) -> dict[str, Options]:
+def _options(request: PageRequest, definition: RegisterDefinition, keepers: Options) -> dict[str, Options]:
     """Return the choices of the filter."""
     steps = [(key, each.label.words(request.lang)) for key, each in definition.steps.items()]
     return {
         "step": [(NOT_BEGUN, _("Not begun")), *steps],
-        "organization": find_keepers(request, definition),
+        "organization": keepers,
         "measure": [(key, each.label.words(request.lang)) for key, each in definition.measures.items()],
     }
 
@@ -186,8 +204,8 @@ def _measures(request: PageRequest, register: Register) -> list[tuple[str, str, 
 
 
 def _write_measure(value: Any, *, amount: bool) -> str:
-    numbers = value if isinstance(value, tuple) else (value,)
-    return "–".join(write_number(each, amount=amount) for each in numbers)
+    numbers = [each for each in value if each is not None] if isinstance(value, tuple) else [value]
+    return "–".join(write_number(each, amount=amount) for each in numbers or [None])
 
 
 def _find_timeline(request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet) -> dict[str, Any]:
@@ -205,11 +223,17 @@ def _find_board(request: PageRequest, definition: RegisterDefinition, rows: Entr
         return {}
     counts = dict(rows.order_by().values_list("step").annotate(count=Count("pk")))
     labels = {"": _("Not begun"), **{code: step.label.words(request.lang) for code, step in definition.steps.items()}}
-    columns: list[dict[str, Any]] = []
-    for code, label in labels.items():
-        shown = load_states(list(rows.filter(step=code).order_by("-step_on", "-id")[:SHOWN]), request.on)
-        columns.append({"code": code or NOT_BEGUN, "label": label, "count": counts.get(code, 0), "states": shown})
-    note_look(request, [state.entry for column in columns for state in column["states"]])
+    latest = (F("step_on").desc(), F("id").desc())
+    ranked = rows.annotate(rank=Window(RowNumber(), partition_by="step", order_by=latest))
+    shown = list(ranked.filter(rank__lte=SHOWN).order_by(*latest))
+    note_look(request, shown)
+    by_step = defaultdict(list)
+    for state in load_states(shown, request.on):
+        by_step[state.entry.step].append(state)
+    columns = [
+        {"code": code or NOT_BEGUN, "label": label, "count": counts.get(code, 0), "states": by_step[code]}
+        for code, label in labels.items()
+    ]
     return {"columns": columns}
 
 
@@ -248,5 +272,14 @@ def _find_charts(request: PageRequest, definition: RegisterDefinition, rows: Ent
     return {"charts": charts} if definition.logs else {}
 
 
-TEMPLATES = {"board": "registers/board.html", "timeline": "registers/timeline.html", "chart": "registers/charts.html"}
-VIEWS = {"board": _find_board, "timeline": _find_timeline, "chart": _find_charts}
+def _describe(request: PageRequest, definition: RegisterDefinition, _rows: EntryQuerySet) -> dict[str, Any]:
+    return describe_register(definition, request.lang)
+
+
+TEMPLATES = {
+    "about": "registers/description.html",
+    "board": "registers/board.html",
+    "timeline": "registers/timeline.html",
+    "chart": "registers/charts.html",
+}
+VIEWS = {"about": _describe, "board": _find_board, "timeline": _find_timeline, "chart": _find_charts}

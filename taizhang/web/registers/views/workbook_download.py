@@ -5,6 +5,9 @@ from django.http import HttpResponseBase
 from taizhang.domain.access import policy
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Layout
+from taizhang.domain.registers.supplied import Example, find_example
+from taizhang.kernel.errors import Refused, _
+from taizhang.web.registers.examples import example_response
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look_at_all
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.registers.workbooks import RegisterWorkbook, build_default_layout
@@ -13,14 +16,27 @@ from taizhang.web.ui.pages import PageRequest, find_organization, page
 
 @page(VIEW)
 def workbook(request: PageRequest, code: str) -> HttpResponseBase:
-    """Download the filtered entries as the workbook that an office keeps; with ?empty one to fill in."""
+    """Download the filtered entries as the workbook that an office keeps; ?empty to fill in, ?example as a model."""
     definition = get_register(request, code).definition
+    if "example" in request.GET:
+        return example_response(definition, _get_example(definition))
     written = RegisterWorkbook(definition, find_layout(request, definition), request.on)
     if "empty" in request.GET:
         return written.respond(None)
     rows = find_listed_entries(request, definition, find_visible_entries(request, code))
     note_look_at_all(request, code, rows)
     return written.respond(rows)
+
+
+def _get_example(definition: RegisterDefinition) -> Example:
+    example = find_example(definition)
+    if example is None:
+        raise Refused(
+            _("This register has no example workbook."),
+            _("Download an empty one instead."),
+            code="registers.example.unknown",
+        )
+    return example
 
 
 def find_layout(request: PageRequest, definition: RegisterDefinition) -> Layout:

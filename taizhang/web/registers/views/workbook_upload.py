@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.imports import runs
+from taizhang.domain.registers.supplied import find_example
 from taizhang.kernel.errors import Refused
 from taizhang.web.imports.lookups import import_scope
 from taizhang.web.registers.forms import FileForm
@@ -46,5 +47,6 @@ def upload(request: PageRequest, code: str) -> HttpResponse:
             add_refusal(form, refused)
         else:
             return see_other(reverse("imports_one", args=[run.pk]))
-    context = {"form": form, "definition": definition, "keepers": keepers, "lang": request.lang}
+    context: dict[str, Any] = {"form": form, "definition": definition, "keepers": keepers, "lang": request.lang}
+    context["has_example"] = find_example(definition) is not None
     return render_page(request, "registers/upload.html", context, status=422 if form.errors else 200)

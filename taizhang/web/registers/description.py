@@ -1,0 +1,93 @@
+"""Describe a register to its users: on what it rests, and who fills in what."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import groupby
+from typing import Any
+
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access.roles import ROLES, Permission
+from taizhang.domain.duties.packfile.definitions import KINDS, Wording
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.responsibilities import (
+    Act,
+    Line,
+    PartType,
+    find_usual_post,
+    list_lines,
+    list_responsibilities,
+)
+from taizhang.domain.registers.step_definitions import Change
+from taizhang.domain.registers.supplied import find_example
+
+READERS = tuple(role for role, form in ROLES.items() if Permission.REGISTERS_VIEW in form.permissions)
+ACT_LABELS = {
+    Act.SEE: pgettext_lazy("responsibility", "see"),
+    Act.ADD: pgettext_lazy("responsibility", "add"),
+    Act.FILL: pgettext_lazy("responsibility", "fill in"),
+    Act.CONFIRM: pgettext_lazy("responsibility", "confirm"),
+    Act.UNDO: pgettext_lazy("responsibility", "undo"),
+}
+TYPE_LABELS = {
+    PartType.ENTRY: pgettext_lazy("part of a register", "Entries"),
+    PartType.FIELD: _("Fields"),
+    PartType.STEP: _("Steps"),
+    PartType.LOG: pgettext_lazy("part of a register", "Logs"),
+    PartType.COLUMN: pgettext_lazy("part of a register", "Logs"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """Parts of a register that follow each other and are treated alike, with what each role does."""
+
+    heading: str
+    parts: str
+    acts: tuple[str, ...]
+
+
+def describe_register(definition: RegisterDefinition, lang: str) -> dict[str, Any]:
+    """Return the context of the description: one table for all keepers whose entries are treated alike."""
+    tables: dict[tuple[Row, ...], list[str]] = {}
+    for kind in map(Kind, definition.kept_by):
+        by_line = {line: _build_rows(definition, line, lang) for line in list_lines(kind)}
+        is_alike = len(set(by_line.values())) == 1
+        for line, rows in by_line.items():
+            name = " · ".join(_name_kind(each, lang) for each in line[: 1 if is_alike else 2])
+            if name not in tables.setdefault(rows, []):
+                tables[rows].append(name)
+    steps = definition.steps.values()
+    return {
+        "roles": [str(ROLES[role].name) for role in READERS],
+        "tables": [(gettext("; ").join(keepers), rows) for rows, keepers in tables.items()],
+        "keepers": gettext("; ").join(_name_kind(kind, lang) for kind in definition.kept_by),
+        "is_reviewed": any(step.review for step in steps) or any(log.review for log in definition.logs.values()),
+        "moves": [step.label for step in steps if step.membership and step.membership.change is Change.MOVES],
+        "has_example": find_example(definition) is not None,
+    }
+
+
+def _build_rows(definition: RegisterDefinition, line: Line, lang: str) -> tuple[Row, ...]:
+    posts = [find_usual_post(role, line) for role in READERS]
+    columns = [list_responsibilities(definition, post) if post else {} for post in posts]
+    parts = max(columns, key=len)
+    alike = groupby(parts, lambda part: (part.type, tuple(column.get(part, ()) for column in columns)))
+    return tuple(
+        Row(
+            str(TYPE_LABELS[part_type]),
+            _join([part.label.words(lang) for part in group]),
+            tuple(_join([str(ACT_LABELS[act]) for act in acts]) for acts in cells),
+        )
+        for (part_type, cells), group in alike
+    )
+
+
+def _name_kind(kind: str, lang: str) -> str:
+    return Wording(*map(str, KINDS[kind])).words(lang)
+
+
+def _join(words: Sequence[str]) -> str:
+    return gettext(", ").join(words)
