@@ -214,11 +214,12 @@ SM3 and SM4:
   tests:
     - test_a_library_without_the_ciphers_of_protected_values
 allauth:
-  assumption: counts failed attempts by site and typed name, until the limit is cleared
+  assumption: checks every password through the adapter's authenticate; its own count would go by host and port
   source: allauth, Rate Limits
   code:
-    - taizhang/web/access/lockout.py
+    - taizhang/config/signin.py
   tests:
+    - test_another_port_begins_no_new_count
     - test_a_new_password_ends_the_lock
 gunicorn:
   assumption: opens a socket in the home of its account by which it can be ended; takes lines of up to 8,190 bytes

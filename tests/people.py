@@ -6,12 +6,13 @@ from typing import Any
 from taizhang.domain.access.actions.accounts import AccountEntry, open_accounts
 from taizhang.domain.access.actions.grants import GrantEntry, give_grants
 from taizhang.domain.access.models import Account
-from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.access.roles import ADMINISTRATORS, Reach, Role
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.actions.posts import OfficeEntry, PostEntry, appoint_people, open_offices
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Person
+from tests.factories.access import second_factor
 from tests.factories.orgs import FOUNDED, SEED, id_number
 
 PASSWORD = "台账-tests-2018"
@@ -130,4 +131,7 @@ def _accounts(people: dict[str, Person], places: dict[str, Organization]) -> dic
         if role is not None
     ]
     give_grants(entries=grants, by=SEED)
+    for (_part, _n, _b, _u, role, *_rest), account in zip(PEOPLE, accounts, strict=True):
+        if role in ADMINISTRATORS:
+            second_factor(account)
     return dict(zip((row[0] for row in PEOPLE), accounts, strict=True))

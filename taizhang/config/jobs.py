@@ -15,6 +15,7 @@ from taizhang.core.comparisons import find_discrepancies
 from taizhang.core.retention import clear_expired
 from taizhang.domain.cases.support import update_offers
 from taizhang.domain.duties.actions.issue import issue_duties as issue
+from taizhang.domain.notices.actions.lapses import end_lapsed_grants
 from taizhang.domain.notices.deliveries import deliver
 from taizhang.domain.notices.digests import make_digests
 from taizhang.domain.notices.retention import delete_old_notices
@@ -55,6 +56,13 @@ def readdress_reviews(timestamp: int) -> None:
 def update_registers(timestamp: int) -> None:
     """Let registers follow the holidays and the floating members, every night."""
     follow_registers(by=system_actor(now(), Channel.JOB))
+
+
+@app.periodic(cron="20 16 * * *")
+@app.task(queueing_lock="end_lapsed_roles")
+def end_lapsed_roles(timestamp: int) -> None:
+    """End for good, every night, the roles whose post or membership has ended."""
+    log.info("lapsed roles: %s", end_lapsed_grants(by=system_actor(now(), Channel.JOB)))
 
 
 @app.periodic(cron="25 16 * * *")

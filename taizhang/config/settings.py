@@ -72,20 +72,16 @@ MIDDLEWARE = [
     "django_htmx.middleware.HtmxMiddleware",
     "allauth.account.middleware.AccountMiddleware",
     "taizhang.web.ui.middleware.sign_out_idle",
-    "taizhang.web.access.views.sign_in.require_own_password",
+    "taizhang.web.access.middleware.require_secure_account",
 ]
 
 # Data. TAIZHANG_ROLE=owner migrates, "app" serves; the second may not rewrite a ledger.
 DATABASES = {"default": database.database_settings(HOME, os.environ.get("TAIZHANG_ROLE", "app"), pool=_on("POOL"))}
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 MEDIA_ROOT = HOME / "files"
-# Counters of failed sign-ins, which all processes must share.
 CACHES = {
-    "default": {
-        "BACKEND": "django.core.cache.backends.filebased.FileBasedCache",
-        "LOCATION": HOME / "cache",
-        "OPTIONS": {"MAX_ENTRIES": 20_000},
-    },
+    # Counters of calls and of wrong codes, which all processes must share.
+    "default": {"BACKEND": "taizhang.config.counter_cache.CounterCache", "LOCATION": HOME / "cache"},
     # Slow counts (taizhang/core/cache.py). Their keys name the state of all facts, so that none grows old.
     "counts": {
         "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
@@ -150,8 +146,11 @@ PASSWORD_HASHERS = [
     "taizhang.domain.access.hashers.CodeHasher",  # of one-time codes
 ]
 AUTH_PASSWORD_VALIDATORS = [
-    {"NAME": f"django.contrib.auth.password_validation.{name}Validator"}
-    for name in ("UserAttributeSimilarity", "MinimumLength", "CommonPassword", "NumericPassword")
+    *(
+        {"NAME": f"django.contrib.auth.password_validation.{name}Validator"}
+        for name in ("UserAttributeSimilarity", "MinimumLength", "CommonPassword", "NumericPassword")
+    ),
+    {"NAME": "taizhang.domain.access.passwords.OwnWordsValidator"},
 ]
 LOGIN_URL = "account_login"
 LOGIN_REDIRECT_URL = "/"
@@ -162,7 +161,7 @@ ACCOUNT_SIGNUP_FIELDS = ["username*", "password1*", "password2*"]
 ACCOUNT_EMAIL_VERIFICATION = "none"
 ACCOUNT_LOGOUT_REDIRECT_URL = "account_login"
 ACCOUNT_SESSION_REMEMBER = False  # offices share computers: closing the browser signs out
-# Five wrong passwords lock one name for a quarter of an hour; a whole office may come from one address.
+# allauth counts wrong one-time codes by account; wrong passwords are counted in taizhang/domain/access/attempts.py.
 ACCOUNT_RATE_LIMITS = {"login": "600/m/ip", "login_failed": "60/m/ip,5/15m/key"}
 ALLAUTH_TRUSTED_PROXY_COUNT = int(HTTPS)  # behind one that speaks TLS its X-Forwarded-For names who asks
 MFA_ADAPTER = "taizhang.config.signin.MFAAdapter"
@@ -171,7 +170,10 @@ MFA_TOTP_ISSUER = "Taizhang"
 
 # Safety of the browser's side.
 IDLE_SECONDS = 60 * environment.idle_minutes()  # then the person is signed out
-SESSION_COOKIE_AGE = 12 * 3600  # seconds: one working day
+SESSION_COOKIE_AGE = 12 * 3600  # seconds: one working day from signing in, however active
+COOKIE_PREFIX = "__Host-" if HTTPS else ""  # browsers then let no other host of the domain set the cookie
+SESSION_COOKIE_NAME, CSRF_COOKIE_NAME = f"{COOKIE_PREFIX}sessionid", f"{COOKIE_PREFIX}csrftoken"
+BROWSER_COOKIE_NAME = f"{COOKIE_PREFIX}browser"  # taizhang/web/access/lockout.py
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = SECURE_SSL_REDIRECT = HTTPS
 SECURE_REDIRECT_EXEMPT = [r"^healthz$"]  # who asks the machine itself speaks plain HTTP
 SECURE_HSTS_SECONDS = 365 * 24 * 3600 if HTTPS else 0

@@ -8,18 +8,23 @@ from uuid import UUID
 from allauth.account.adapter import DefaultAccountAdapter
 from allauth.account.auth_backends import AuthenticationBackend
 from allauth.mfa.adapter import DefaultMFAAdapter
+from allauth.mfa.models import Authenticator
 from cryptography.fernet import Fernet
 from django.conf import settings
 from django.contrib import messages
 from django.core.exceptions import ValidationError
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.access.attempts import begin_attempt
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import find_account
-from taizhang.web.access.lockout import is_address_locked
+from taizhang.domain.access.second_factor import needs_second_factor
+from taizhang.kernel.errors import Refused
+from taizhang.web.access.lockout import find_source, remember_browser
 from taizhang.web.ui import clock
 from taizhang.web.ui.language import restore_language
 
@@ -33,9 +38,6 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth sh
             "There have been five failed sign-ins for this username (not necessarily by you), so it is locked "
             "for 15 minutes. Try again later, or ask the system administrator to reset the password."
         ),
-        "too_many_from_here": _(
-            "There were more than 60 failed sign-ins from your network within a minute. Wait a minute and try again."
-        ),
         "username_password_mismatch": _("The username and password do not match. Check both."),
     }
 
@@ -46,14 +48,20 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth sh
         if message_template not in {"account/messages/logged_in.txt", "account/messages/logged_out.txt"}:
             super().add_message(request, level, message_template, *rest, **more)
 
-    def pre_authenticate(self, request: HttpRequest, **credentials: Any) -> None:
-        """Refuse after too many failures, and say whether they were of this name or of others from the same place."""
+    def authenticate(self, request: HttpRequest, **credentials: Any) -> Account | None:
+        """Check a password, unless there were too many failures."""
+        username = credentials.get("username", "")
         try:
-            super().pre_authenticate(request, **credentials)
-        except ValidationError:
-            if is_address_locked(request):
-                raise self.validation_error("too_many_from_here") from None
-            raise
+            attempt = begin_attempt(username=username, address=find_source(request, username), now=timezone.now())
+        except Refused as refusal:
+            raise ValidationError(refusal.sentence(gettext), code=refusal.code) from None
+        account: Account | None = super().authenticate(request, **credentials)
+        if account is not None:
+            attempt.delete()
+        return account
+
+    def pre_authenticate(self, request: HttpRequest, **credentials: Any) -> None:
+        """Count nothing: allauth would count by the request's host, whose port the client chooses."""
 
     def pre_login(self, request: HttpRequest, user: Account, **more: Any) -> HttpResponse | None:
         """Redirect to the sign-in page if the one-time code has expired, and say whom to ask."""
@@ -69,6 +77,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]  # allauth sh
         """Redirect after signing in, in the user's chosen language."""
         response: HttpResponse = super().post_login(request, user, **more)
         restore_language(response, user)
+        remember_browser(request, response, user.username)
         return response
 
     def is_open_for_signup(self, request: HttpRequest) -> bool:
@@ -86,7 +95,18 @@ class Backend(AuthenticationBackend):  # type: ignore[misc]  # allauth ships no 
 
 
 class MFAAdapter(DefaultMFAAdapter):  # type: ignore[misc]  # allauth ships no types
-    """Keeps the secrets of one-time codes encrypted at rest."""
+    """Keeps the secrets of one-time codes encrypted at rest, and the administrators' switched on."""
+
+    error_messages = {
+        **DefaultMFAAdapter.error_messages,
+        "cannot_delete_authenticator": _(
+            "Administrators cannot switch the authenticator app off. For a new phone, ask the system administrator."
+        ),
+    }
+
+    def can_delete_authenticator(self, authenticator: Authenticator) -> bool:
+        """Allow it to everyone who may sign in with a password alone."""
+        return not needs_second_factor(authenticator.user, clock.today())
 
     def encrypt(self, text: str) -> str:
         """Encrypt the text as a token that only this installation can read."""

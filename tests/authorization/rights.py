@@ -88,6 +88,11 @@ PLACES = {
     "C": {OWN: "district", BELOW: "first", ELSEWHERE: "their_branch"},
     "A": {OWN: "district", BELOW: "first", ELSEWHERE: "their_branch"},
 }
+# People with two roles or a past: the place at which they are asked, and the cells of which they must pass any.
+MIXED = {
+    "leader_and_secretary": ("second", (("L", BELOW), ("S", BESIDE))),  # secretary of the first branch
+    "officer_who_left": ("first", (("M", BESIDE),)),  # had the roles of the street and of this branch
+}
 REACH = frozenset({OWN, BELOW})  # nobody reaches what is above, beside or elsewhere
 
 

@@ -13,7 +13,7 @@ from django.urls import reverse
 from tests.addresses import Address, addresses
 from tests.authorization import doors
 from tests.authorization.matrix import ROWS, Row
-from tests.authorization.rights import ANONYMOUS, BELOW, PLACES, ROLES
+from tests.authorization.rights import ANONYMOUS, BELOW, MIXED, PLACES, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World, world
 from tests.web.district import browser_of, seen_lately
@@ -59,10 +59,13 @@ def test_every_role_passes_exactly_the_doors_that_are_its_own(part, settings, ca
     settings.MEDIA_ROOT = tmp_path
     settings.TODAY = date(2018, 5, 18)
     there = world()
+    mixed = there.mixed_accounts()
     doors.only(settings, caplog)
     clients = {letter: seen_lately(browser_of(there.account(name))) for letter, name in ROLES.items()}
     clients[ANONYMOUS] = Client()
     wrong = [line for one in parts()[part] for line in _wrong(there, one, ROWS[one.name], clients)]
+    clients = {name: seen_lately(browser_of(account)) for name, account in mixed.items()}
+    wrong += [line for one in parts()[part] for line in _wrong_for_mixed(there, one, ROWS[one.name], clients)]
     assert not wrong, "\n".join(["", *wrong])
 
 
@@ -79,6 +82,16 @@ def _wrong(there: World, one: Address, row: Row, clients: dict[str, Client]) -> 
                 status = ends[asked]
                 if status >= 500 or (status in DENIED) == row.right.allows(letter, relation):
                     yield f"{one.name} {method} {ROLES.get(letter, letter)} {relation}: {status}"
+
+
+def _wrong_for_mixed(there: World, one: Address, row: Row, clients: dict[str, Client]) -> Iterator[str]:
+    """Two roles open what either opens, never the one's permission in the other's reach; a past opens nothing."""
+    for name, (place, cells) in MIXED.items():
+        allowed = any(row.right.allows(*cell) for cell in cells)
+        for method in one.gate.methods if one.gate else ("GET",):
+            status = _asked(clients[name], method, *_request(one, row, there, place), json=row.json)
+            if status >= 500 or (status in DENIED) == allowed:
+                yield f"{one.name} {method} {name}: {status}"
 
 
 def _request(one: Address, row: Row, there: World, place: str) -> tuple[str, str]:

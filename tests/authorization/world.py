@@ -8,10 +8,13 @@ from uuid import UUID
 from django.db import models
 
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.kernel.ids import uuid7
+from tests.factories import access, orgs
 from tests.factories.orgs import FOUNDED
 from tests.people import Cast
 from tests.web.district import MOMENT, district
@@ -36,6 +39,17 @@ class World:
     def account(self, part: str) -> Account:
         """The account that plays a part, as a new request finds it."""
         return self.cast.reloaded(part)
+
+    def mixed_accounts(self) -> dict[str, Account]:
+        """The people of rights.MIXED."""
+        cast = self.cast
+        both, gone = (access.account(orgs.person(cast.unit_branch)) for _person in range(2))
+        access.grant(both, Role.LEADER, cast.district)
+        access.grant(gone, Role.OFFICE, cast.street)
+        for account in (both, gone):
+            access.grant(account, Role.SECRETARY, cast.first, Reach.OWN)
+        end_membership(person=gone.person, on=DAY, because="调往外区", by=orgs.SEED)
+        return {"leader_and_secretary": both, "officer_who_left": gone}
 
     def once(self, kind: str, organization: Organization, make: Any) -> Any:
         """The noun of a kind at an organisation."""

@@ -3,16 +3,21 @@
 from datetime import timedelta
 from itertools import count
 
+from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value, yield_hotp_counters_from_time
+
 from taizhang.core.actor import Actor
 from taizhang.domain.access.actions.accounts import open_account
 from taizhang.domain.access.actions.grants import give_grant
 from taizhang.domain.access.actions.keys import CreatedKey, KeyEntry, create_key
-from taizhang.domain.access.models import Account, Grant, Instruction, Key
-from taizhang.domain.access.roles import Permission, Reach, Role
+from taizhang.domain.access.attempts import begin_attempt
+from taizhang.domain.access.models import Account, Attempt, Grant, Instruction, Key, Loss, Recovery
+from taizhang.domain.access.roles import ADMINISTRATORS, Permission, Reach, Role
+from taizhang.domain.access.second_factor import has_second_factor
 from taizhang.domain.orgs.models import Organization, Person
 from tests.factories import orgs
 
 _numbers = count(1)
+APP_SECRET = "JBSWY3DPEHPK3PXP"
 
 
 def account(of: Person | None = None) -> Account:
@@ -29,6 +34,8 @@ def grant(
 ) -> Grant:
     """A role given to the person of an account, for good."""
     to = to or account()
+    if role in ADMINISTRATORS:
+        second_factor(to)
     return give_grant(
         person=to.person,
         role=role,
@@ -60,3 +67,25 @@ def made_key(of: Account, *permissions: Permission, over: Organization | None = 
 def instruction(of: Account | None = None) -> Instruction:
     """Something that a program sent."""
     return Instruction.objects.create(account=of or account(), digest="0" * 64, at=orgs.NOW)
+
+
+def second_factor(of: Account) -> None:
+    """An authenticator app, as every administrator has."""
+    if not has_second_factor(of):
+        TOTP.activate(of, APP_SECRET)
+
+
+def app_code(secret: str = APP_SECRET) -> str:
+    """What an authenticator app shows now."""
+    return format_hotp_value(hotp_value(secret, next(iter(yield_hotp_counters_from_time()))))
+
+
+def attempt(username: str = "wang") -> Attempt:
+    """A failed sign-in."""
+    return begin_attempt(username=username, address="203.0.113.9", now=orgs.NOW)
+
+
+def recovery(of: Account | None = None, loss: Loss = Loss.PASSWORD) -> Recovery:
+    """A request that waits for a second person."""
+    asking = {"requested_by_id": orgs.person().pk, "requested_by_name": "系统管理员甲", "requested_at": orgs.NOW}
+    return Recovery.objects.create(account=of or account(), loss=loss, **asking)

@@ -8,6 +8,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.orgs.models import Organization, Person
 from tests.factories.county import County
+from tests.web.second_step import pass_second_step
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 PASSWORD = "绿水青山-2026"
@@ -42,7 +43,7 @@ class Hand:
         self.page.fill("[name=login]", username)
         self.page.fill("[name=password]", password)
         self.click("main form .tz-button-primary")
-        self.page.wait_for_url(lambda url: "/login/" not in url)
+        self.clicks += pass_second_step(self.page, username, password)
 
 
 @pytest.fixture

@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 from taizhang.web.ui.navigation import MENU
 from tests.walks.looking import seen
 from tests.web.axe import violations
+from tests.web.second_step import pass_second_step
 
 pytestmark = pytest.mark.browser
 PASSWORD = "绿水青山2018"
@@ -41,6 +42,8 @@ def sign_in(screen: Page, live: str, username: str) -> None:
     screen.fill("[name=login]", username)
     screen.fill("[name=password]", PASSWORD)
     screen.locator("main form .tz-button-primary").first.click()
+    if pass_second_step(screen, username, PASSWORD):
+        screen.goto(live)
     screen.wait_for_url(f"{live}/")
 
 

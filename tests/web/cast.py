@@ -6,9 +6,10 @@ from datetime import UTC, date, datetime
 from django.test import Client
 
 from taizhang.domain.access.models import Account, Grant
-from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.access.roles import ADMINISTRATORS, Reach, Role
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Person, Placement
+from tests.factories.access import second_factor
 from tests.web import signed
 
 DAY = date(2018, 5, 31)
@@ -66,6 +67,8 @@ def someone(username: str, name: str = "", *, demo: bool = False, password: str 
 
 
 def hold(account: Account, role: Role, place: Placement, reach: Reach = Reach.SUBTREE, *, ends_on: date | None = None):
+    if role in ADMINISTRATORS:
+        second_factor(account)
     return Grant.objects.create(
         person=account.person,
         role=role,

@@ -65,7 +65,7 @@ def test_an_account_is_opened_for_someone_of_the_register(system):
     account = Account.objects.get(username="liming")
     password = re.search(r"<dd>(\w{4}-\w{4}-\w{4}-\w{4})", response.content.decode())[1]
     assert account.person == person
-    assert account.check_password(password)
+    assert account.check_password(password) and account.code_until is not None
     assert response.headers["Cache-Control"] == "no-store"
     assert password not in str(AuditEntry.objects.values_list("details", "subject_label"))
 

@@ -5,6 +5,7 @@ from django.conf import settings
 from playwright.sync_api import Page, expect
 
 from tests.web.axe import too_small, violations
+from tests.web.second_step import pass_second_step
 
 pytestmark = pytest.mark.browser
 PASSWORD = "绿水青山2018"
@@ -34,7 +35,15 @@ def sign_in(page: Page, live: str, username: str, password: str = PASSWORD) -> N
     page.fill("[name=login]", username)
     page.fill("[name=password]", password)
     page.locator("main form .tz-button-primary").first.click()
-    page.wait_for_url(lambda url: "/login/" not in url)
+    pass_second_step(page, username, password)
+
+
+def sign_in_with_code(page: Page, live: str, username: str, code: str) -> None:
+    sign_in(page, live, username, code)
+    page.fill("[name=password]", PASSWORD)
+    page.fill("[name=again]", PASSWORD)
+    page.click("main .tz-button-primary")
+    expect(page).to_have_url(f"{live}/")
 
 
 def clean(page: Page) -> None:
@@ -69,7 +78,7 @@ def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, pa
     page.click("main form .tz-button-primary")
     expect(page.locator("main")).to_contain_text("周建华")
     clean(page)
-    sign_in(page, live, "zhou", password)
+    sign_in_with_code(page, live, "zhou", password)
     page.goto(f"{live}/search/?q=eqqw")
     expect(page.locator("#hits")).to_contain_text("中共二七区委")
     clean(page)

@@ -47,12 +47,12 @@ def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer()
     )
 
 
-def test_the_first_administrator_signs_in_afterwards():
+def test_the_first_administrator_signs_in_afterwards_and_is_led_to_the_second_factor():
     Client().post("/setup/", said())
     cache.clear()
     client = Client()
     client.post("/accounts/login/", {"login": "system_admin", "password": "绿水青山2018"})
-    assert client.get("/accounts-admin/").status_code == 200
+    assert client.get("/accounts-admin/").url == "/accounts/2fa/totp/activate/"
 
 
 def test_the_officer_and_the_pack_may_wait():

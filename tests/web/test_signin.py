@@ -160,7 +160,11 @@ def test_the_demo_signs_in_only_whom_it_offers(account, settings):
 
 
 @pytest.mark.parametrize(
-    "whence", [{"REMOTE_ADDR": "10.0.0.7"}, {"REMOTE_ADDR": "127.0.0.1", "HTTP_X_FORWARDED_FOR": "8.8.8.8"}]
+    "whence",
+    [
+        {"REMOTE_ADDR": "10.0.0.7"},
+        *({f"HTTP_{name}": "203.0.113.9"} for name in ("X_FORWARDED_FOR", "X_REAL_IP", "FORWARDED", "VIA")),
+    ],
 )
 def test_the_demo_answers_only_this_machine(tree, settings, whence):
     settings.DEMO = True

@@ -1,22 +1,26 @@
 """Accounts, grants, and the keys by which programs act for accounts."""
 
-from datetime import date, timedelta
+from datetime import date, datetime, timedelta
 from functools import cached_property
 from hashlib import sha256
 from typing import Any, ClassVar, Self
 
 from django.contrib.auth.base_user import AbstractBaseUser, BaseUserManager
-from django.contrib.auth.hashers import check_password
+from django.contrib.auth.hashers import check_password, make_password
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
-from django.db.models import F, Q
+from django.db.models import Exists, ExpressionWrapper, F, OuterRef, Q
 from django.db.models.functions import Lower
 
 from taizhang.core.models import BaseModel
-from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.orgs.models import Organization, Person, PlacedQuerySet
-from taizhang.domain.orgs.models.placement import DatedModel, DatedQuerySet, ends_after_start_constraint
+from taizhang.domain.access.roles import ADMINISTRATORS, Reach, Role
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Organization, Person, PlacedQuerySet, Post
+from taizhang.domain.orgs.models.placement import DatedModel, DatedQuerySet, ends_after_start_constraint, on_day
 from taizhang.kernel.ids import uuid7
+
+LONGEST_LIFE = timedelta(days=366)  # of a key
+RECOVERY_LIFETIME = timedelta(days=3)  # of a request, and of the code that replaces a forgotten password
 
 
 class AccountManager(BaseUserManager["Account"]):
@@ -83,15 +87,64 @@ class Account(AbstractBaseUser):
         def renew(password: str) -> None:
             renew_password_hash(account=self, password=password)
 
-        return check_password(raw_password, self.password, None if self.code_until else renew)
+        if self.code_until is None:
+            return check_password(raw_password, self.password, renew)
+        is_correct = check_password(raw_password, self.password)
+        if not is_correct:
+            make_password(raw_password)  # codes are hashed fast: a quick refusal would tell which names have one
+        return is_correct
 
     def has_perm(self, *args: Any) -> bool:
         """Never: permissions come from grants, through taizhang.domain.access."""
         return False
 
 
+class Basis(models.TextChoices):
+    """What a business role came with in its organisation, and ends with."""
+
+    SECRETARY = "secretary", "secretary"
+    POST = "post", "post"  # any post there
+    MEMBERSHIP = "membership", "membership"
+
+
+def not_ended(day: date) -> Q:
+    """Build the condition that a dated row is valid on a day or later."""
+    return Q(ends_on__isnull=True) | Q(ends_on__gte=day)
+
+
+def has_left(day: date) -> Q:
+    """Build the condition that the person of a row was a member in the district, and is none on a day."""
+    memberships = Membership.objects.filter(person=OuterRef("person"))
+    return Q(~Exists(memberships.filter(not_ended(day))), Exists(memberships))
+
+
+def _lost_basis(day: date) -> Q:
+    """Build the condition that a business role has lost its post or membership by a day."""
+    own = {"person": OuterRef("person"), "organization": OuterRef("organization")}
+    posts = Post.objects.alias(basis=ExpressionWrapper(OuterRef("basis"), models.CharField())).filter(
+        not_ended(day), Q(kind=PostKind.SECRETARY) | ~Q(basis=Basis.SECRETARY), **own
+    )
+    moved = Q(~Exists(Membership.objects.filter(not_ended(day), **own)), basis=Basis.MEMBERSHIP)
+    lost = Q(basis__in=(Basis.SECRETARY, Basis.POST)) | moved | has_left(day)
+    return ~Q(role__in=ADMINISTRATORS) & lost & Q(~Exists(posts))
+
+
 class GrantQuerySet(DatedQuerySet, PlacedQuerySet):  # type: ignore[override]  # the stubs give every queryset a manager of its own
     """Sets of grants."""
+
+    def on(self, day: date) -> Self:
+        """Filter those that hold on a day: within their own days, and not lapsed."""
+        return self.filter(on_day(day), ~_lost_basis(day))
+
+    def lapsed(self, day: date) -> Self:
+        """Filter business roles that have no end before a day, but whose post or membership has."""
+        return self.filter(not_ended(day), _lost_basis(day))
+
+    def without_post(self, day: date) -> Self:
+        """Filter roles to look at: business roles without a post in their organisation, administrators who left."""
+        posts = Post.objects.on(day).filter(person=OuterRef("person"), organization=OuterRef("organization"))
+        is_administrator = Q(role__in=ADMINISTRATORS)
+        return self.on(day).filter(Q(~is_administrator, ~Exists(posts)) | Q(is_administrator, has_left(day)))
 
 
 class Grant(DatedModel):
@@ -101,6 +154,7 @@ class Grant(DatedModel):
     role = models.CharField(max_length=30, choices=[(r.value, r.value) for r in Role])
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="grants")
     reach = models.CharField(max_length=10, choices=[(r.value, r.value) for r in Reach])
+    basis = models.CharField(max_length=10, choices=Basis.choices, blank=True, db_default="", default="")
     granted_by_id = models.UUIDField(null=True)
     granted_by_name = models.CharField(max_length=120)
     granted_at = models.DateTimeField()
@@ -119,9 +173,6 @@ class Grant(DatedModel):
 
     def __str__(self) -> str:
         return f"{self.person_id} {self.role}"
-
-
-LONGEST_LIFE = timedelta(days=366)  # of a key
 
 
 class KeyQuerySet(models.QuerySet["Key"]):
@@ -180,3 +231,54 @@ class Instruction(BaseModel):
 
     def __str__(self) -> str:
         return str(self.pk)
+
+
+class Attempt(BaseModel):
+    """An attempt to sign in that failed or is being checked; its texts are keyed digests."""
+
+    name = models.CharField(max_length=32, db_index=True)  # as typed: it may be nobody's
+    address = models.CharField(max_length=32, db_index=True)  # empty from a browser that signed in under the name
+    at = models.DateTimeField(db_index=True)
+
+    def __str__(self) -> str:
+        return str(self.pk)
+
+
+class Loss(models.TextChoices):
+    """What a user has lost."""
+
+    PASSWORD = "password", "password"
+    SECOND_FACTOR = "second_factor", "second_factor"
+
+
+class RecoveryQuerySet(models.QuerySet["Recovery"]):
+    """Sets of requests for recovery."""
+
+    def current(self, at: datetime) -> Self:
+        """Filter those that have not expired."""
+        return self.filter(requested_at__gt=at - RECOVERY_LIFETIME)
+
+
+class Recovery(BaseModel):
+    """A system administrator's request to replace what a user has lost, which a second person confirms."""
+
+    account = models.ForeignKey(Account, models.PROTECT, related_name="recoveries")
+    loss = models.CharField(max_length=20, choices=Loss.choices)
+    requested_by_id = models.UUIDField()
+    requested_by_name = models.CharField(max_length=120)
+    requested_at = models.DateTimeField()
+    confirmed_by_id = models.UUIDField(null=True)
+
+    objects = RecoveryQuerySet.as_manager()
+
+    class Meta:
+        ordering = ("requested_at", "id")
+        constraints = [
+            models.UniqueConstraint(fields=["account", "loss"], name="a_recovery_is_requested_once"),
+            models.CheckConstraint(
+                condition=~Q(confirmed_by_id=F("requested_by_id")), name="a_recovery_takes_two_people"
+            ),
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.account_id} {self.loss}"

@@ -12,15 +12,17 @@ from django.db.models import Q
 from django.utils import timezone
 
 from taizhang.core.retention import find_retention_rule, retention_sweep
-from taizhang.domain.access.models import Account, Instruction, Key
+from taizhang.domain.access.attempts import delete_old_attempts
+from taizhang.domain.access.models import RECOVERY_LIFETIME, Account, Instruction, Key, Recovery
 
 LONGEST = 24 * 3600  # seconds; sign-ins and calls are counted for an hour at most
 
 
 @retention_sweep("sessions")
 def sessions(at: datetime) -> int:
-    """Delete expired sessions and unused counters in the cache."""
-    return Session.objects.filter(expire_date__lt=at).delete()[0] + _counters(at)
+    """Delete expired sessions, failed sign-ins and requests for recovery, and unused counters in the cache."""
+    requests = Recovery.objects.filter(requested_at__lte=at - RECOVERY_LIFETIME).delete()[0]
+    return Session.objects.filter(expire_date__lt=at).delete()[0] + delete_old_attempts(at) + requests + _counters(at)
 
 
 @retention_sweep("sign-in")

@@ -115,7 +115,7 @@ _HELPS = frozenset(  # of every office
     }
 )
 _BUSINESS = frozenset({Role.SECRETARY, Role.RECORDER, Role.OFFICE, Role.DISTRICT_OFFICE, Role.LEADER})
-_ADMINS = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN})
+ADMINISTRATORS = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN})
 
 ROLES: Mapping[Role, RoleForm] = {
     Role.SECRETARY: RoleForm(
@@ -188,19 +188,19 @@ ROLES: Mapping[Role, RoleForm] = {
         _("System administrator"),
         _("Opens and closes accounts and sets up connectors. Cannot grant permissions or see business data."),
         frozenset({_P.ACCOUNTS_MANAGE, _P.CONNECTORS_SET}),
-        (_ADMINS - {Role.SYSTEM_ADMIN}) | _BUSINESS,
+        (ADMINISTRATORS - {Role.SYSTEM_ADMIN}) | _BUSINESS,
     ),
     Role.SECURITY_ADMIN: RoleForm(
         _("Security administrator"),
         _("Grants and removes permissions. Cannot open accounts or see business data."),
         frozenset({_P.GRANTS_MANAGE}),
-        (_ADMINS - {Role.SECURITY_ADMIN}) | _BUSINESS,
+        (ADMINISTRATORS - {Role.SECURITY_ADMIN}) | _BUSINESS,
     ),
     Role.AUDIT_ADMIN: RoleForm(
         _("Audit administrator"),
         _("Views the audit trail and checks its chain. Cannot change or delete anything."),
         frozenset({_P.AUDIT_VIEW}),
-        (_ADMINS - {Role.AUDIT_ADMIN}) | _BUSINESS,
+        (ADMINISTRATORS - {Role.AUDIT_ADMIN}) | _BUSINESS,
     ),
 }
 

@@ -1,6 +1,8 @@
 """The sessions of an account."""
 
-from django.contrib.auth import SESSION_KEY
+from typing import Any
+
+from django.contrib.auth import HASH_SESSION_KEY, SESSION_KEY
 from django.contrib.sessions.backends.db import SessionStore
 from django.contrib.sessions.models import Session
 from django.utils import timezone
@@ -8,12 +10,19 @@ from django.utils import timezone
 from taizhang.domain.access.models import Account
 
 
-def end_sessions(account: Account) -> None:
-    """Sign an account out everywhere. Only the session data names the account, so all open sessions are read."""
+def list_sessions(account: Account) -> dict[str, dict[str, Any]]:
+    """Return the data of an account's sessions by key; those begun with an earlier password open nothing any more."""
+    current = account.get_session_auth_hash()
+    return {key: data for key, data in _read_sessions(account).items() if data.get(HASH_SESSION_KEY) == current}
+
+
+def end_sessions(account: Account, *, keep: str | None = None) -> None:
+    """Sign an account out everywhere, except in the session with the key `keep`."""
+    Session.objects.filter(session_key__in=_read_sessions(account).keys() - {keep}).delete()
+
+
+def _read_sessions(account: Account) -> dict[str, dict[str, Any]]:
+    """Only the session data names the account, so all open sessions are read."""
     store, account_id = SessionStore(), str(account.pk)
-    keys = [
-        each.session_key
-        for each in Session.objects.filter(expire_date__gt=timezone.now()).iterator()
-        if store.decode(each.session_data).get(SESSION_KEY) == account_id
-    ]
-    Session.objects.filter(session_key__in=keys).delete()
+    rows = Session.objects.filter(expire_date__gt=timezone.now()).values_list("session_key", "session_data")
+    return {key: data for key, text in rows if (data := store.decode(text)).get(SESSION_KEY) == account_id}

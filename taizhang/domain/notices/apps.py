@@ -9,3 +9,7 @@ class NoticesConfig(AppConfig):
     name = "taizhang.domain.notices"
     label = "notices"
     default_auto_field = "django.db.models.BigAutoField"
+
+    def ready(self) -> None:
+        """Connect the signal receivers."""
+        from taizhang.domain.notices import receivers  # noqa: F401

@@ -21,6 +21,11 @@ class Kind(StrEnum):
     GRANTED = "granted"
     GRANT_ENDED = "grant-ended"
     SIGN_IN_CHANGED = "sign-in-changed"
+    GRANT_LAPSED = "grant-lapsed"
+    ADMINISTRATOR_LEFT = "administrator-left"
+    RECOVERY_REQUESTED = "recovery-requested"
+    RECOVERY_CONFIRMED = "recovery-confirmed"
+    FACTOR_REMOVED = "factor-removed"
     KEY_REVOKED = "key-revoked"
     CIRCULAR = "circular"
     RECALLED = "recalled"
@@ -99,6 +104,29 @@ RULES: Mapping[Kind, Rule] = {
     Kind.SIGN_IN_CHANGED: Rule(
         _("Password set"),
         _("{name} set a new password for your account. If you did not ask for this, call your office immediately."),
+        urgent=True,
+        safety=True,
+        because=_("Someone else may be using your account."),
+    ),
+    Kind.GRANT_LAPSED: Rule(
+        _("Role ended with a post"),
+        _("The role {role} of {name} for {about} has ended, because the post or membership has ended."),
+    ),
+    Kind.ADMINISTRATOR_LEFT: Rule(
+        _("Administrator left"), _("{name} is no longer a member here, but still has the role {role}. Check it.")
+    ),
+    Kind.RECOVERY_REQUESTED: Rule(
+        _("Account recovery to confirm"),
+        _("{name} wants to recover the account “{about}” and needs a second person."),
+        urgent=True,
+        because=_("Someone cannot sign in until this is answered."),
+    ),
+    Kind.RECOVERY_CONFIRMED: Rule(
+        _("Account recovery confirmed"), _("{name} confirmed the recovery of the account “{about}”.")
+    ),
+    Kind.FACTOR_REMOVED: Rule(
+        _("Authenticator app removed"),
+        _("{name} removed your authenticator app. If you did not ask for this, call your office immediately."),
         urgent=True,
         safety=True,
         because=_("Someone else may be using your account."),

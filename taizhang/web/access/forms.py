@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from allauth.account.adapter import get_adapter
 from allauth.account.forms import ChangePasswordForm
 from django import forms
 from django.utils.translation import gettext_lazy as _
@@ -27,6 +28,13 @@ class OwnPasswordForm(ChangePasswordForm):  # type: ignore[misc]  # allauth ship
         }
         if not names:
             del self.fields["end_keys"]
+
+    def clean_oldpassword(self) -> str:
+        """Check the present password; a wrong one counts as a failed sign-in."""
+        password: str = self.cleaned_data["oldpassword"]
+        if not get_adapter().reauthenticate(self.user, password):
+            raise get_adapter().validation_error("enter_current_password")
+        return password
 
     def save(self) -> None:
         """Change it."""

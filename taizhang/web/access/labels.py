@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
+from taizhang.domain.access.models import Loss
 from taizhang.domain.access.roles import ROLES, Permission, Reach, Role, excluded
 
 PERMISSION_LABELS: Mapping[Permission, StrPromise] = {
@@ -68,6 +69,11 @@ REACH_LABELS: Mapping[Reach, StrPromise] = {
     Reach.OWN: _("this organisation only"),
     Reach.BELOW: _("all organisations below, not this one"),
     Reach.SUBTREE: _("this organisation and all below"),
+}
+
+LOSS_LABELS: Mapping[str, StrPromise] = {
+    Loss.PASSWORD: _("Replace the password with a sign-in code"),
+    Loss.SECOND_FACTOR: _("Remove the authenticator app"),
 }
 
 

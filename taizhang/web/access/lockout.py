@@ -1,27 +1,42 @@
-"""Check and clear the lockout after failed sign-ins."""
+"""Recognise the browsers in which a user has signed in before: failures of strangers do not lock them out."""
 
-from collections.abc import Iterable
+from datetime import timedelta
+from ipaddress import ip_address, ip_network
 
-from allauth.core import ratelimit
-from django.contrib.sites.shortcuts import get_current_site
-from django.http import HttpRequest
+from allauth.account.adapter import get_adapter
+from django.conf import settings
+from django.http import HttpRequest, HttpResponseBase
 
-from taizhang.domain.access.models import Account
+from taizhang.domain.access.attempts import hash_name
 
-FAILED = "login_failed"  # what allauth counts attempts under; see ACCOUNT_RATE_LIMITS
-NOBODY = "-"  # a name under which nothing is ever counted
-
-
-def clear_failed_attempts(request: HttpRequest, accounts: Iterable[Account]) -> None:
-    """Forget the failed attempts of accounts that were given a new password or code.
-
-    They are counted by site and entered name, as in allauth.
-    """
-    site = get_current_site(request).domain
-    for account in accounts:
-        ratelimit.clear(request, action=FAILED, key=f"{site}:{account.username.lower()}")
+COOKIE_AGE = timedelta(days=180)
+MOST_NAMES = 10  # that one browser remembers: offices share computers
+IPV6_PREFIX = 64  # one subscriber has all addresses of such a network
 
 
-def is_address_locked(request: HttpRequest) -> bool:
-    """Return whether every sign-in from the same address is refused, under any name."""
-    return not ratelimit.consume(request, action=FAILED, key=NOBODY, dry_run=True)
+def find_source(request: HttpRequest, username: str) -> str | None:
+    """Return the address under which an attempt is counted; None for a browser that signed in under the name."""
+    if hash_name(username) in _read_names(request):
+        return None
+    address = ip_address(get_adapter().get_client_ip(request))
+    if address.version == 4:
+        return str(address)
+    return str(address.ipv4_mapped or ip_network((address, IPV6_PREFIX), strict=False))
+
+
+def remember_browser(request: HttpRequest, response: HttpResponseBase, username: str) -> None:
+    """Mark a browser as one in which a user has signed in; the cookie does not show the name."""
+    names = list(dict.fromkeys([hash_name(username), *_read_names(request)]))[:MOST_NAMES]
+    response.set_signed_cookie(
+        settings.BROWSER_COOKIE_NAME,
+        "-".join(names),
+        max_age=COOKIE_AGE,
+        secure=settings.SESSION_COOKIE_SECURE,
+        httponly=True,
+        samesite="Lax",
+    )
+
+
+def _read_names(request: HttpRequest) -> list[str]:
+    names = request.get_signed_cookie(settings.BROWSER_COOKIE_NAME, default="", max_age=COOKIE_AGE)
+    return names.split("-") if names else []

@@ -1,5 +1,6 @@
 """Receive the signals of Django and allauth about signing in, and log them."""
 
+import time
 from typing import Any
 
 from allauth.mfa import signals as mfa
@@ -17,7 +18,9 @@ from taizhang.domain.access.actions.accounts import (
     note_sign_out,
 )
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.sessions import end_sessions
 from taizhang.web.ui import clock
+from taizhang.web.ui.middleware import STARTED
 
 
 def actor_for(account: Account) -> Actor:
@@ -26,8 +29,9 @@ def actor_for(account: Account) -> Actor:
 
 
 @receiver(auth.user_logged_in, dispatch_uid="taizhang.signed-in")
-def note_signed_in(request: HttpRequest | None, user: Account, **more: Any) -> None:
-    """Record a sign-in."""
+def note_signed_in(request: HttpRequest, user: Account, **more: Any) -> None:
+    """Record a sign-in, and its time in the session."""
+    request.session[STARTED] = int(time.time())
     method = getattr(request, "sign_in_method", "password")
     note_sign_in(account=user, method=method, by=actor_for(user))
 
@@ -51,3 +55,16 @@ def note_second_step_change(signal: Any, user: Account, authenticator: Authentic
     """Record that one-time codes were switched on or off."""
     changes = {mfa.authenticator_added: "added", mfa.authenticator_removed: "removed", mfa.authenticator_reset: "reset"}
     note_second_step(account=user, change=f"{authenticator.type} {changes[signal]}", by=actor_for(user))
+
+
+@receiver(mfa.authentication_failed, dispatch_uid="taizhang.mfa-failed")
+def note_wrong_code(user: Account, **more: Any) -> None:
+    """Record a wrong one-time code as a failed sign-in."""
+    note_failed_sign_in(username=user.username, by=Actor(ANONYMOUS, clock.now()))
+
+
+@receiver(mfa.authenticator_added, dispatch_uid="taizhang.mfa-added")
+def end_sessions_without_code(request: HttpRequest, user: Account, authenticator: Authenticator, **more: Any) -> None:
+    """End the other sessions when the authenticator app is switched on: a password alone began them."""
+    if authenticator.type == Authenticator.Type.TOTP:
+        end_sessions(user, keep=request.session.session_key)

@@ -8,22 +8,24 @@ from allauth.mfa.base import views as mfa
 from allauth.mfa.recovery_codes import views as codes
 from allauth.mfa.totp import views as totp
 from django.urls import path
+from django.views.decorators.cache import never_cache
 
-from taizhang.web.access.views import accounts, audit, grants, sign_in
+from taizhang.web.access.views import accounts, audit, grants, recoveries, sessions, sign_in
 
 signing = [
     path("accounts/login/", sign_in.SignIn.as_view(), name="account_login"),
-    path("accounts/logout/", account.logout, name="account_logout"),
+    path("accounts/logout/", sign_in.SignOut.as_view(), name="account_logout"),
     path("accounts/inactive/", account.account_inactive, name="account_inactive"),
     path("accounts/reauthenticate/", account.reauthenticate, name="account_reauthenticate"),
     path("accounts/password/change/", account.password_change, name="account_change_password"),
     path("accounts/first-password/", sign_in.first_password, name="access_first_password"),
+    path("accounts/sessions/", sessions.sessions, name="access_sessions"),
     path("accounts/2fa/", mfa.index, name="mfa_index"),
     path("accounts/2fa/authenticate/", mfa.authenticate, name="mfa_authenticate"),
     path("accounts/2fa/reauthenticate/", mfa.reauthenticate, name="mfa_reauthenticate"),
-    path("accounts/2fa/totp/activate/", totp.activate_totp, name="mfa_activate_totp"),
+    path("accounts/2fa/totp/activate/", never_cache(totp.activate_totp), name="mfa_activate_totp"),
     path("accounts/2fa/totp/deactivate/", totp.deactivate_totp, name="mfa_deactivate_totp"),
-    path("accounts/2fa/recovery-codes/", codes.view_recovery_codes, name="mfa_view_recovery_codes"),
+    path("accounts/2fa/recovery-codes/", never_cache(codes.view_recovery_codes), name="mfa_view_recovery_codes"),
     path("accounts/2fa/recovery-codes/generate/", codes.generate_recovery_codes, name="mfa_generate_recovery_codes"),
     path("accounts/2fa/recovery-codes/download/", codes.download_recovery_codes, name="mfa_download_recovery_codes"),
 ]
@@ -37,6 +39,9 @@ administrators = [
     path("accounts-admin/<uuid:key>/password/", accounts.password, name="access_account_password"),
     path("accounts-admin/<uuid:key>/closure/", accounts.closure, name="access_account_closure"),
     path("accounts-admin/<uuid:key>/reopening/", accounts.reopening, name="access_account_reopening"),
+    path("accounts-admin/<uuid:key>/second-factor/", accounts.second_factor, name="access_account_second_factor"),
+    path("recoveries/", recoveries.recoveries, name="access_recoveries"),
+    path("recoveries/<uuid:key>/answer/", recoveries.answer, name="access_recovery_answer"),
     path("grants/", grants.grants, name="access_grants"),
     path("grants/roles/", grants.roles, name="access_roles"),
     path("grants/new/", grants.new_grant, name="access_grant_new"),

@@ -11,7 +11,7 @@ from django_stubs_ext import StrPromise
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.policy import Held
-from taizhang.domain.access.roles import ROLES, Permission, Reach, Role
+from taizhang.domain.access.roles import ADMINISTRATORS, ROLES, Permission, Reach, Role
 from taizhang.domain.orgs.kinds import KIND_RULES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
@@ -19,7 +19,6 @@ from taizhang.kernel.errors import Refused, _
 from taizhang.web.ui.pages import PageRequest
 
 REMEMBERED = "organization"  # the key of the session
-ADMINISTRATORS = frozenset({Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN})
 
 
 class View(StrEnum):

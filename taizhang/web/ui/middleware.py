@@ -1,4 +1,4 @@
-"""Middleware that signs out inactive users (GB/T 22239-2019, 8.1.4.1 b)."""
+"""Middleware that signs out inactive users, and everyone after a working day (GB/T 22239-2019, 8.1.4.1 b)."""
 
 import time
 from collections.abc import Callable
@@ -6,42 +6,61 @@ from collections.abc import Callable
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth import logout
+from django.contrib.sessions.backends.base import SessionBase
 from django.http import HttpRequest, HttpResponse
-from django.utils.translation import ngettext
+from django.urls import Resolver404, resolve
+from django.utils.translation import gettext, ngettext
 
 from taizhang.web.ui.http import is_htmx, redirect_to_sign_in
 from taizhang.web.ui.pages import signed_in_account
 
-SEEN = "seen"
+SEEN, STARTED = "seen", "started"  # in the session: the times of the last activity and of signing in
 MACHINES = "/api/"  # programs get a message of their own when not signed in
-BY_ITSELF = ("/wall/",)  # refreshes itself and shows counts only: no activity, and no reason to sign anyone out
+WALL = "wall"  # refreshes itself and shows counts only: it runs for the working day without a user
+BY_TIMER = (WALL, "reviewing:meeting", "reviewing:screen")  # what htmx fetches of these pages is no activity
 GRAIN = 60  # seconds: precision of the last activity, so that not every page writes
 
 
 def sign_out_idle(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
-    """Middleware that ends a session which slept longer than settings.IDLE_SECONDS."""
+    """Middleware that ends a session after settings.IDLE_SECONDS without activity, or SESSION_COOKIE_AGE in all."""
 
     def answer(request: HttpRequest) -> HttpResponse:
-        if request.session.session_key is None or signed_in_account(request) is None or _refreshes_itself(request):
+        if request.session.session_key is None or signed_in_account(request) is None:
             return get_response(request)
-        now = int(time.time())
-        slept = now - request.session.get(SEEN, now)
-        if slept > settings.IDLE_SECONDS:
+        now, timer = int(time.time()), _find_timer(request)
+        if reason := _explain_end(request.session, now, may_idle=timer == WALL):
             logout(request)
             if request.path.startswith(MACHINES):
                 return get_response(request)
-            messages.info(request, _sentence(settings.IDLE_SECONDS // 60))
+            messages.info(request, reason)
             return redirect_to_sign_in(request)
-        if slept >= GRAIN or SEEN not in request.session:
+        if not timer and now - request.session.get(SEEN, 0) >= GRAIN:
             request.session[SEEN] = now
+            request.session.setdefault(STARTED, now)
         return get_response(request)
 
     return answer
 
 
-def _refreshes_itself(request: HttpRequest) -> bool:
-    """Check whether a page refreshes its own numbers, without a user: a wall screen runs for the working day."""
-    return request.path in BY_ITSELF and is_htmx(request)
+def _find_timer(request: HttpRequest) -> str:
+    """Return the name of the page that is refreshing itself; "" for a request of the user."""
+    if request.method != "GET" or not is_htmx(request):
+        return ""
+    try:
+        name = resolve(request.path_info).view_name
+    except Resolver404:
+        return ""
+    return name if name in BY_TIMER else ""
+
+
+def _explain_end(session: SessionBase, now: int, *, may_idle: bool) -> str:
+    """Return why a session is over; "" if it is not."""
+    if now - session.get(STARTED, now) > settings.SESSION_COOKIE_AGE:
+        sentence = gettext("You were signed out %(hours)s hours after signing in. What you typed was kept as a draft.")
+        return sentence % {"hours": settings.SESSION_COOKIE_AGE // 3600}
+    if not may_idle and now - session.get(SEEN, now) > settings.IDLE_SECONDS:
+        return _sentence(settings.IDLE_SECONDS // 60)
+    return ""
 
 
 def _sentence(minutes: int) -> str:

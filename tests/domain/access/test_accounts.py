@@ -102,3 +102,21 @@ def test_an_account_that_is_opened_again_has_to_sign_in(cast, client):
     reopen_account(account=cast.reloaded("secretary"), by=actor(cast.system_admin))
     assert get_user(client).is_anonymous
     assert get_user(other) == cast.street_officer
+
+
+@pytest.mark.parametrize(
+    "password",
+    [
+        "Taizhang-2018",
+        "dangjian@123456",
+        "党支部20180531",
+        "Zhoujianhua1975!",
+        "周建华19750101",
+        "Erqi@410103",
+        "Admin#2018-05",
+    ],
+)
+def test_a_name_or_a_word_of_the_work_with_digits_is_no_password(cast, password):
+    with pytest.raises(Refused) as refusal:
+        set_password(account=cast.secretary, password=password, by=actor(cast.secretary))
+    assert "dangjian" in refusal.value.values["complaint"]

@@ -1,28 +1,32 @@
 """Open and close accounts, set passwords and one-time codes, and log sign-ins."""
 
+import logging
 import re
 import secrets
 import unicodedata
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import date, timedelta
 from uuid import UUID
 
 from django.contrib.auth.hashers import make_password
 from django.contrib.auth.password_validation import validate_password
 from django.core.exceptions import ValidationError
+from django.db.models import Q, QuerySet
 from django.utils import timezone
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.grants import GrantEntry, build_grants
 from taizhang.domain.access.actions.keys import revoke_all_keys
+from taizhang.domain.access.attempts import clear_attempts
 from taizhang.domain.access.hashers import CodeHasher
-from taizhang.domain.access.models import Account
-from taizhang.domain.access.policy import require_permission
-from taizhang.domain.access.roles import Permission, Reach, Role
+from taizhang.domain.access.models import Account, Grant, not_ended
+from taizhang.domain.access.policy import OPERATOR_CHANNELS, require_permission
+from taizhang.domain.access.roles import ADMINISTRATORS, Permission, Reach, Role
 from taizhang.domain.access.sessions import end_sessions
 from taizhang.domain.orgs.actions.people import hash_ids
 from taizhang.domain.orgs.kinds import KIND_RULES, OFFICE_POSTS, Kind, PostKind
@@ -31,6 +35,9 @@ from taizhang.domain.orgs.spelling import latin
 from taizhang.kernel.errors import Refused, _
 
 USERNAME = re.compile(r"[a-z0-9\u4e00-\u9fff][a-z0-9._@\u4e00-\u9fff-]{1,59}")
+MOST_NOTED_FAILURES = 5  # in a row: the audit trail is kept permanently, and any stranger can fail
+
+log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
@@ -98,12 +105,16 @@ def reopen_account(*, account: Account, by: Actor) -> Account:
 
 @action
 def set_password(*, account: Account, password: str, end_keys: bool = False, by: Actor) -> Account:
-    """Give an account another password; one's own, or as system administrator.
+    """Give an account a password that its user chose; the sessions begun with the old one end.
 
     The keys of its programs go on working, unless they shall end with the old one.
     """
-    if account.person_id != by.person_id:
-        require_permission(Permission.ACCOUNTS_MANAGE, by, first=False)
+    if account.person_id != by.person_id and by.channel not in OPERATOR_CHANNELS:
+        raise Refused(
+            _("Everyone chooses their own password."),
+            _("The system administrator can issue a sign-in code."),
+            code="access.not-allowed",
+        )
     account.password, account.code_until = _hash(password, account), None
     account.save(update_fields=["password", "code_until"])
     note(Note("accounts.password", account, by, details={"sha256": account.seal}))
@@ -178,21 +189,55 @@ def create_one_time_codes(*, accounts: Sequence[Account], by: Actor) -> dict[UUI
     """
     require_permission(Permission.ACCOUNTS_MANAGE, by, first=False)
     _refuse_own_passwords(accounts)
-    codes = {account.pk: _random_code() for account in accounts}
+    _refuse_administrators(accounts, by.on)
+    codes = {account.pk: generate_code(CODE_GROUPS) for account in accounts}
+    store_codes(accounts, codes, CODE_LIFETIME, by)
+    return codes
+
+
+def store_codes(accounts: Sequence[Account], codes: dict[UUID, str], lifetime: timedelta, by: Actor) -> None:
+    """Replace passwords by one-time codes, and unlock the names; the calling action checks the permission."""
     for account in accounts:
         account.password, account.code_until = (
             make_password(codes[account.pk], hasher=CodeHasher()),
-            by.at + CODE_LIFETIME,
+            by.at + lifetime,
         )
     Account.objects.bulk_update(accounts, ["password", "code_until"], batch_size=500)
     details = {"accounts": len(accounts), **hash_ids(accounts)}
     note(Note("accounts.codes", None, by, details=details, subjects=[account.pk for account in accounts]))
-    return codes
+    clear_attempts(account.username for account in accounts)
+
+
+def find_administrator_grants(on: date) -> QuerySet[Grant]:
+    """Return the grants of those who are administrators on a day, or will be."""
+    return Grant.objects.filter(not_ended(on), role__in=ADMINISTRATORS)
+
+
+def _refuse_administrators(accounts: Sequence[Account], on: date) -> None:
+    grant = find_administrator_grants(on).filter(person__in=[account.person_id for account in accounts]).first()
+    if grant is not None:
+        raise second_person_error(grant.person.name)
+
+
+def second_person_error(name: str) -> Refused:
+    """Return the refusal of a code for an administrator that no second person has confirmed."""
+    return Refused(
+        _("{name} is an administrator, so a second person must confirm a new sign-in code."),
+        _("Request it on the account's page."),
+        code="access.second-person",
+        name=name,
+    )
 
 
 @action
 def choose_password(*, account: Account, password: str, by: Actor) -> Account:
     """Put a password of one's own in the place of the one-time code."""
+    if account.check_password(password):
+        raise Refused(
+            _("The sign-in code cannot be your password: someone else has seen it."),
+            _("Choose another."),
+            code="access.password",
+        )
     return set_password(account=account, password=password, by=by)
 
 
@@ -208,9 +253,10 @@ def _refuse_own_passwords(accounts: Sequence[Account]) -> None:
         )
 
 
-def _random_code() -> str:
+def generate_code(groups: int) -> str:
+    """Generate a one-time code that is easy to read out on the telephone."""
     return "-".join(
-        "".join(secrets.choice(CODE_CHARACTERS) for _sign in range(CODE_GROUP_LENGTH)) for _group in range(CODE_GROUPS)
+        "".join(secrets.choice(CODE_CHARACTERS) for _sign in range(CODE_GROUP_LENGTH)) for _group in range(groups)
     )
 
 
@@ -298,10 +344,26 @@ def note_sign_out(*, account: Account, by: Actor) -> Account:
 
 @action
 def note_failed_sign_in(*, username: str, by: Actor) -> Account | None:
-    """Log a failed sign-in; an unknown username is not kept, because people type passwords there."""
+    """Log a failed sign-in; an unknown username is not kept, because people type passwords there.
+
+    After five failures, further ones go to the log only, until the user (for unknown names: anyone) has signed in.
+    """
     account = Account.objects.filter(username__iexact=username).first()
-    note(Note(verb="access.sign-in-failed", subject=account, by=by, label="" if account else "?"))
+    entries = AuditEntry.objects.filter(subject_id=account.pk) if account else AuditEntry.objects.all()
+    failed = Q(verb="access.sign-in-failed", subject_id=account.pk if account else None)
+    last = entries.filter(failed | Q(verb="access.sign-in")).order_by("-number").values_list("verb", flat=True)
+    if list(last[:MOST_NOTED_FAILURES]).count("access.sign-in-failed") < MOST_NOTED_FAILURES:
+        note(Note(verb="access.sign-in-failed", subject=account, by=by, label="" if account else "?"))
+    else:
+        log.warning("Another failed sign-in of %s", account or "an unknown name")
     return account
+
+
+@action
+def sign_out_elsewhere(*, account: Account, keep: str | None, by: Actor) -> Account:
+    """End all sessions of one's own account but the one with the key `keep`."""
+    end_sessions(account, keep=keep)
+    return note_sign_out(account=account, by=by)
 
 
 @action

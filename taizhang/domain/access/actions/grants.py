@@ -5,18 +5,24 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from uuid import UUID
 
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Value, When
+from django.db.models.functions import Greatest
+
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.models import AuditEntry
-from taizhang.domain.access.models import Grant
+from taizhang.domain.access.models import Basis, Grant, GrantQuerySet
 from taizhang.domain.access.policy import require_permission
-from taizhang.domain.access.roles import ROLES, Permission, Reach, Role, excluded
+from taizhang.domain.access.roles import ADMINISTRATORS, ROLES, Permission, Reach, Role, excluded
 from taizhang.domain.orgs.fields import ONE_DAY, require_foreseeable, require_near
-from taizhang.domain.orgs.models import Organization, Person, Placement
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.names import not_standing
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.ids import uuid7
+
+BRANCH_ROLES = (Role.SECRETARY, Role.RECORDER)  # a member who holds one takes it to no other branch
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +51,7 @@ def give_grants(*, entries: Sequence[GrantEntry], by: Actor) -> list[Grant]:
     people = sorted({entry.person.pk for entry in entries})
     list(Person.objects.select_for_update().filter(pk__in=people).order_by("pk").values_list("pk"))
     require_permission(Permission.GRANTS_MANAGE, by, first=not Grant.objects.exists())
+    close_lapsed_grants(Grant.objects.filter(person__in=people), by)  # they must not stand in the way
     grants = build_grants(entries, by)
     for grant in grants:
         note(build_grant_note("grants.give", grant, by, starts_on=grant.starts_on, ends_on=grant.ends_on))
@@ -60,7 +67,38 @@ def build_grants(entries: Sequence[GrantEntry], by: Actor) -> list[Grant]:
         grants_by_person.setdefault(grant.person_id, []).append(grant)
     grants = [_grant(entry, grants_by_person.setdefault(entry.person.pk, []), standing, by) for entry in entries]
     insert_many(Grant, grants)
+    given = Grant.objects.filter(pk__in=[grant.pk for grant in grants])
+    record_bases(given, by.on)
+    _refuse_lapsed(given.lapsed(by.on).select_related("person").first())
     return grants
+
+
+def record_bases(grants: QuerySet[Grant], on: date) -> None:
+    """Record with which post or membership business roles came: one held there at any time since the role began."""
+    during = Q(
+        Q(ends_on__isnull=True) | Q(ends_on__gte=OuterRef("starts_on")),
+        starts_on__lte=Greatest(OuterRef("starts_on"), Value(on)),
+        person=OuterRef("person"),
+        organization=OuterRef("organization"),
+    )
+    posts, memberships = Post.objects.filter(during), Membership.objects.filter(during)
+    basis = Case(
+        When(Exists(posts.filter(kind=PostKind.SECRETARY)), role=Role.SECRETARY, then=Value(Basis.SECRETARY)),
+        When(Exists(posts), then=Value(Basis.POST)),
+        When(Exists(memberships), role__in=BRANCH_ROLES, basis="", then=Value(Basis.MEMBERSHIP)),
+        default=F("basis"),
+    )
+    grants.exclude(Q(role__in=ADMINISTRATORS) | Q(basis=Basis.SECRETARY)).exclude(basis=basis).update(basis=basis)
+
+
+def _refuse_lapsed(grant: Grant | None) -> None:
+    if grant is not None:
+        raise Refused(
+            _("The post or membership of {name} has ended, so this role would not hold."),
+            _("Let the role begin after that end. Someone who has left needs a new membership or post first."),
+            code="access.grant-lapsed",
+            name=grant.person.name,
+        )
 
 
 @action
@@ -71,6 +109,16 @@ def end_grant(*, grant: Grant, on: date, by: Actor) -> Grant:
     grant = Grant.objects.select_for_update().select_related("person", "organization").get(pk=grant.pk)
     if grant.ends_on is not None and grant.ends_on < on:
         raise Refused(_("This grant ended on {last}."), code="access.grant-ended", last=grant.ends_on)
+    return _end(grant, on, by)
+
+
+def close_lapsed_grants(grants: GrantQuerySet, by: Actor) -> list[Grant]:
+    """Give lapsed grants their end, after which no correction of the register revives them; part of an action."""
+    lapsed = grants.lapsed(by.on).select_for_update(of=("self",)).select_related("person").order_by("pk")
+    return [_end(grant, by.on, by) for grant in lapsed]
+
+
+def _end(grant: Grant, on: date, by: Actor) -> Grant:
     note(build_grant_note("grants.end", grant, by, on=on, starts_on=grant.starts_on, ends_on=grant.ends_on))
     if grant.starts_on >= on:
         Grant.objects.filter(pk=grant.pk).delete()

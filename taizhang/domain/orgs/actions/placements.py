@@ -30,6 +30,7 @@ from taizhang.domain.orgs.fields import ONE_DAY, require_near, require_past, req
 from taizhang.domain.orgs.kinds import KIND_RULES, Category, Kind
 from taizhang.domain.orgs.models import Group, Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.names import build_organization_names, first_day, placement
+from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused, _
 
@@ -220,6 +221,7 @@ def split_organization(
     created = create_organization(entry=replace(entry, founded_on=on), by=by)
     move_members(leaving, created, on, entry.because)
     end_dated_rows(Post.objects.filter(organization=organization, person__in=keys), on)
+    tenures_ended.send(sender=Membership, people=keys, by=by)
     details = {"on": on, "from": organization.code, "members": len(leaving), "because": entry.because}
     subjects = [organization.pk, *(row.person_id for row in leaving)]
     note(Note("orgs.split", created, by, created.pk, entry.name, details, subjects=subjects))
@@ -245,12 +247,14 @@ def _end_organization(place: Placement, on: date, audit_note: Note) -> Placement
         place = Placement.objects.filter(organization=organization).latest("starts_on")
     groups = Group.objects.filter(organization=organization)
     Membership.objects.filter(group__in=groups.filter(starts_on__gte=on)).update(group=None)
+    holders = set(Post.objects.filter(organization=organization).values_list("person_id", flat=True))
     for rows in (
         Post.objects.filter(organization=organization),
         groups,
         Office.objects.filter(organization=organization),
     ):
         end_dated_rows(rows, on)
+    tenures_ended.send(sender=Post, people=holders, by=audit_note.by)
     audit_note.organization_id, audit_note.label = organization.pk, place.name
     note(audit_note)
     return place

@@ -15,6 +15,7 @@ from taizhang.domain.orgs.kinds import BRANCHES, COMMITTEE_POSTS, DISTRICT, KIND
 from taizhang.domain.orgs.models import Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.names import not_standing
+from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.ids import uuid7
 
@@ -75,6 +76,7 @@ def end_post(*, post: Post, on: date, by: Actor) -> Post:
     else:
         post.ends_on = on - ONE_DAY
         post.save(update_fields=["ends_on"])
+    tenures_ended.send(sender=Post, people=[post.person_id], by=by)
     return post
 
 

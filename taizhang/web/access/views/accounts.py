@@ -1,7 +1,6 @@
 """Manage accounts, their passwords and printed sign-in slips, for the system administrator."""
 
 import json
-import secrets
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
@@ -21,13 +20,15 @@ from taizhang.domain.access.actions.accounts import (
     CODE_LIFETIME,
     close_account,
     create_one_time_codes,
+    find_administrator_grants,
     open_account,
     reopen_account,
-    set_password,
 )
-from taizhang.domain.access.models import Account, Grant, Key
+from taizhang.domain.access.actions.recoveries import issue_code, needs_confirmation
+from taizhang.domain.access.models import Account, Grant, Key, Loss, Recovery
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.notices.actions.notifications import notify_password_set
+from taizhang.domain.access.second_factor import has_second_factor
+from taizhang.domain.notices.actions.recoveries import ask_second_person, replace_password
 from taizhang.domain.orgs.actions.people import register_person
 from taizhang.domain.orgs.kinds import KIND_RULES
 from taizhang.domain.orgs.models import Placement
@@ -36,7 +37,6 @@ from taizhang.domain.reports.typesetting.pdf import SignInSlip, slips_to_pdf
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.errors import _ as mark
 from taizhang.web.access.forms import AccountForm
-from taizhang.web.access.lockout import clear_failed_attempts
 from taizhang.web.access.lookups import build_new_person, find_person_by_name
 from taizhang.web.ui import clock
 from taizhang.web.ui.forms import add_refusal
@@ -45,17 +45,6 @@ from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
-
-READABLE_CHARACTERS = "abcdefghjkmnpqrstuvwxyz23456789"  # none that is mistaken for another when read aloud
-PASSWORD_GROUPS, PASSWORD_GROUP_LENGTH = 4, 4
-
-
-def generate_password() -> str:
-    """Generate a password of four groups of four characters, about 79 bits; easy to read out on the telephone."""
-    return "-".join(
-        "".join(secrets.choice(READABLE_CHARACTERS) for _sign in range(PASSWORD_GROUP_LENGTH))
-        for _group in range(PASSWORD_GROUPS)
-    )
 
 
 def _named(rows: QuerySet[Any], query: str) -> QuerySet[Any]:
@@ -105,41 +94,57 @@ def accounts(request: PageRequest) -> HttpResponseBase:
 @page(Permission.ACCOUNTS_MANAGE)
 def account(request: PageRequest, key: UUID) -> HttpResponse:
     """Show an account and its possible actions."""
-    return render_page(request, "access/account.html", {"one": _find(key), "keys": _keys(key)})
+    user_account = _find(key)
+    requests = Recovery.objects.current(request.by.at).filter(account=key)
+    context = {
+        "one": user_account,
+        "keys": _keys(key),
+        "has_second_factor": has_second_factor(user_account),
+        "needs_confirmation": needs_confirmation(user_account, request.by),
+        "requests": {each.loss: each for each in requests},
+    }
+    return render_page(request, "access/account.html", context)
 
 
 @page(Permission.ACCOUNTS_MANAGE, methods=("GET", "POST"))
 def new_account(request: PageRequest) -> HttpResponse:
-    """Open an account; its first password is shown once."""
+    """Open an account; its one-time code is shown once."""
     form = AccountForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
         try:
-            password = generate_password()
-            user_account = open_account_from_form(said=form.cleaned_data, password=password, by=request.by)
+            user_account, code = open_account_from_form(said=form.cleaned_data, by=request.by)
         except Refused as refusal:
             add_refusal(form, refusal)
         else:
-            return _password_page(request, user_account, password)
+            return _code_page(request, user_account, code)
     return render_page(request, "access/account_new.html", {"form": form})
 
 
 @action
-def open_account_from_form(*, said: dict[str, Any], password: str, by: Actor) -> Account:
-    """Open the account of the person meant, entering a new one in the register first."""
+def open_account_from_form(*, said: dict[str, Any], by: Actor) -> tuple[Account, str]:
+    """Open the account of the person meant, entering a new one in the register first; return its code too."""
     if said["new_person"]:
         person = register_person(entry=build_new_person(said["name"], said["digits"]), by=by)
     else:
         person = find_person_by_name(said["name"], said["digits"])
-    return open_account(person=person, username=said["username"], password=password, by=by)
+    opened = open_account(person=person, username=said["username"], password=None, by=by)
+    return opened, issue_code(account=opened, by=by)
 
 
 @page(Permission.ACCOUNTS_MANAGE, methods=("POST",))
 def password(request: PageRequest, key: UUID) -> HttpResponse:
-    """Give an account a new password, shown once, and end the keys of its programs if wanted."""
-    chosen = generate_password()
-    found = _set(_find(key), chosen, "end_keys" in request.POST, request.by)
-    clear_failed_attempts(request, [found])
-    return _password_page(request, found, chosen)
+    """Replace a password by a one-time code, shown once; for an administrator, ask a second person first."""
+    user_account = _find(key)
+    if needs_confirmation(user_account, request.by):
+        return _ask_second_person(request, user_account, Loss.PASSWORD)
+    code = replace_password(account=user_account, end_keys="end_keys" in request.POST, by=request.by)
+    return _code_page(request, user_account, code)
+
+
+@page(Permission.ACCOUNTS_MANAGE, methods=("POST",))
+def second_factor(request: PageRequest, key: UUID) -> HttpResponse:
+    """Ask a second person to remove a lost second factor."""
+    return _ask_second_person(request, _find(key), Loss.SECOND_FACTOR)
 
 
 @page(Permission.ACCOUNTS_MANAGE, methods=("POST",))
@@ -159,13 +164,6 @@ def reopening(request: PageRequest, key: UUID) -> HttpResponse:
     return HttpResponseRedirect(reverse("access_account", args=[key]))
 
 
-@action
-def _set(account: Account, chosen: str, end_keys: bool, by: Actor) -> Account:
-    set_password(account=account, password=chosen, end_keys=end_keys, by=by)
-    notify_password_set(account, by)
-    return account
-
-
 def _keys(account: UUID) -> list[str]:
     """List the programs that act for an account."""
     return list(Key.objects.in_force(clock.today()).filter(account=account).values_list("name", flat=True))
@@ -178,11 +176,16 @@ def _find(key: UUID) -> Account:
     return found
 
 
-def _password_page(request: PageRequest, user_account: Account, chosen: str) -> HttpResponse:
+def _ask_second_person(request: PageRequest, user_account: Account, loss: Loss) -> HttpResponse:
+    ask_second_person(account=user_account, loss=loss, by=request.by)
+    show_message(request, gettext("The security or audit administrator has been asked to confirm this."))
+    return HttpResponseRedirect(reverse("access_account", args=[user_account.pk]))
+
+
+def _code_page(request: PageRequest, user_account: Account, code: str) -> HttpResponse:
     """Render the only page that ever shows it; nothing stores it, not even the browser."""
-    response = render_page(
-        request, "access/password.html", {"one": user_account, "password": chosen, "keys": _keys(user_account.pk)}
-    )
+    context = {"one": user_account, "code": code, "keys": _keys(user_account.pk)}
+    response = render_page(request, "access/password.html", context)
     response.headers["Cache-Control"] = "no-store"
     return response
 
@@ -214,7 +217,6 @@ def slips(request: PageRequest) -> HttpResponse:
                 code="access.no-slips",
             )
         codes = create_one_time_codes(accounts=accounts, by=request.by)
-        clear_failed_attempts(request, accounts)
         return _render_slips(request, accounts, codes)
     waiting = new_accounts(request)
     context = {"form": form, "waiting": waiting.count(), "coded": waiting.filter(code_until__isnull=False).count()}
@@ -243,9 +245,10 @@ def print_slips(request: PageRequest) -> HttpResponse:
 
 
 def new_accounts(request: PageRequest, under: str = "") -> QuerySet[Account]:
-    """Open accounts whose people have not chosen a password yet, at or below a path of the tree."""
+    """Open accounts whose people have not chosen a password yet, at or below a path of the tree; no administrators."""
     new = Q(password__startswith=UNUSABLE_PASSWORD_PREFIX) | Q(code_until__isnull=False)
     rows = Account.objects.filter(new, is_active=True, demo=False)
+    rows = rows.exclude(person__in=find_administrator_grants(request.today).values("person"))
     if under:
         grants = Grant.objects.on(request.today).placed(request.today).filter(person=OuterRef("person"))
         rows = rows.filter(Exists(grants.under(under)))

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Exists, OuterRef, QuerySet
 from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext, gettext_lazy, ngettext, pgettext, pgettext_lazy
@@ -32,11 +32,16 @@ from taizhang.web.ui.pages import PageRequest, page, render_page
 
 def _standing(rows: Any, state: str) -> QuerySet[Any]:
     today = clock.today()
-    found: QuerySet[Any] = rows.on(today) if state == "now" else rows.filter(ends_on__lt=today)
+    if state == "ended":
+        found: QuerySet[Any] = rows.filter(ends_on__lt=today) | rows.lapsed(today)
+    else:
+        found = rows.on(today) if state == "now" else rows.without_post(today)
     return found
 
 
-def _days(grant: Grant) -> str:
+def _days(grant: Any) -> str:
+    if grant.is_lapsed:
+        return pgettext("grant", "ended with the post")
     return pgettext("grant", "ended") if grant.ends_on and grant.ends_on < clock.today() else pgettext("grant", "holds")
 
 
@@ -61,7 +66,11 @@ class GrantFilter(Filter):
         gettext_lazy("State"),
         _standing,
         default="",
-        options=[("now", pgettext_lazy("grant", "holds")), ("ended", pgettext_lazy("grant", "ended"))],
+        options=[
+            ("now", pgettext_lazy("grant", "holds")),
+            ("ended", pgettext_lazy("grant", "ended")),
+            ("no-post", pgettext_lazy("grant", "role without a post")),
+        ],
     )
 
 
@@ -87,7 +96,8 @@ GRANTS = Listing(
 @page(Permission.GRANTS_MANAGE)
 def grants(request: PageRequest) -> HttpResponseBase:
     """All grants, those that ended too."""
-    rows = Grant.objects.placed(request.today).select_related("person")
+    lapsed = Grant.objects.lapsed(request.today).filter(pk=OuterRef("pk"))
+    rows = Grant.objects.placed(request.today).select_related("person").annotate(is_lapsed=Exists(lapsed))
     return render_list(request, GRANTS, GrantFilter.from_query(request.GET), rows, context={"today": request.today})
 
 

@@ -1,15 +1,13 @@
 """Sign in with a password, a one-time code, or in the demo with one tap."""
 
-from collections.abc import Callable
 from typing import Any
 from uuid import UUID
 
-from allauth.account.views import LoginView
+from allauth.account.views import LoginView, LogoutView
 from django import forms
 from django.conf import settings
 from django.contrib.auth import login, update_session_auth_hash
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
-from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext, gettext_noop
 from django.utils.translation import gettext_lazy as _
@@ -20,11 +18,12 @@ from taizhang.domain.access.roles import ROLES, Role
 from taizhang.kernel.errors import Refused
 from taizhang.web.ui import clock
 from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import is_htmx, show_message
+from taizhang.web.ui.http import show_message
 from taizhang.web.ui.language import restore_language
-from taizhang.web.ui.pages import PageRequest, page, render_page, signed_in_account
+from taizhang.web.ui.pages import PageRequest, page, render_page
 
 LOOPBACK = {"127.0.0.1", "::1"}
+PROXY_HEADERS = ("X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Forwarded", "Via")
 MOST_DEMO_PEOPLE = 12  # demo people on the sign-in page
 
 
@@ -42,6 +41,16 @@ class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
         """Add the people that the demo offers."""
         context: dict[str, Any] = super().get_context_data(**values)
         return {**context, "demo_people": demo_people(self.request)}
+
+
+class SignOut(LogoutView):  # type: ignore[misc]  # allauth ships no types
+    """The allauth sign-out, after which the browser keeps no page."""
+
+    def post(self, *args: Any, **values: Any) -> HttpResponse:
+        """Clear the browser's cache, but not its storage, which holds the unsent visits of /field/."""
+        response: HttpResponse = super().post(*args, **values)
+        response.headers["Clear-Site-Data"] = '"cache"'
+        return response
 
 
 @page(public=True, methods=("POST",))
@@ -67,7 +76,7 @@ def demo_sign_in(request: PageRequest) -> HttpResponse:
 
 def demo_allowed(request: HttpRequest) -> bool:
     """Return whether one-tap sign-in is allowed: in demo mode, from this very machine without a proxy."""
-    local = request.META.get("REMOTE_ADDR") in LOOPBACK and "HTTP_X_FORWARDED_FOR" not in request.META
+    local = request.META.get("REMOTE_ADDR") in LOOPBACK and not any(name in request.headers for name in PROXY_HEADERS)
     return bool(settings.DEMO) and local
 
 
@@ -100,9 +109,6 @@ def _next(request: HttpRequest) -> str:
     return next_url if url_has_allowed_host_and_scheme(next_url, {request.get_host()}) else "/"
 
 
-OPEN_PATHS = ("/accounts/", "/static/", "/help/")  # to sign out, and to read the help
-
-
 class PasswordForm(forms.Form):
     """A new password, entered twice."""
 
@@ -133,18 +139,3 @@ def first_password(request: PageRequest) -> HttpResponse:
             show_message(request, gettext("Your password is set. You no longer need the sign-in slip."))
             return HttpResponseRedirect("/")
     return render_page(request, "access/first_password.html", {"form": form})
-
-
-def require_own_password(get_response: Callable[[HttpRequest], HttpResponse]) -> Callable[[HttpRequest], HttpResponse]:
-    """Redirect users who signed in with a one-time code to the choice of a password (middleware)."""
-
-    def answer(request: HttpRequest) -> HttpResponse:
-        if request.session.session_key is None or request.path.startswith(OPEN_PATHS):
-            return get_response(request)
-        account = signed_in_account(request)
-        if account is None or account.code_until is None:
-            return get_response(request)
-        url = reverse("access_first_password")
-        return HttpResponse(headers={"HX-Redirect": url}) if is_htmx(request) else HttpResponseRedirect(url)
-
-    return answer

@@ -1,6 +1,6 @@
 # The three administrators. How these files are read: taizhang/web/help/topics.py
 - code: three
-  pages: [/grants/roles/]
+  pages: [/grants/roles/, /recoveries/]
   posts: [system_admin, security_admin, audit_admin]
   question: {zh: "为什么要三个管理员？", en: "Why are there three administrators?"}
   answer:
@@ -12,12 +12,12 @@
   posts: [system_admin]
   question: {zh: "怎么开账号、重设密码、停用账号？", en: "How do I open an account, reset a password or close an account?"}
   answer:
-    zh: "在[/accounts-admin/]里办理。一个人一个账号，从名册里选人；首个密码只显示一次，本人登录后自己改。人离岗先停账号，不删除。"
-    en: Do this in [/accounts-admin/]. Each person has one account. You choose the person from the register. The first password is shown only once, and they change it themselves after signing in. When someone leaves their post, close their account. Do not delete it.
+    zh: "在[/accounts-admin/]里办理。一个人一个账号，从名册里选人；登录码只显示一次，本人登录后自己定密码。人离岗先停账号，不删除。"
+    en: Do this in [/accounts-admin/]. Each person has one account. You choose the person from the register. The sign-in code is shown only once, and they choose a password after signing in. When someone leaves their post, close their account. Do not delete it.
   steps:
-    - {zh: "点“{Open an account}”，选人、定登录名，把密码当面交给本人。", en: "Press “{Open an account}”, choose the person and set a username. Give them the password in person."}
+    - {zh: "点“{Open an account}”，选人、定登录名，把登录码当面交给本人。", en: "Press “{Open an account}”, choose the person and set a username. Give them the sign-in code in person."}
     - {zh: "办公室导入书记名单后，点“{Sign-in slips}”为新账号打印登录条，裁开交给本人。", en: "When an office has imported its list of secretaries, press “{Sign-in slips}” to print a slip for each new account. Cut the slips apart and hand them out."}
-    - {zh: "忘了密码：确认是本人，再重设；动态验证码丢了也在这里解除。", en: "If someone forgets their password, make sure of who they are, then reset it. If they have lost their one-time codes, you can turn these off here too."}
+    - {zh: "忘了密码：确认是本人，再发登录码。给管理员发登录码、解除丢失的动态验证码，都要第二人确认。", en: "If someone forgets their password, make sure of who they are, then issue a sign-in code. A second person must confirm a code for an administrator, and the removal of a lost authenticator app."}
     - {zh: "账号只能开门，进门能做什么由安全管理员决定。", en: "An account only lets a person sign in. The security administrator decides what they can do after that."}
 
 - code: upkeep
@@ -40,7 +40,7 @@
     en: Do this in [/grants/]. A grant states the person, the role, the organisation, how far down it reaches, and its first and last day.
   steps:
     - {zh: "点“{Assign a role}”，选人、岗位、组织；只管本组织还是连同下级，要选准。", en: "Press “{Assign a role}” and choose the person, the role and the organisation. Check carefully whether the role is for this organisation only or also for those below it."}
-    - {zh: "人离岗当天在名单上勾选，点“{End selected …}”；历史保留，以后查得到。", en: "On the day someone leaves their post, tick them in the list and press “{End selected …}”. The history is kept, so you can look it up later."}
+    - {zh: "随职务而来的权限随职务终止；其余的在人离岗当天勾选，点“{End selected …}”；历史保留，以后查得到。", en: "A role that came with a post ends with it. For other roles, tick them on the day the person leaves and press “{End selected …}”. The history is kept, so you can look it up later."}
     - {zh: "不能给自己授权；三个管理员由三个人担任。", en: "You cannot grant roles to yourself. The three administrators must be three different people."}
 
 - code: reach

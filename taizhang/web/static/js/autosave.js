@@ -73,7 +73,7 @@ function content(form) {
 function keep(key, form) {
   const entries = [...content(form).entries()].filter(([name]) => !SKIPPED.has(name));
   try {
-    localStorage.setItem(key, JSON.stringify({ at: Date.now(), entries }));
+    localStorage.setItem(key, JSON.stringify({ at: Date.now(), account: document.body.dataset.account, entries }));
   } catch {
     // A full or forbidden store: the server's copy is still made.
   }

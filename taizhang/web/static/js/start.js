@@ -24,5 +24,18 @@ if (sent && performance.getEntriesByType("navigation")[0]?.type === "navigate") 
   sessionStorage.removeItem("draft-sent");
 }
 
+// Offices share computers: a draft goes on signing out, when someone else signs in, and after three days.
+const DRAFT_LIFE = 3 * 24 * 3600 * 1000;
+const forgetDrafts = (isOver) => {
+  for (const key of Object.keys(localStorage)) {
+    if (key.startsWith("draft:") && isOver(JSON.parse(localStorage.getItem(key)))) localStorage.removeItem(key);
+  }
+};
+const reader = document.body.dataset.account;
+forgetDrafts(({ at, account }) => Date.now() - at > DRAFT_LIFE || (reader && account && account !== reader));
+document.addEventListener("submit", (event) => {
+  if (event.target.getAttribute("action") === "/accounts/logout/") forgetDrafts(() => true);
+});
+
 start(document);
 document.addEventListener("htmx:load", (event) => start(event.detail.elt));

@@ -83,5 +83,5 @@ async function ask(where, { method = "GET", body } = {}) {
   return said;
 }
 
-const token = () => document.cookie.match(/(?:^|; )csrftoken=([^;]*)/)?.[1] ?? "";
+const token = () => document.cookie.match(/(?:^|; )(?:__Host-)?csrftoken=([^;]*)/)?.[1] ?? "";
 const now = () => new Date().toISOString();

@@ -1,0 +1,153 @@
+"""Replace a forgotten password or a lost second factor, so that no administrator can act as another."""
+
+from uuid import UUID
+
+from allauth.mfa.models import Authenticator
+from django.db.models import QuerySet
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.domain.access.actions.accounts import (
+    CODE_LIFETIME,
+    find_administrator_grants,
+    generate_code,
+    second_person_error,
+    store_codes,
+)
+from taizhang.domain.access.actions.keys import revoke_all_keys
+from taizhang.domain.access.models import RECOVERY_LIFETIME, Account, Grant, Loss, Recovery
+from taizhang.domain.access.policy import OPERATOR_CHANNELS, require_permission
+from taizhang.domain.access.roles import Permission, Role
+from taizhang.domain.access.second_factor import has_second_factor
+from taizhang.domain.access.sessions import end_sessions
+from taizhang.kernel.errors import Refused, _
+
+CODE_GROUPS = 4  # about 79 bits
+CONFIRMING_ROLES = frozenset({Role.SECURITY_ADMIN, Role.AUDIT_ADMIN})  # who can never request
+
+
+@action
+def issue_code(*, account: Account, end_keys: bool = False, by: Actor) -> str:
+    """Replace the password of an account by a one-time code, and return it; the second factor stays.
+
+    For an administrator this uses up a request that a second person confirmed, except on the command line.
+    """
+    require_permission(Permission.ACCOUNTS_MANAGE, by, first=False)
+    if by.channel not in OPERATOR_CHANNELS and needs_confirmation(account, by):
+        raise second_person_error(account.person.name)
+    Recovery.objects.filter(account=account, loss=Loss.PASSWORD).delete()
+    code = generate_code(CODE_GROUPS)
+    store_codes(
+        [account], {account.pk: code}, RECOVERY_LIFETIME if account.has_usable_password() else CODE_LIFETIME, by
+    )
+    if end_keys:
+        revoke_all_keys(account, by)
+    return code
+
+
+def needs_confirmation(account: Account, by: Actor) -> bool:
+    """Check whether a new code for an account must wait for a second person."""
+    confirmed = Recovery.objects.current(by.at).filter(
+        account=account, loss=Loss.PASSWORD, confirmed_by_id__isnull=False
+    )
+    is_administrator = find_administrator_grants(by.on).filter(person=account.person_id).exists()
+    return is_administrator and not confirmed.exclude(confirmed_by_id=by.person_id).exists()
+
+
+@action
+def request_recovery(*, account: Account, loss: Loss, by: Actor) -> Recovery:
+    """Ask for a second person's confirmation, in the place of an earlier request."""
+    require_permission(Permission.ACCOUNTS_MANAGE, by, first=False)
+    Account.objects.select_for_update(of=("self",)).get(pk=account.pk)
+    if loss is Loss.SECOND_FACTOR:
+        _require_second_factor(account)
+    if by.person_id is None or not list_confirmers(account, by):
+        raise Refused(
+            _("There is no other security or audit administrator who could confirm this."),
+            _("The operator can run “taizhang account recover” on the server."),
+            code="access.no-confirmer",
+        )
+    Recovery.objects.filter(account=account, loss=loss).delete()
+    note(Note("accounts.request-recovery", account, by, details={"loss": loss.value}))
+    return Recovery.objects.create(
+        account=account, loss=loss, requested_by_id=by.person_id, requested_by_name=by.name, requested_at=by.at
+    )
+
+
+def list_confirmers(account: Account, by: Actor) -> list[UUID]:
+    """Return the people who may confirm a request for an account."""
+    return list(_find_confirming_grants(by).exclude(person=account.person_id).values_list("person_id", flat=True))
+
+
+@action
+def confirm_recovery(*, recovery_id: UUID, by: Actor) -> Recovery:
+    """Confirm a request: a lost second factor is removed at once, a code may then be issued."""
+    recovery = _lock_waiting(recovery_id, by)
+    if by.person_id in (recovery.requested_by_id, recovery.account.person_id):
+        raise Refused(
+            _("You cannot confirm a request that you made or that is about your own account."),
+            _("Ask another security or audit administrator."),
+            code="access.second-person",
+        )
+    note(Note("accounts.confirm-recovery", recovery.account, by, details={"loss": recovery.loss}))
+    recovery.confirmed_by_id = by.person_id
+    recovery.save(update_fields=["confirmed_by_id"])
+    if recovery.loss == Loss.SECOND_FACTOR:
+        _remove_second_factor(recovery.account, by)
+    return recovery
+
+
+@action
+def reject_recovery(*, recovery_id: UUID, by: Actor) -> Recovery:
+    """Reject a request; one about one's own account too."""
+    recovery = _lock_waiting(recovery_id, by)
+    note(Note("accounts.reject-recovery", recovery.account, by, details={"loss": recovery.loss}))
+    Recovery.objects.filter(pk=recovery.pk).delete()
+    return recovery
+
+
+@action
+def remove_second_factor(*, account: Account, by: Actor) -> Account:
+    """Remove a lost second factor without a second person: only the operator can, who controls the data anyway."""
+    if by.channel not in OPERATOR_CHANNELS:
+        raise Refused(
+            _("A second person must confirm this."), _("Request it on the account's page."), code="access.second-person"
+        )
+    _require_second_factor(account)
+    _remove_second_factor(account, by)
+    return account
+
+
+def _find_confirming_grants(by: Actor) -> QuerySet[Grant]:
+    return Grant.objects.on(by.on).filter(role__in=CONFIRMING_ROLES, person__account__is_active=True)
+
+
+def _remove_second_factor(account: Account, by: Actor) -> None:
+    """Remove the authenticator app, its recovery codes, and the sessions that the lost phone may hold."""
+    Authenticator.objects.filter(user=account).delete()
+    Recovery.objects.filter(account=account, loss=Loss.SECOND_FACTOR).delete()
+    end_sessions(account)
+    note(Note("access.second-step", account, by, details={"change": "totp removed"}))
+
+
+def _require_second_factor(account: Account) -> None:
+    if not has_second_factor(account):
+        raise Refused(
+            _("{username} has no authenticator app switched on."),
+            code="access.no-second-factor",
+            username=account.username,
+        )
+
+
+def _lock_waiting(recovery_id: UUID, by: Actor) -> Recovery:
+    if not _find_confirming_grants(by).filter(person=by.person_id).exists():
+        raise Refused(_("{name} does not have permission to do this."), code="access.not-allowed", name=by.name)
+    waiting = Recovery.objects.current(by.at).filter(pk=recovery_id, confirmed_by_id=None)
+    recovery = waiting.select_for_update(of=("self",)).select_related("account__person").first()
+    if recovery is None:
+        raise Refused(
+            _("This request has been answered or has expired."),
+            _("The system administrator can make a new one."),
+            code="access.recovery-over",
+        )
+    return recovery

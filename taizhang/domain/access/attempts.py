@@ -1,0 +1,76 @@
+"""Count failed sign-ins in the database, by name and address, and refuse further ones."""
+
+from collections.abc import Iterable
+from datetime import datetime, timedelta
+
+from django.db import connection, transaction
+from django.utils.crypto import salted_hmac
+
+from taizhang.domain.access.models import Attempt
+from taizhang.kernel.errors import Refused, _
+
+LOCK_TIME = timedelta(minutes=15)
+MOST_FROM_ONE_PLACE = 5  # failures of a name from one address, or from the browsers that signed in under it before
+MOST_OF_A_NAME, MOST_ADDRESSES = 15, 5  # with either the name is locked at every address
+MOST_OF_AN_ADDRESS, ADDRESS_TIME = 60, timedelta(minutes=1)  # under any names: a whole office may share an address
+
+
+def begin_attempt(*, username: str, address: str | None, now: datetime) -> Attempt:
+    """Count an attempt as failed until the caller deletes it; refuse it after too many.
+
+    `address` is None for a browser that signed in under this name before: strangers cannot lock it out.
+    """
+    attempt = Attempt(name=hash_name(username), address=_digest(address) if address else "", at=now)
+    delete_old_attempts(now)
+    with transaction.atomic():
+        with connection.cursor() as cursor:  # simultaneous attempts must see each other
+            cursor.execute("SELECT pg_advisory_xact_lock(hashtextextended(%s, 2))", [attempt.name])
+        _refuse_locked_address(attempt)
+        _refuse_locked_name(attempt)
+        attempt.save(force_insert=True)
+    return attempt
+
+
+def clear_attempts(usernames: Iterable[str]) -> None:
+    """Forget the failures of names that were given a new password or code."""
+    Attempt.objects.filter(name__in=[hash_name(username) for username in usernames]).delete()
+
+
+def delete_old_attempts(now: datetime) -> int:
+    """Delete the failures that no longer count; return how many."""
+    return Attempt.objects.filter(at__lte=now - LOCK_TIME).delete()[0]
+
+
+def hash_name(username: str) -> str:
+    """Hash a typed name, ignoring case: people type passwords there."""
+    return _digest(username.lower())
+
+
+def _digest(text: str) -> str:
+    return salted_hmac("taizhang.attempts", text, algorithm="sha256").hexdigest()[:32]
+
+
+def _refuse_locked_address(attempt: Attempt) -> None:
+    recent = Attempt.objects.filter(address=attempt.address, at__gt=attempt.at - ADDRESS_TIME)
+    if attempt.address and recent.count() >= MOST_OF_AN_ADDRESS:
+        raise Refused(
+            _(
+                "There were more than 60 failed sign-ins from your network within a minute. "
+                "Wait a minute and try again."
+            ),
+            code="access.address-locked",
+        )
+
+
+def _refuse_locked_name(attempt: Attempt) -> None:
+    addresses = list(Attempt.objects.filter(name=attempt.name).values_list("address", flat=True))
+    strangers = [address for address in addresses if address]
+    is_besieged = len(strangers) >= MOST_OF_A_NAME or len(set(strangers)) >= MOST_ADDRESSES
+    if addresses.count(attempt.address) >= MOST_FROM_ONE_PLACE or (attempt.address and is_besieged):
+        raise Refused(
+            _(
+                "There have been five failed sign-ins for this username (not necessarily by you), so it is locked "
+                "for 15 minutes. Try again later, or ask the system administrator to reset the password."
+            ),
+            code="access.name-locked",
+        )

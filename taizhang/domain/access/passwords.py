@@ -1,0 +1,45 @@
+"""Refuse passwords made of the words that anybody here would try first."""
+
+from collections.abc import Iterator
+from pathlib import Path
+
+from django.core.exceptions import ValidationError
+from django.utils.translation import gettext
+
+from taizhang.domain.access.models import Account
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.spelling import latin, syllables
+
+WORDS = Path(__file__).with_name("own_words.txt").read_text("utf-8").split()
+FEWEST_LETTERS = 3  # that must remain without such words
+
+
+class OwnWordsValidator:
+    """Refuses the name of the user, the district or the work with nothing but digits and signs around it."""
+
+    def validate(self, password: str, user: Account | None = None) -> None:
+        """Check a password; the demo's is published anyway."""
+        if user is not None and user.demo:
+            return
+        letters = rest = "".join(filter(str.isalpha, password.lower()))
+        for word in sorted(_list_words(user), key=lambda word: (-len(word), word)):
+            rest = rest.replace(word, "")
+        if rest != letters and len(rest) < FEWEST_LETTERS:
+            raise ValidationError(self.get_help_text(), code="password_own_words")
+
+    def get_help_text(self) -> str:
+        """State the rule."""
+        return gettext("Do not just add digits to your name, a place name or a word such as “dangjian”.")
+
+
+def _list_words(user: Account | None) -> Iterator[str]:
+    """Yield the words, in characters and in pinyin."""
+    districts = Placement.objects.filter(kind=Kind.DISTRICT).values_list("short_name", flat=True)
+    places = [name[:end] for name in districts for end in range(2, len(name) + 1)]  # the name of the place comes first
+    for word in (*WORDS, *places):
+        yield from (word, "".join(syllables(word)))
+    if user is not None:
+        yield "".join(filter(str.isalpha, user.username.lower()))
+        if person := getattr(user, "person", None):
+            yield from (person.name, latin(person.name))

@@ -1,0 +1,69 @@
+"""Follow up on roles whose post or membership has ended.
+
+Such a role stops holding by itself (`GrantQuerySet.on`), so a mistake that is undone on the same day costs nothing.
+The night makes its end final.
+"""
+
+from collections.abc import Collection, Sequence
+from urllib.parse import urlencode
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.domain.access.actions.departures import sign_out_departed
+from taizhang.domain.access.actions.grants import close_lapsed_grants, record_bases
+from taizhang.domain.access.models import Grant, GrantQuerySet, not_ended
+from taizhang.domain.access.roles import ADMINISTRATORS, Role
+from taizhang.domain.notices.actions.notifications import Notification, notify_many
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.queries import find_role_word
+from taizhang.domain.orgs.models import Placement
+
+
+@action
+def follow_ended_tenures(*, people: Collection[UUID], by: Actor) -> None:
+    """Sign out those of some people who have left, and notify the security administrators of their roles."""
+    grants = Grant.objects.filter(not_ended(by.on), person__in=people)
+    if grants.exists():
+        _report(grants, by)
+    sign_out_departed(people=people, by=by)
+
+
+@action
+def end_lapsed_grants(*, by: Actor) -> int:
+    """End all lapsed roles for good, also those whose post ended on a day entered beforehand; return how many."""
+    grants = Grant.objects.filter(not_ended(by.on))
+    _report(grants, by)
+    ended = close_lapsed_grants(grants, by)
+    sign_out_departed(people={grant.person_id for grant in ended}, by=by)
+    return len(ended)
+
+
+def _report(grants: GrantQuerySet, by: Actor) -> None:
+    """Notify the security administrators of each role once."""
+    record_bases(grants, by.on)
+    readers = list(Grant.objects.on(by.on).filter(role=Role.SECURITY_ADMIN).values_list("person_id", flat=True))
+    for kind, rows in (
+        (Kind.GRANT_LAPSED, grants.lapsed(by.on)),
+        (Kind.ADMINISTRATOR_LEFT, grants.filter(role__in=ADMINISTRATORS).without_post(by.on)),
+    ):
+        reported = Notice.objects.filter(person__in=readers, kind=kind.value, about_id=OuterRef("pk"))
+        if new := list(rows.exclude(Exists(reported)).select_related("person")):
+            notify_many(kind=kind, tellings=_build_notifications(new, readers), by=by)
+
+
+def _build_notifications(grants: Sequence[Grant], readers: Sequence[UUID]) -> list[Notification]:
+    places = Placement.objects.filter(organization__in={grant.organization_id for grant in grants})
+    names = dict(places.order_by("starts_on").values_list("organization_id", "short_name"))
+    return [
+        Notification(
+            readers,
+            About("grant", grant.pk, names[grant.organization_id]),
+            "/grants/?" + urlencode({"q": grant.person.name}),
+            {"name": grant.person.name, "role": find_role_word(Role(grant.role))},
+        )
+        for grant in grants
+    ]

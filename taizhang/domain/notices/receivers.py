@@ -1,0 +1,17 @@
+"""Receive signals of other apps: follow up on the roles of people whose post or membership has ended."""
+
+from collections.abc import Collection
+from typing import Any
+from uuid import UUID
+
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.domain.notices.actions.lapses import follow_ended_tenures
+from taizhang.domain.orgs.signals import tenures_ended
+
+
+@receiver(tenures_ended, dispatch_uid="taizhang.roles-of-ended-tenures")
+def follow_up_on_roles(people: Collection[UUID], by: Actor, **more: Any) -> None:
+    """Sign out those who have left, and notify the security administrators."""
+    follow_ended_tenures(people=people, by=by)
