@@ -16,16 +16,12 @@ PACKAGE = Path(__file__).resolve().parents[1]
 HOME = find_data_folder()
 
 
-def _on(name: str) -> bool:
-    return os.environ.get(f"TAIZHANG_{name}", "") not in {"", "0", "no", "false"}
-
-
 # Who we are and whom we answer.
 DEMO = demo_mode(HOME)
 DEMO_PASSWORD = "Taizhang-2018"  # noqa: S105  # of all whom the demo offers; it serves loopback only
 TODAY = demo_day(HOME)  # None: the real day
-DEBUG = _on("DEBUG")
-HTTPS = _on("HTTPS")
+DEBUG = environment.is_on("TAIZHANG_DEBUG")
+HTTPS = environment.is_on("TAIZHANG_HTTPS")
 LOOPBACK = ["127.0.0.1", "localhost", "[::1]"]
 # A demo signs people in without a password, so it answers to loopback names only.
 ALLOWED_HOSTS = LOOPBACK if DEMO else [*os.environ.get("TAIZHANG_HOSTS", "").replace(",", " ").split(), *LOOPBACK]
@@ -33,6 +29,9 @@ SECRET_KEY = load_key(HOME, "secret").hex()
 FIELD_KEY = load_key(HOME, "field")  # SM4 key of identity numbers and telephones
 INDEX_KEY = load_key(HOME, "index")  # HMAC-SM3 key of their blind index
 SETUP_SECRET = derive_setup_code(HOME)  # asked for by /setup/
+REVEALS_A_DAY = environment.reveals_a_day()  # people whose protected values one user may open
+REQUEST_SECONDS = environment.request_seconds()
+GALLERY = DEBUG or DEMO  # the components, for those who build pages
 ROOT_URLCONF = "taizhang.config.urls"
 WSGI_APPLICATION = "taizhang.config.wsgi.application"
 
@@ -57,10 +56,13 @@ INSTALLED_APPS = [
     "procrastinate.contrib.django",
 ]
 MIDDLEWARE = [
+    "taizhang.config.middleware.trust_only_proxies",
+    "taizhang.config.middleware.refuse_plain_api_calls",
     "django.middleware.security.SecurityMiddleware",
     "whitenoise.middleware.WhiteNoiseMiddleware",
     "taizhang.config.middleware.content_security_policy",
     "taizhang.config.middleware.answer_health_check",
+    "taizhang.config.middleware.limit_time",
     "django.contrib.sessions.middleware.SessionMiddleware",
     "django.middleware.http.ConditionalGetMiddleware",
     "django.middleware.locale.LocaleMiddleware",
@@ -76,7 +78,11 @@ MIDDLEWARE = [
 ]
 
 # Data. TAIZHANG_ROLE=owner migrates, "app" serves; the second may not rewrite a ledger.
-DATABASES = {"default": database.database_settings(HOME, os.environ.get("TAIZHANG_ROLE", "app"), pool=_on("POOL"))}
+DATABASES = {
+    "default": database.database_settings(
+        HOME, os.environ.get("TAIZHANG_ROLE", "app"), pool=environment.is_on("TAIZHANG_POOL")
+    )
+}
 DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 MEDIA_ROOT = HOME / "files"
 CACHES = {
@@ -177,6 +183,8 @@ BROWSER_COOKIE_NAME = f"{COOKIE_PREFIX}browser"  # taizhang/web/access/lockout.p
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = SECURE_SSL_REDIRECT = HTTPS
 SECURE_REDIRECT_EXEMPT = [r"^healthz$"]  # who asks the machine itself speaks plain HTTP
 SECURE_HSTS_SECONDS = 365 * 24 * 3600 if HTTPS else 0
+SECURE_HSTS_INCLUDE_SUBDOMAINS = True
+PROXIES = environment.proxies()
 SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if HTTPS else None
 SECURE_REFERRER_POLICY = "same-origin"
 X_FRAME_OPTIONS = "DENY"
@@ -190,17 +198,28 @@ EMAIL_HOST_PASSWORD = os.environ.get("TAIZHANG_EMAIL_PASSWORD", "")
 EMAIL_USE_TLS = environment.email_tls() == "starttls"
 EMAIL_USE_SSL = environment.email_tls() == "ssl"
 DEFAULT_FROM_EMAIL = os.environ.get("TAIZHANG_EMAIL_FROM", "taizhang@localhost")
-WEBHOOK_PRIVATE = _on("WEBHOOK_PRIVATE")  # webhooks may point into the own network
+WEBHOOK_PRIVATE = environment.is_on("TAIZHANG_WEBHOOK_PRIVATE")  # webhooks may point into the own network
 
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
-    "formatters": {"line": {"format": "{asctime} {levelname} {name}: {message}", "style": "{"}},
+    "formatters": {
+        "line": {
+            "class": "taizhang.config.logs.LineFormatter",
+            "format": "{asctime} {levelname} {name}: {message}",
+            "style": "{",
+        }
+    },
+    "filters": {"requests": {"()": "taizhang.config.logs.RequestFilter"}},
     "handlers": {
         "console": {"class": "logging.StreamHandler", "formatter": "line"},
         "nowhere": {"class": "logging.NullHandler"},
     },
-    # It advises to change a setting; taizhang/web/ui/errors.py says what helps here.
-    "loggers": {"django.security.DisallowedHost": {"handlers": ["nowhere"], "propagate": False}},
+    "loggers": {
+        "django.request": {"filters": ["requests"]},
+        "django.security.csrf": {"filters": ["requests"]},
+        # It advises to change a setting; taizhang/web/ui/errors.py says what helps here.
+        "django.security.DisallowedHost": {"handlers": ["nowhere"], "propagate": False},
+    },
     "root": {"handlers": ["console"], "level": environment.log_level()},
 }

@@ -23,7 +23,7 @@ from taizhang.web.ui.language import restore_language
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 LOOPBACK = {"127.0.0.1", "::1"}
-PROXY_HEADERS = ("X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "Forwarded", "Via")
+PROXY_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_REAL_IP")
 MOST_DEMO_PEOPLE = 12  # demo people on the sign-in page
 
 
@@ -76,7 +76,11 @@ def demo_sign_in(request: PageRequest) -> HttpResponse:
 
 def demo_allowed(request: HttpRequest) -> bool:
     """Return whether one-tap sign-in is allowed: in demo mode, from this very machine without a proxy."""
-    local = request.META.get("REMOTE_ADDR") in LOOPBACK and not any(name in request.headers for name in PROXY_HEADERS)
+    # nginx adds none of these headers unless it is told to, but then speaks HTTP/1.0, which no browser does.
+    proxied = request.META.get("SERVER_PROTOCOL") == "HTTP/1.0" or any(
+        name.startswith(PROXY_HEADERS) for name in request.META
+    )
+    local = request.META.get("REMOTE_ADDR") in LOOPBACK and not proxied
     return bool(settings.DEMO) and local
 
 
