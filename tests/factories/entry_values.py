@@ -7,6 +7,7 @@ from typing import Any
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.models import Entry
 from tests.factories.orgs import DAY
 
 TRICKY: Mapping[FieldType, tuple[Any, ...]] = {
@@ -25,6 +26,9 @@ TRICKY: Mapping[FieldType, tuple[Any, ...]] = {
     FieldType.WHOLE: ("1200", "0", "123456789012"),
     FieldType.DECIMAL: ("1.5", "0.333333", "-12.25"),
     FieldType.MONEY: ("1234567.89", "0.01", "99999999999.99"),
+    FieldType.PERCENT: ("85", "0.5", "33.333333", "120"),
+    FieldType.PHONE: ("12900000031", "0371-62345678", "12900000032、62345678"),
+    FieldType.IDENTITY: ("999999194603100016", "999999195007220024", "999999194603060034"),
     FieldType.DAY: ("2018-05-02", "2017-12-31", "2018-01-01"),
     FieldType.MONTH: ("2018-05", "2017-12", "2018-01"),
     FieldType.TIME: ("14:30", "10:05", "08:00"),
@@ -40,6 +44,7 @@ valid: {from: 2018-01-01, to: 2018-12-31}
 of: organization
 kept_by: [district, branch]
 key: name
+sensitive: true
 fields:
   name: {type: text, required: true, label: {zh: 名称}}
   month: {type: month, label: {zh: 开工月份}}
@@ -47,6 +52,10 @@ fields:
   rate: {type: decimal, label: {zh: 完成率（%）}}
   grant: {type: money, label: {zh: 补助}}
   opens: {type: time, label: {zh: 开门}}
+  share: {type: percent, label: {zh: 进度}}
+  phone: {type: phone, label: {zh: 联系电话}}
+  card: {type: identity, label: {zh: 身份证号}}
+  letter: {type: entry, register: transfers, label: {zh: 介绍信}}
 """
 
 
@@ -74,6 +83,11 @@ def choose(field: FieldDefinition, of: Organization, variant: int) -> Any:
         people = list(map(str, members.values_list("person_id", flat=True)))
         one, other = people[variant % len(people)], people[(variant + 1) % len(people)]
         return one if field.type is FieldType.PERSON else [one, other]
+    if field.type is FieldType.ENTRY:
+        path = Placement.objects.on(DAY).get(organization=of).path
+        below = Placement.objects.on(DAY).under(path).values("organization")
+        keys = list(Entry.objects.of(field.register).filter(organization__in=below).values_list("pk", flat=True))
+        return str(keys[variant % len(keys)]) if keys else None
     samples = TRICKY[field.type]
     return fit(field, samples[variant % len(samples)])
 

@@ -3,7 +3,8 @@
 from datetime import date
 from typing import Any
 
-from taizhang.domain.orgs.models import Organization, Person
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.registers.actions.certificates import issue_certificate
 from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
@@ -63,11 +64,18 @@ def log_row(of: Entry | None = None, on: date | None = None, **values: Any) -> L
     return add_log_rows(entry=of or entry(), log="progress", rows=[row], by=SEED)[0]
 
 
+def keeper_above(member: Person) -> Organization:
+    """The street or unit whose lists can name a member."""
+    path = Membership.objects.on(SEED.on).placed(SEED.on).get(person=member).org_path
+    places = Placement.objects.on(SEED.on).filter(kind__in=(Kind.STREET, Kind.UNIT))
+    return next(place.organization for place in places if path.startswith(place.path))
+
+
 def participation(of: Person | None = None) -> Participation:
     """A morning at a volunteer station."""
-    station = entry(register("volunteer-stations"), name="建中街志愿者服务站")
-    values = {"what": "清洁家园", "begins": "9:00", "ends": "11:30", "volunteers": 10, "served": 50}
     volunteer = of or person()
+    station = entry(register("volunteer-stations"), keeper_above(volunteer), name="建中街志愿者服务站")
+    values = {"what": "清洁家园", "begins": "9:00", "ends": "11:30", "volunteers": 10, "served": 50}
     row = LogInput(SEED.on, {**values, "members": [str(volunteer.pk)]})
     add_log_rows(entry=station, log="activities", rows=[row], by=SEED)
     return volunteer.participations.get()

@@ -17,11 +17,15 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Activity, Attendance, Draft, Evidence
+from taizhang.domain.registers.models import Entry
 from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
+from tests.domain.registers.imports.offering import offer, workbook
 from tests.factories.orgs import FOUNDED
 from tests.factories.records import Upload
+from tests.factories.registers import register
 from tests.refusals.speech import refused_in_chinese
+from tests.web.api.programs import new, problem, program_of
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
 DAY = date(2018, 5, 16)
@@ -264,3 +268,22 @@ def test_nothing_is_split_off_with_nobody_or_with_strangers(cast):
 def test_a_duty_that_was_not_waived_is_not_taken_back(cast):
     with refused("duties.not-waived"):
         withdraw_waiver(duty=duty_of(cast.first), because="试", by=actor(cast.street_officer))
+
+
+# Whom a register may name.
+
+
+def test_no_transfer_names_a_member_of_another_branch(cast):
+    register("transfers")
+    stranger = cast.secretary.person
+    values = {"name": "转〔2018〕1号", "member": str(stranger.pk), "to": "第二支部", "branch": cast.second.code}
+    browser, own = browser_of(cast.other_secretary), {"organization": cast.second.code}
+    page = browser.post("/registers/transfers/new/", {"id": new(), "opened_on": DAY, **own, **values})
+    grid = browser.post("/registers/transfers/grid/", {f"new-0-{code}": text for code, text in (own | values).items()})
+    for answer in (page, grid):
+        assert answer.status_code == 422 and f"“{stranger.pk}”" in answer.content.decode()
+    sent = program_of(cast.other_secretary).post("registers/transfers/entries", {"id": new(), **own, "values": values})
+    assert problem(sent) == (422, "registers.person")
+    run = offer(workbook(list(values), list(values.values())), cast.second, "transfers")
+    assert [fault["column"] for fault in run.refused] == ["member"]
+    assert not Entry.objects.exists() and stranger in members(cast.first)

@@ -56,6 +56,12 @@ def distinct_name(person: Person, organization_id: UUID, on: date) -> str:
     )
 
 
+def list_marked_names(row: NameRow) -> list[str]:
+    """Return the name of a person as any list may have it beside others of that name."""
+    marks = ([_year(row)], [_year(row), _number(row)])
+    return [f"{row['person__name']}（{'，'.join(filter(None, mark))}）" for mark in marks]
+
+
 def _name_suffixes(rows: Mapping[UUID, NameRow]) -> dict[UUID, str]:
     """Return the suffixes that distinguish people with the same name; empty for a single one."""
     if len(rows) == 1:

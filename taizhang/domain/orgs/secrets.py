@@ -6,6 +6,7 @@ Each ciphertext names its algorithm, so that another can follow (GB/T 38541-2020
 import base64
 import os
 from functools import lru_cache
+from hmac import compare_digest
 from threading import get_ident
 from typing import Any
 
@@ -45,9 +46,19 @@ def _encryptor(key: bytes, _thread: int) -> CipherContext:
 
 def seal(text: str) -> str:
     """Encrypt a text; an empty text stays empty."""
-    if not text:
-        return ""
-    nonce, encryptor = os.urandom(NONCE), _encryptor(settings.FIELD_KEY, get_ident())
+    return _encrypt(text, os.urandom(NONCE)) if text else ""
+
+
+def seal_alike(text: str) -> str:
+    """Encrypt a text so that equal ones have equal ciphertexts, which tells as much as a blind index does.
+
+    The nonce is a keyed hash of the text, as in the synthetic nonces of RFC 5297.
+    """
+    return _encrypt(text, _mac(b"nonce" + text.encode())[:NONCE])
+
+
+def _encrypt(text: str, nonce: bytes) -> str:
+    encryptor = _encryptor(settings.FIELD_KEY, get_ident())
     encryptor.reset_nonce(nonce)
     body = nonce + encryptor.update(text.encode())
     return f"{SCHEME}:{base64.b64encode(body + _tag(body)).decode()}"
@@ -60,7 +71,7 @@ def reveal(sealed: str) -> str:
     scheme, _colon, encoded = sealed.partition(":")
     raw = _decoded(encoded)
     body, tag = raw[:-TAG], raw[-TAG:]
-    if scheme != SCHEME or _tag(body) != tag:
+    if scheme != SCHEME or not compare_digest(_tag(body), tag):
         raise Refused(
             _("This protected value cannot be opened with this deployment's key."),
             _("Restore the key file that belongs to this database."),

@@ -10,17 +10,24 @@ from functools import cached_property
 from typing import Any
 
 from taizhang.domain.burden.fields import normalize_label
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
-from taizhang.domain.registers.references import REFERENCES
+from taizhang.domain.registers.field_definitions import (
+    CHOICE_TYPES,
+    NUMBERS,
+    PROTECTED,
+    REFERENCES,
+    FieldDefinition,
+    FieldType,
+)
+from taizhang.domain.registers.protected import is_encrypted
 from taizhang.domain.registers.stored_forms import is_written
-from taizhang.domain.registers.values import Place, ValuesRefused, read_values
-from taizhang.kernel.errors import Refused
+from taizhang.domain.registers.values import Accepted, Place, ValuesRefused, read_values
+from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.tables.units import find_factor, find_unit
 from taizhang.kernel.tables.vocabulary import plain_word
 
 Fields = Mapping[str, FieldDefinition]
 WRITTEN_OUT = frozenset(  # types whose values are stored as one would write them
-    {FieldType.TEXT, FieldType.LONG_TEXT, FieldType.DAY, FieldType.MONTH, *NUMBERS}
+    {FieldType.TEXT, FieldType.LONG_TEXT, FieldType.DAY, FieldType.MONTH, *(NUMBERS - {FieldType.PERCENT})}
 )
 ASIDE = "before:"  # begins the name of a value that no field has any more and that the new one of its name cannot read
 
@@ -43,6 +50,7 @@ class Move:
         if self.old is None or self.old.code != self.new.code or self._factor != 1:
             return False
         kept = self.old.type is self.new.type or {self.old.type, self.new.type} <= WRITTEN_OUT
+        kept = kept and self.old.register == self.new.register
         return kept and all(code == found for code, found in self._options.items())
 
     @property
@@ -76,11 +84,15 @@ class Move:
         old = self.old
         if old is None or isinstance(stored, bool):
             return ("是" if stored else "否") if isinstance(stored, bool) else stored
+        if old.type is self.new.type and old.type in REFERENCES | PROTECTED:  # under another code, or another register
+            return Accepted(stored) if old.register == self.new.register else stored
         if old.type in NUMBERS and self._factor != 1:
             return Decimal(str(stored)) * self._factor
         if old.type in CHOICE_TYPES and self.new.type in CHOICE_TYPES:
             codes = [self._options.get(each) or old.words(each, "zh") for each in _listed(stored)]
             return codes if self.new.type is FieldType.CHOICES else "、".join(codes)
+        if old.type is FieldType.PERCENT and self.new.type not in NUMBERS:
+            return f"{stored}%"
         return old.words(stored, "zh", names) if old.type in CHOICE_TYPES | REFERENCES else stored
 
 
@@ -116,10 +128,26 @@ def _stays(move: Move, stored: Any) -> bool:
     return move.alike and is_written(move.new, stored)
 
 
+def _would_open(move: Move, stored: Any) -> bool:
+    return (
+        move.old is not None
+        and move.new.type is not move.old.type
+        and move.old.type in PROTECTED
+        and is_encrypted(stored)
+    )
+
+
+def _stays_protected() -> Refused:
+    rule, remedy = _("An encrypted number cannot become another type."), _("Keep the type, or add a new field.")
+    return Refused(rule, remedy, code="registers.protected")
+
+
 def carry(moves: Sequence[Move], stored: Mapping[str, Any], place: Place, names: Mapping[str, str]) -> Carried:
     """Read again the values of a row that are stored in another way now; what no field has any more stays."""
     kept = dict(stored)
     changing = [each for each in moves if each.source in stored and not _stays(each, stored[each.source])]
+    if opened := {move.new.code: stored[move.source] for move in changing if _would_open(move, stored[move.source])}:
+        return Carried(stored, {code: (value, _stays_protected()) for code, value in opened.items()})
     spoken = {each.new.code: each.speak(kept.pop(each.source), names) for each in changing}
     fields = {each.new.code: each.optional for each in changing}
     try:

@@ -6,11 +6,14 @@ from dataclasses import replace
 from decimal import Decimal
 
 from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.domain.duties.packfile.sections import read_code
 from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_decimal, read_flag, read_label
+from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import (
     CHOICE_TYPES,
     LARGEST,
     NUMBERS,
+    PROTECTED,
     SEVERAL,
     FieldDefinition,
     FieldType,
@@ -20,7 +23,7 @@ from taizhang.domain.registers.known import KNOWN
 from taizhang.kernel.errors import _
 
 MOST_FIELDS, MOST_NAMED = 60, 1000
-OPTIONAL = ("options", "required", "required_from", "formula", "known", "filled_by", "least", "most")
+OPTIONAL = ("options", "required", "required_from", "formula", "known", "filled_by", "least", "most", "register")
 
 
 def read_fields(place: Cursor) -> dict[str, FieldDefinition]:
@@ -50,8 +53,21 @@ def _read_field(place: Cursor) -> FieldDefinition:
         required_from=later.text(40) if later.given else "",
         known=_read_known(place.at("known"), kind),
         filled_by=read_filler(place.at("filled_by")),
+        register=_read_register(place, kind),
     )
+    if kind in PROTECTED | {FieldType.ENTRY} and place.at("formula").given:
+        rule = _("A field of the type {type} cannot be calculated.")
+        place.problem(rule, _("Change the type of the field."), code="formula", type=kind.value)
     return _read_limits(place, field)
+
+
+def _read_register(place: Cursor, kind: FieldType) -> str:
+    """Read to which register a link leads."""
+    target = place.at("register")
+    if target.given is not (kind is FieldType.ENTRY):
+        rule = _("A field of the type entry names its “register”; other fields do not.")
+        place.problem(rule, _("Add the code of the register, or change the type."), code="register")
+    return read_code(target) if target.given else ""
 
 
 def _read_limits(place: Cursor, field: FieldDefinition) -> FieldDefinition:
@@ -91,3 +107,12 @@ def _read_known(place: Cursor, kind: FieldType) -> str:
         rule = _("“{name}” has the type {type}.")
         place.problem(rule, _("Change the type of the field."), code="known", name=code, type=KNOWN[code].value)
     return code
+
+
+def check_sensitive(root: Cursor, definition: RegisterDefinition) -> None:
+    """Note identity numbers in a register that everybody may read."""
+    parts = (definition.fields, *(log.fields for log in definition.logs.values()))
+    numbers = [field for fields in parts for field in fields.values() if field.type is FieldType.IDENTITY]
+    if numbers and not definition.sensitive:
+        rule, remedy = _("“{field}” holds identity numbers."), _("Add “sensitive: true”.")
+        root.at("sensitive").problem(rule, remedy, code="sensitive", field=numbers[0].label)

@@ -12,7 +12,7 @@ from typing import Any
 
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
-from taizhang.domain.registers.values import LONGEST_LONG_TEXT, Place, read_values
+from taizhang.domain.registers.values import LONGEST_LONG_TEXT, TEN_YEARS, Place, read_values
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, cell_text
 from taizhang.kernel.tables.values import names_unit
@@ -36,6 +36,7 @@ class ColumnKind(StrEnum):
     IDENTITY = "identity"
     CHOICE = "choice"
     FLAG = "flag"
+    STEP = "step"  # the days on which a deadline of another column was met
     MONTHLY = "monthly"  # a column for each month: its cells are dated rows below the entries
     NONE = "none"  # not part of the register
 
@@ -43,7 +44,9 @@ class ColumnKind(StrEnum):
 _TYPES: Mapping[ColumnKind, FieldType] = {
     ColumnKind.NUMBER: FieldType.DECIMAL,
     ColumnKind.MONEY: FieldType.MONEY,
-    ColumnKind.PERCENT: FieldType.DECIMAL,
+    ColumnKind.PERCENT: FieldType.PERCENT,
+    ColumnKind.PHONE: FieldType.PHONE,
+    ColumnKind.IDENTITY: FieldType.IDENTITY,
     ColumnKind.DAY: FieldType.DAY,
     ColumnKind.MONTH: FieldType.MONTH,
     ColumnKind.FLAG: FieldType.FLAG,
@@ -62,6 +65,11 @@ class Column:
     unit: str = ""
     pictures: bool = False  # and nothing else
     monthly: str | None = None  # of a column for one of several months: what its heading says besides the month
+
+    @property
+    def latest(self) -> date:
+        """The last day that a cell may name."""
+        return self.today + TEN_YEARS
 
     @cached_property
     def texts(self) -> tuple[str, ...]:
@@ -104,21 +112,22 @@ class Column:
         tried = {"tried": FieldDefinition("tried", _TYPES[kind], Wording(self.heading, self.heading), options)}
         place = Place(None, self.today)  # type: ignore[arg-type]  # only names of people and organisations need one
         try:
-            for cell in islice(self._different, most):
+            for cell in islice(self.values, most):
                 read_values(tried, {"tried": cell}, place)
         except Refused:
             return False
         return True
 
-    def list_kinds(self) -> tuple[ColumnKind, ...]:
+    def list_kinds(self, guessed: ColumnKind) -> tuple[ColumnKind, ...]:
         """Return the kinds that the column can be, as far as its first cells tell; the import tries them all."""
-        found = {ColumnKind.TEXT, ColumnKind.PHONE, ColumnKind.IDENTITY, ColumnKind.NONE}
+        found = {ColumnKind.TEXT, ColumnKind.NONE, *(() if self.cells else (ColumnKind.PHONE, ColumnKind.IDENTITY))}
         found |= {kind for kind in _TYPES if self.cells and self.accepts_first(kind, SAMPLE)}
+        found |= {guessed, ColumnKind.DAY} if guessed is ColumnKind.STEP else {guessed}
         if self.monthly is not None:
             found.add(ColumnKind.MONTHLY)
         return tuple(kind for kind in ColumnKind if kind in found)
 
     @cached_property
-    def _different(self) -> list[Any]:
+    def values(self) -> list[Any]:
         """The cells without repetitions and failed formulas."""
         return list({(type(cell), cell): cell for cell in self.cells if not isinstance(cell, CellError)}.values())

@@ -7,9 +7,11 @@ from datetime import date
 
 from taizhang.domain.registers.draft_columns import Column, ColumnKind
 from taizhang.domain.registers.draft_words import ends_with, is_called, pattern, speaks_of
+from taizhang.kernel.characters import normalize_code
+from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.units import find_unit
 from taizhang.kernel.tables.values import is_percentage, names_unit, read_day
-from taizhang.kernel.tables.vocabulary import plain_heading
+from taizhang.kernel.tables.vocabulary import choices, plain_heading, plain_word
 
 LONGEST_OPTION, ROWS_AN_OPTION = 20, 3  # characters; rows that a word stands in on average, or it is no option
 NUMBER = re.compile(r"[+-]?(0|[1-9]\d{0,9}|[1-9]\d{0,2}(,\d{3})+)(\.\d+)?")  # 0012 and what is longer are texts
@@ -22,8 +24,17 @@ def guess_kind(column: Column) -> ColumnKind:
     if column.monthly is not None:
         return ColumnKind.MONTHLY
     if not column.cells:
-        return ColumnKind.NONE if column.pictures else ColumnKind.TEXT
+        return ColumnKind.NONE if column.pictures else _guess_by_heading(column.heading)
+    if _is_identity(column):  # even with a mistake in a cell, which the import names: as text all would stand in clear
+        return ColumnKind.IDENTITY
     return next(kind for kind, speaks in _EVIDENCE.items() if speaks(column) and column.accepts(kind))
+
+
+def _guess_by_heading(heading: str) -> ColumnKind:
+    """Return the kind of an empty column: numbers that come later are protected from the first one on."""
+    if ends_with("identity", heading):
+        return ColumnKind.IDENTITY
+    return ColumnKind.PHONE if ends_with("personal_phone", heading) else ColumnKind.TEXT
 
 
 def find_monthly(headings: Iterable[str]) -> dict[int, str]:
@@ -41,11 +52,23 @@ def _only_counts(column: Column) -> bool:
 
 
 def _is_identity(column: Column) -> bool:
-    return all(map(IDENTITY.fullmatch, column.texts)) or speaks_of("identity", column.heading)
+    """Whether most cells are identity numbers; codes of eighteen digits are none, unless the heading says so."""
+    numbers = [normalize_code(text) for text in column.texts if plain_word(text) not in choices("nothing")]
+    if speaks_of("identity", column.heading):
+        return 2 * sum(bool(IDENTITY.fullmatch(number)) for number in numbers) > len(numbers)
+    return 2 * sum(map(has_identity_number, numbers)) > len(numbers) and all(map(IDENTITY.fullmatch, numbers))
+
+
+def has_identity_number(text: str) -> bool:
+    """Return whether an identity number stands anywhere in a text."""
+    return any(mask_numbers(number) != number for number in IDENTITY.findall(text))
 
 
 def _is_phone(column: Column) -> bool:
-    return all(map(MOBILE.fullmatch, column.texts)) or ends_with("phone", column.heading)
+    """Whether a column has the telephones of people; landlines below the heading of an office are no secret."""
+    if any(map(MOBILE.search, column.texts)):
+        return all(map(MOBILE.fullmatch, column.texts)) or ends_with("phone", column.heading)
+    return ends_with("personal_phone", column.heading) and not speaks_of("office", column.heading)
 
 
 def _is_flag(column: Column) -> bool:
@@ -82,7 +105,9 @@ def _is_money(column: Column) -> bool:
 
 
 def _is_number(column: Column) -> bool:
-    return all(map(NUMBER.fullmatch, column.texts)) and not ends_with("code", column.heading)
+    return all(map(NUMBER.fullmatch, column.texts)) and not any(
+        ends_with(kind, column.heading) for kind in ("code", "phone")
+    )
 
 
 def _is_choice(column: Column) -> bool:
@@ -93,7 +118,6 @@ def _is_choice(column: Column) -> bool:
 
 _EVIDENCE: Mapping[ColumnKind, Callable[[Column], bool]] = {
     ColumnKind.NONE: _only_counts,
-    ColumnKind.IDENTITY: _is_identity,
     ColumnKind.PHONE: _is_phone,
     ColumnKind.FLAG: _is_flag,
     ColumnKind.PERCENT: _is_share,

@@ -14,7 +14,7 @@ def rank_keys(columns: Sequence[tuple[Column, ColumnKind]], rows: int) -> tuple[
     usable = [
         (_rank(column, kind), column.place)
         for column, kind in columns
-        if kind in (ColumnKind.TEXT, ColumnKind.NONE) and _differs(column, rows)
+        if kind in (ColumnKind.TEXT, ColumnKind.IDENTITY, ColumnKind.NONE) and _differs(column, rows)
     ]
     if not usable:
         raise Refused(
@@ -32,7 +32,7 @@ def _differs(column: Column, rows: int) -> bool:
 def _rank(column: Column, kind: ColumnKind) -> int:
     heading = plain_heading(column.heading)
     if kind is not ColumnKind.TEXT:
-        return 4
+        return 4 if kind is ColumnKind.IDENTITY else 5
     if ends_with("name", heading):
         return 0
     return 1 if ends_with("code", heading) else 3 if speaks_of("beside", heading) else 2

@@ -1,6 +1,6 @@
 """Write the definition file of a drafted register."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -11,6 +11,7 @@ from taizhang.domain.orgs.spelling import syllables
 from taizhang.domain.registers.codes import find_free_code
 from taizhang.domain.registers.draft_columns import Column, ColumnKind
 from taizhang.domain.registers.draft_evidence import guess_kind
+from taizhang.domain.registers.draft_steps import find_deadline, name_step
 from taizhang.domain.registers.draft_words import added_word
 from taizhang.domain.registers.drafts import Draft, DraftColumn
 from taizhang.domain.registers.field_definitions import FieldType
@@ -19,6 +20,7 @@ from taizhang.kernel.tables.units import find_unit
 from taizhang.kernel.tables.vocabulary import plain_heading
 
 LONGEST_CODE, LONGEST_LABEL = 30, 60
+STEP = "finished"
 KEEPERS = ("district", "street", "unit", "community")
 MONTHLY = {ColumnKind.MONEY: "monthly_money", ColumnKind.NUMBER: "monthly_number"}
 
@@ -45,6 +47,8 @@ def write_definition(draft: Draft, document: str, today: date) -> str:
     }
     if draft.private:
         content["sensitive"] = True
+    if steps := _write_steps(draft, {each.column.place: code for each, code in zip(kept, codes, strict=True)}):
+        content["steps"] = steps
     if monthly:
         content["logs"] = {"monthly": _write_log(monthly)}
     text = yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120, default_flow_style=False, indent=2)
@@ -52,13 +56,25 @@ def write_definition(draft: Draft, document: str, today: date) -> str:
 
 
 def _write_type(drafted: DraftColumn, *, is_key: bool) -> dict[str, Any]:
-    """Write the type of a field; whatever the key holds, entries are called by its words."""
+    """Write the type of a field; whatever the key holds, entries are called by its words, or by a masked number."""
     if is_key:
-        return {"type": FieldType.TEXT.value, "required": True}
+        kind = FieldType.IDENTITY if drafted.kind is ColumnKind.IDENTITY else FieldType.TEXT
+        return {"type": kind.value, "required": True}
     written: dict[str, Any] = {"type": drafted.column.find_type(drafted.kind).value}
     if drafted.kind is ColumnKind.CHOICE:
         written["options"] = {code: {"zh": text} for code, text in drafted.column.options.items()}
     return written
+
+
+def _write_steps(draft: Draft, codes: Mapping[int, str]) -> dict[str, Any]:
+    """Write the step that ends an entry, due on the day that its deadline names."""
+    step = next((drafted.column for drafted in draft.columns if drafted.kind is ColumnKind.STEP), None)
+    if step is None:
+        return {}
+    others = [(drafted.column, drafted.kind) for drafted in draft.columns if drafted.column.place != draft.key]
+    deadline = find_deadline(step, others)
+    due = {"due": codes[deadline.place]} if deadline else {}
+    return {STEP: {"label": {"zh": name_step(step)}, **due, "closes": True}}
 
 
 def _write_log(columns: Sequence[Column]) -> dict[str, Any]:
@@ -104,6 +120,4 @@ def _name_unit(column: Column, kind: ColumnKind) -> str:
     heading = column.heading
     if kind is ColumnKind.MONEY and not column.lacks_unit:
         return write_in_yuan(heading) if find_unit(heading) else f"{heading}{added_word('yuan')}"
-    if kind is ColumnKind.PERCENT and find_unit(heading) != "%":
-        return f"{heading}{added_word('percent')}"
     return heading

@@ -9,10 +9,12 @@ from pathlib import Path, PurePath
 from typing import Any
 
 from taizhang.domain.registers.draft_columns import Column, ColumnKind
-from taizhang.domain.registers.draft_evidence import guess_kind
+from taizhang.domain.registers.draft_evidence import guess_kind, has_identity_number
 from taizhang.domain.registers.draft_keys import rank_keys
 from taizhang.domain.registers.draft_lists import Row, read_list
+from taizhang.domain.registers.draft_steps import find_step
 from taizhang.domain.registers.draft_words import pattern, speaks_of
+from taizhang.domain.registers.protected import mask_written
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import CellError, ShownMonth, cell_text
 
@@ -30,7 +32,7 @@ class DraftColumn:
     @property
     def is_field(self) -> bool:
         """Whether the column becomes a field of the entries."""
-        return self.kind not in (ColumnKind.NONE, ColumnKind.MONTHLY)
+        return self.kind not in (ColumnKind.NONE, ColumnKind.MONTHLY, ColumnKind.STEP)
 
     @property
     def is_private(self) -> bool:
@@ -38,14 +40,14 @@ class DraftColumn:
         if self.kind is ColumnKind.NONE:
             return False
         named = self.kind is ColumnKind.IDENTITY or speaks_of("private", self.column.heading)
-        return named or any(map(pattern("private").match, self.column.words))
+        return named or any(pattern("private").match(word) or has_identity_number(word) for word in self.column.words)
 
     def show(self, cell: Any) -> str:
         """Return one of its cells as text."""
         if isinstance(cell, date) and not isinstance(cell, ShownMonth):
             return f"{cell:%Y-%m-%d}"
         text = "" if cell is None or isinstance(cell, CellError) else cell_text(cell)
-        return mask_numbers(text) if self.kind is ColumnKind.IDENTITY else text
+        return mask_written(text) if self.kind in (ColumnKind.IDENTITY, ColumnKind.PHONE) else mask_numbers(text)
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +69,7 @@ class Draft:
     def is_known_by_number(self) -> bool:
         """Whether nothing but running numbers tells the entries apart."""
         kinds = {each.column.place: each.kind for each in self.columns}
-        return kinds[self.keys[0]] is not ColumnKind.TEXT
+        return kinds[self.keys[0]] is ColumnKind.NONE
 
     @property
     def lacks_unit(self) -> bool:
@@ -80,7 +82,7 @@ class Draft:
         return [each.column.heading for each in self.columns if each.column.pictures]
 
     def show_rows(self) -> list[list[str]]:
-        """Return the first rows as texts; identity numbers are masked, as everywhere."""
+        """Return the first rows as texts; personal numbers are masked, as everywhere."""
         return [[each.show(row.get(each.column.place)) for each in self.columns] for row in self.rows[:SHOWN_ROWS]]
 
     def choose(self, kinds: Mapping[int, str], key: int, title: str) -> Draft:
@@ -96,7 +98,9 @@ def draft_register(path: Path, name: str, today: date) -> Draft:
     found, rows = read_list(path, today)
     columns = [(column, guess_kind(column)) for column in found]
     keys = rank_keys(columns, len(rows))
-    drafted = tuple(DraftColumn(column, kind, column.list_kinds()) for column, kind in columns)
+    step = find_step(columns)
+    columns = [(column, ColumnKind.STEP if column is step else kind) for column, kind in columns]
+    drafted = tuple(DraftColumn(column, kind, column.list_kinds(kind)) for column, kind in columns)
     return Draft(clean_title(name), drafted, rows, keys, keys[0])
 
 

@@ -11,9 +11,11 @@ from typing import Any
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.fillers import Filler
 from taizhang.kernel.formulas import DAY, FLAG, NUMBER, TEXT, Formula
+from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.language import localize
 
 LARGEST = 10**14  # of any number
+SEALED = "|"  # in a stored identity or telephone number, between its masked form and its ciphertext
 
 
 class FieldType(StrEnum):
@@ -24,6 +26,7 @@ class FieldType(StrEnum):
     WHOLE = "whole"
     DECIMAL = "decimal"
     MONEY = "money"
+    PERCENT = "percent"
     DAY = "day"
     MONTH = "month"
     TIME = "time"
@@ -33,9 +36,15 @@ class FieldType(StrEnum):
     ORGANIZATION = "organization"
     PERSON = "person"
     PEOPLE = "people"
+    ENTRY = "entry"
+    PHONE = "phone"
+    IDENTITY = "identity"
 
 
-NUMBERS = frozenset({FieldType.WHOLE, FieldType.DECIMAL, FieldType.MONEY})
+NUMBERS = frozenset({FieldType.WHOLE, FieldType.DECIMAL, FieldType.MONEY, FieldType.PERCENT})
+PEOPLE = frozenset({FieldType.PERSON, FieldType.PEOPLE})
+REFERENCES = PEOPLE | {FieldType.ORGANIZATION, FieldType.ENTRY}
+PROTECTED = frozenset({FieldType.PHONE, FieldType.IDENTITY})
 CHOICE_TYPES = frozenset({FieldType.CHOICE, FieldType.CHOICES})
 SEVERAL = frozenset({FieldType.CHOICES, FieldType.PEOPLE})
 OF_FORMULAS: Mapping[FieldType, type] = {
@@ -52,7 +61,8 @@ class FieldDefinition:
 
     `required_from` is the step from which on it must be filled in. A field with a formula is computed, and one that is
     `known` shows a fact about the organisation, by its code; neither is ever typed. `least` and `most` limit a
-    number, or how many people or options are named, where the field is filled in.
+    number, or how many people or options are named, where the field is filled in. `register` has the entries to
+    which a field of the type `entry` links.
     """
 
     code: str
@@ -66,6 +76,7 @@ class FieldDefinition:
     filled_by: Filler | None = None
     least: Decimal | None = None
     most: Decimal | None = None
+    register: str = ""
 
     @property
     def typed(self) -> bool:
@@ -73,8 +84,18 @@ class FieldDefinition:
         return self.formula is None and not self.known
 
     def words(self, value: Any, lang: str, names: Mapping[str, str] | None = None) -> str:
-        """Return a stored value as text, without its unit; `names` are those of people and organisations."""
+        """Return a stored value as text, without its unit; `names` are those of what it refers to.
+
+        A protected number is masked, unless it is among the names because it was revealed.
+        """
+        if self.type in PROTECTED:
+            return (names or {}).get(str(value)) or mask_protected(value)
         if isinstance(value, list):
             return localize(lang, zh="、", en=", ").join(self.words(each, lang, names) for each in value)
         option = self.options.get(str(value))
         return option.words(lang) if option else (names or {}).get(str(value), str(value))
+
+
+def mask_protected(stored: Any) -> str:
+    """Return what is shown of an identity or telephone number, also of one that an earlier version stored as text."""
+    return mask_numbers(str(stored).partition(SEALED)[0])

@@ -1,15 +1,26 @@
-"""Find the people and organisations that values name; for a whole file they are loaded at once."""
+"""Find the people, organisations and entries that values name; for a whole file they are loaded at once."""
 
+import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Q
+from django.conf import settings
+from django.db.models import F, Q
+from django.utils import translation
 
-from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names, list_marked_names
+from taizhang.domain.registers.links import Link, find_links, read_uuids
 from taizhang.kernel.names import normal_name
+from taizhang.kernel.tables.vocabulary import plain_word
+
+MARK = re.compile(r"[（(][^（(]*[)）]$")  # behind a name, what tells two people apart
+
+Row = Mapping[str, Any]  # the NAME_COLUMNS of a person
 
 
 @dataclass
@@ -19,13 +30,37 @@ class Names:
     on: date
     organizations: dict[str, dict[str, str]] = field(default_factory=dict)  # by text: code and path
     people: dict[str, dict[str, str]] = field(default_factory=dict)  # by text: identifier and path
+    links: dict[str, dict[str, list[Link]]] = field(default_factory=dict)  # by register and text
     written: Mapping[UUID, Mapping[str, str]] = field(default_factory=dict)  # by organisation, as our workbooks have it
     paths: dict[UUID, str] = field(default_factory=dict)  # of the organisations that were asked for
+    rows: dict[str, Row] = field(default_factory=dict)  # of the people who were met, by identifier
 
     @classmethod
     def load(cls, on: date, organizations: Iterable[str] = (), people: Iterable[str] = ()) -> "Names":
         """Load what some texts may mean; two queries at most for each kind."""
-        return cls(on, _find_organizations(set(organizations), on), _find_people(set(people), on))
+        names = cls(on, _find_organizations(set(organizations), on))
+        names.load_people(set(people))
+        return names
+
+    def load_people(self, texts: Collection[str]) -> None:
+        """Load the members that have a text as their identifier or as their name, with or without a mark."""
+        keys = read_uuids(texts)
+        names = {text: {normal_name(text), normal_name(MARK.sub("", text))} for text in texts}
+        sought = Q(person__name__in=set[str]().union(*names.values())) | Q(person__in=keys.values())
+        rows = list(Membership.objects.on(self.on).filter(sought).values("organization_id", *NAME_COLUMNS))
+        places = Placement.objects.on(self.on).filter(organization__in={row["organization_id"] for row in rows})
+        paths = dict(places.values_list("organization_id", "path"))
+        named = defaultdict[str, dict[str, str]](dict)
+        for row in rows:
+            key, path = str(row["person_id"]), paths.get(row["organization_id"], "")
+            self.rows[key], self.people[key], named[row["person__name"]][key] = row, {key: path}, path
+        for text in texts:
+            by_name = {key: path for name in names[text] for key, path in named[name].items()}
+            self.people[text] = self.people.get(str(keys[text]), {}) if text in keys else by_name
+
+    def load_links(self, register: str, texts: Collection[str]) -> None:
+        """Load the entries of a register that some texts may mean."""
+        self.links.setdefault(register, {}).update(find_links(register, texts, self.on))
 
     def find_organizations(self, text: str) -> dict[str, str]:
         """Return the codes and paths of those that a text may name."""
@@ -36,13 +71,19 @@ class Names:
     def find_people(self, text: str) -> dict[str, str]:
         """Return the identifiers and paths of those that a text may name."""
         if text not in self.people:
-            self.people |= _find_people({text}, self.on)
+            self.load_people({text})
         return self.people[text]
 
-    def find_written(self, organization: UUID, text: str) -> dict[str, str]:
-        """Return who has a name in our own workbook of an organisation, wherever that one is now."""
-        value = self.written.get(organization, {}).get(text)
-        return {value: ""} if value else {}
+    def find_links(self, register: str, text: str) -> list[Link]:
+        """Return the entries of a register that a text may mean."""
+        if text not in self.links.get(register, {}):
+            self.load_links(register, {text})
+        return self.links[register][text]
+
+    def describe_people(self, keys: Collection[str]) -> dict[str, Row]:
+        """Return what tells some people apart, wherever they are now."""
+        self.rows.update(load_people(key for key in keys if key not in self.rows))
+        return {key: self.rows[key] for key in keys if key in self.rows}
 
     def find_path(self, organization: UUID) -> str:
         """Return where an organisation stands."""
@@ -65,25 +106,23 @@ def _find_organizations(texts: set[str], on: date) -> dict[str, dict[str, str]]:
     return {text: next((found[text] for found in closest if text in found), {}) for text in texts}
 
 
-def _find_people(texts: set[str], on: date) -> dict[str, dict[str, str]]:
-    """Return the members that have a text as their identifier or as their name."""
-    if not texts:
+def load_people(keys: Iterable[str]) -> dict[str, Row]:
+    """Return what tells people apart, by identifier."""
+    if not (sought := read_uuids(keys).values()):
         return {}
-    names = {text: normal_name(text) for text in texts}
-    keys = {text: key for text in texts if (key := _read_uuid(text))}
-    members = Membership.objects.on(on).filter(Q(person__name__in=set(names.values())) | Q(person__in=keys.values()))
-    rows = list(members.values_list("person_id", "person__name", "organization_id"))
-    places = Placement.objects.on(on).filter(organization__in={row[2] for row in rows})
-    paths = dict(places.values_list("organization_id", "path"))
-    found: defaultdict[str, dict[str, str]] = defaultdict(dict)
-    for key, name, organization in rows:
-        for text in (name, str(key)):
-            found[text][str(key)] = paths.get(organization, "")
-    return {text: found.get(str(keys[text]) if text in keys else names[text], {}) for text in texts}
+    columns = {name: F(name.removeprefix("person__")) for name in NAME_COLUMNS if name != "person_id"}
+    rows = Person.objects.filter(pk__in=sought).annotate(person_id=F("pk"), **columns).values(*NAME_COLUMNS)
+    return {str(row["person_id"]): row for row in rows}
 
 
-def _read_uuid(text: str) -> UUID | None:
-    try:
-        return UUID(text)
-    except ValueError:
-        return None
+def is_called(text: str, row: Row, among: Collection[Row]) -> bool:
+    """Return whether a text is the identifier or the name of a person, with or without its mark in any language."""
+    if normal_name(text) == row["person__name"] or read_uuids([text]).get(text) == row["person_id"]:
+        return True
+    if normal_name(MARK.sub("", text)) != row["person__name"]:
+        return False
+    marked = list[str]()
+    for language, _name in settings.LANGUAGES:
+        with translation.override(language):
+            marked += [distinguish_names(among)[row["person_id"]], *list_marked_names(row)]
+    return plain_word(text) in map(plain_word, marked)

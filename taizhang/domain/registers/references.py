@@ -1,4 +1,4 @@
-"""Name the people and organisations to which the values of entries refer, on pages and in workbooks."""
+"""Name the people, organisations and entries to which the values of entries refer, on pages and in workbooks."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -6,45 +6,63 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import F, Q
+from django.db.models import Q
 from django.utils import translation
 
-from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
+from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import PEOPLE, REFERENCES, FieldDefinition, FieldType
+from taizhang.domain.registers.links import name_links, read_uuids
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.names import load_people
 
-PEOPLE = frozenset({FieldType.PERSON, FieldType.PEOPLE})
-REFERENCES = PEOPLE | {FieldType.ORGANIZATION}
 ZH = "zh-hans"  # workbooks of offices are in Chinese, whatever the reader's language
 
 Names = Mapping[str, str]  # by stored value
+Rows = Sequence[Mapping[str, Any]]
 
 
-def find_names(fields: Iterable[FieldDefinition], rows: Sequence[Mapping[str, Any]], on: date) -> dict[str, str]:
-    """Return the names by the stored values; at most one query for people and one for organisations."""
-    people, codes = _collect(fields, rows)
-    names: dict[str, str] = {}
-    if people:
-        names |= {str(key): name for key, name in Person.objects.filter(pk__in=people).values_list("pk", "name")}
-    if codes:
-        places = Placement.objects.on(on).filter(organization__code__in=codes)
+def find_names(fields: Iterable[FieldDefinition], rows: Rows, on: date) -> dict[str, str]:
+    """Return the names by the stored values; the queries do not grow with the rows."""
+    return find_all_names([(fields, rows)], on)
+
+
+def find_all_names(parts: Iterable[tuple[Iterable[FieldDefinition], Rows]], on: date) -> dict[str, str]:
+    """Return the same for rows with different fields, such as an entry and its logs."""
+    referred = _Referred()
+    for fields, rows in parts:
+        referred.add(fields, rows)
+    names = {str(key): name for key, name in distinguish_names(load_people(referred.people).values()).items()}
+    if referred.codes:
+        places = Placement.objects.on(on).filter(organization__code__in=referred.codes)
         names |= dict(places.values_list("organization__code", "short_name"))
-    return names
+    return names | referred.name_entries()
 
 
-def _collect(fields: Iterable[FieldDefinition], rows: Sequence[Mapping[str, Any]]) -> tuple[set[str], set[str]]:
-    """Return the people and the codes of organisations that stand in some values."""
-    people, codes = set[str](), set[str]()
-    for field in fields:
-        if field.type in REFERENCES:
-            values = [row[field.code] for row in rows if row.get(field.code)]
-            (people if field.type in PEOPLE else codes).update(_flatten(values))
-    return people, codes
+class _Referred:
+    """The people, the codes of organisations and the entries that stand in some values."""
+
+    def __init__(self) -> None:
+        self.people, self.codes, self.entries = set[str](), set[str](), set[str]()
+
+    def add(self, fields: Iterable[FieldDefinition], rows: Rows) -> "_Referred":
+        kinds = {
+            **dict.fromkeys(PEOPLE, self.people),
+            FieldType.ORGANIZATION: self.codes,
+            FieldType.ENTRY: self.entries,
+        }
+        for field in fields:
+            if field.type in kinds:
+                kinds[field.type].update(flatten(row[field.code] for row in rows if row.get(field.code)))
+        return self
+
+    def name_entries(self) -> dict[str, str]:
+        return name_links(read_uuids(self.entries).values()) if self.entries else {}
 
 
-def _flatten(values: Iterable[Any]) -> Iterable[str]:
+def flatten(values: Iterable[Any]) -> Iterable[Any]:
+    """Return stored values one by one, also those of fields with several."""
     return (each for value in values for each in (value if isinstance(value, list) else [value]))
 
 
@@ -70,18 +88,16 @@ def write_names(definition: RegisterDefinition, entries: Sequence[Entry], on: da
     """
     fields = [each for each in definition.typed_fields.values() if each.type in REFERENCES]
     referred: defaultdict[UUID, set[str]] = defaultdict(set)
-    codes = set[str]()
     for entry in entries if fields else ():
-        people, organizations = _collect(fields, [entry.values])
-        referred[entry.organization_id] |= people
-        codes |= organizations
-    called = name_organizations(codes, on) if codes else {}
+        referred[entry.organization_id] |= _Referred().add(fields, [entry.values]).people
+    others = _Referred().add(fields, [entry.values for entry in entries])
+    called = (name_organizations(others.codes, on) if others.codes else {}) | others.name_entries()
     return {key: {**called, **names} for key, names in _name_people(referred, on).items()}
 
 
 def _name_people(referred: Mapping[UUID, set[str]], on: date) -> Mapping[UUID, Names]:
     """Tell the people of each organisation apart from its members, and from each other."""
-    known = _load_people({key for people in referred.values() for key in people})
+    known = load_people({key for people in referred.values() for key in people})
     alike = defaultdict[str, list[Mapping[str, Any]]](list)
     names = {row["person__name"] for row in known.values()}
     members = Membership.objects.on(on).placed(on).filter(person__name__in=names)
@@ -97,13 +113,6 @@ def _name_people(referred: Mapping[UUID, set[str]], on: date) -> Mapping[UUID, N
             told = distinguish_names([*rows, *here])
         found[organization] = {str(row["person_id"]): told[row["person_id"]] for row in rows}
     return found
-
-
-def _load_people(keys: Iterable[str]) -> Mapping[str, Mapping[str, Any]]:
-    """Return what tells people apart, by identifier."""
-    columns = {name: F(name.removeprefix("person__")) for name in NAME_COLUMNS if name != "person_id"}
-    rows = Person.objects.filter(pk__in=keys).annotate(person_id=F("pk"), **columns).values(*NAME_COLUMNS)
-    return {str(row["person_id"]): row for row in rows}
 
 
 def find_known_names(

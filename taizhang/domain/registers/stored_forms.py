@@ -23,13 +23,20 @@ from django.db.models.fields.json import KT, KeyTransform
 from django.db.models.functions import Cast, Length
 from django.db.models.lookups import Exact, GreaterThan, In, IsNull, Regex
 
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import (
+    CHOICE_TYPES,
+    NUMBERS,
+    PROTECTED,
+    SEALED,
+    FieldDefinition,
+    FieldType,
+)
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT
 
 # Values as they are stored: texts, but for whole numbers, flags and lists; numbers without noughts that say nothing.
 WRITTEN: Mapping[FieldType, str] = {
     FieldType.WHOLE: r"^(0|-?[1-9][0-9]*)$",
-    FieldType.DECIMAL: r"^-?(0|[1-9][0-9]*)(\.[0-9]{0,5}[1-9])?$",
+    **dict.fromkeys((FieldType.DECIMAL, FieldType.PERCENT), r"^-?(0|[1-9][0-9]*)(\.[0-9]{0,5}[1-9])?$"),
     FieldType.MONEY: r"^-?(0|[1-9][0-9]*)(\.[0-9]?[1-9])?$",
     FieldType.DAY: r"^[0-9]{4}-[01][0-9]-[0-3][0-9]$",
     FieldType.MONTH: r"^[0-9]{4}-[01][0-9]$",
@@ -54,6 +61,14 @@ def is_written(field: FieldDefinition, stored: Any) -> bool:
 def has_value(code: str) -> Q:
     """Return the condition that something is stored for a field."""
     return Q(IsNull(KT(f"values__{code}"), False))
+
+
+def cast_shown(field: FieldDefinition) -> Expression:
+    """Return a stored value as text; of a protected number what is shown, without its ciphertext."""
+    stored = KT(f"values__{field.code}")
+    if field.type in PROTECTED:
+        return Func(stored, Value(SEALED), Value(1), function="split_part", output_field=CharField())
+    return Cast(stored, CharField())
 
 
 def is_unreadable(field: FieldDefinition) -> Q:

@@ -6,17 +6,20 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import F, QuerySet
 
 from taizhang.domain.burden.fields import normalize_label
 from taizhang.domain.registers.calculation import calculate_row
 from taizhang.domain.registers.carrying import Carried, Move, carry, plan_moves
 from taizhang.domain.registers.definitions import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.models import Entry, LogRow, Register
-from taizhang.domain.registers.references import REFERENCES, find_names
+from taizhang.domain.registers.field_definitions import PROTECTED, REFERENCES, mask_protected
+from taizhang.domain.registers.models import Correction, Entry, LogRow, Register
+from taizhang.domain.registers.protected import is_encrypted, mask_written
+from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.stored_forms import any_of, has_value, is_unwritten, write_as
 from taizhang.domain.registers.values import Place, missing
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.identity import mask_numbers
 
 BATCH = 2000
 SHOWN = 50  # values that do not fit are named
@@ -58,7 +61,8 @@ class Reading:
 
 
 def _write(value: Any) -> str:
-    return "、".join(map(str, value)) if isinstance(value, list) else str(value)
+    text = "、".join(map(str, value)) if isinstance(value, list) else str(value)
+    return mask_protected(text) if is_encrypted(text) else mask_numbers(text)
 
 
 def read_stored_values(definition: RegisterDefinition, on: date, *, write: bool = False) -> Reading:
@@ -103,6 +107,28 @@ def _read_entries(reading: Reading, entries: QuerySet[Entry], moves: Sequence[Mo
             Entry.objects.bulk_update(changed, ["values"], batch_size=500)
     _write_kept(reading, entries, moves)
     _read_keys(reading, entries, moves)
+    if reading.write:
+        _write_corrections(reading, Correction.objects.filter(entry__in=entries).exclude(entry__in=reading.left), moves)
+
+
+def _write_corrections(reading: Reading, rows: QuerySet[Correction], moves: Sequence[Move]) -> None:
+    """Let earlier values follow too: past days show them, and none keeps a protected number in clear."""
+    earlier = _find_changing(rows.annotate(values=F("before")), moves).select_related("entry__organization")
+    for part in _in_parts(earlier):
+        names = _find_spoken_names(moves, part, reading.on)
+        for row in part:
+            row.before = _carry_earlier(moves, row.before, Place(row.entry.organization, reading.on), names)
+        Correction.objects.bulk_update(part, ["before"], batch_size=500)
+
+
+def _carry_earlier(
+    moves: Sequence[Move], values: Mapping[str, Any], place: Place, names: Mapping[str, str]
+) -> Mapping[str, Any]:
+    """Return earlier values in the new form; one that was corrected because it is wrong stays, a number masked."""
+    unfit = carry(moves, values, place, names).unfit
+    hidden = [move.source for move in moves if move.new.code in unfit and move.new.type in PROTECTED]
+    values = {**values, **{code: mask_written(str(values[code])) for code in hidden if not is_encrypted(values[code])}}
+    return carry([move for move in moves if move.new.code not in unfit], values, place, names).values
 
 
 def _read_keys(reading: Reading, entries: QuerySet[Entry], moves: Sequence[Move]) -> None:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from decimal import Decimal
 
+from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.kernel.tables import units
 from taizhang.kernel.tables.vocabulary import BRACKETS, choices, plain_word
 
@@ -16,6 +17,11 @@ def counts_percent(label: str) -> bool:
     """Return whether a field holds 85 for 85%: its label has the sign, or names a rate."""
     word = plain_word(label)
     return "%" in word or "百分" in word or BRACKETS.sub("", word).endswith("率")
+
+
+def holds_percent(field: FieldDefinition) -> bool:
+    """Return whether a field holds percentages: by its type, or as a number whose label says so."""
+    return field.type is FieldType.PERCENT or (field.type is FieldType.DECIMAL and counts_percent(field.label.zh))
 
 
 def write_in_yuan(heading: str) -> str:

@@ -1,7 +1,7 @@
 """Read the values of entries and log rows as people write them, and validate them by a model of their definition."""
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, time, timedelta
 from decimal import ROUND_HALF_UP, Decimal
@@ -16,16 +16,22 @@ from taizhang.domain.registers.field_definitions import (
     CHOICE_TYPES,
     LARGEST,
     NUMBERS,
+    PROTECTED,
+    REFERENCES,
     SEVERAL,
     FieldDefinition,
     FieldType,
 )
 from taizhang.domain.registers.limits import describe_limits, require_limits
+from taizhang.domain.registers.mentions import Mention
 from taizhang.domain.registers.names import Names
+from taizhang.domain.registers.protected import read_protected
+from taizhang.domain.registers.references import flatten
 from taizhang.domain.registers.refusals import SeveralRefused
 from taizhang.domain.registers.units import counts_percent
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import Refused, Word, _
+from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import cell_text, is_empty
 from taizhang.kernel.tables.night import read_time_of_night
 from taizhang.kernel.tables.values import (
@@ -42,19 +48,32 @@ LONGEST_TEXT, LONGEST_LONG_TEXT = 200, 4000
 CENT, LAST_PLACE = Decimal("0.01"), Decimal("0.000001")
 TEN_YEARS = timedelta(days=3660)  # how far ahead a day may lie
 MONTH, TIME = r"^\d{4}-(0[1-9]|1[0-2])$", r"^([01]\d|2[0-3]):[0-5]\d$"
-_BETWEEN = re.compile(r"[、,，;；\n]+")
+_BETWEEN = re.compile(r"[、,，;；\n]+(?![^（(]{0,60}[)）])")  # not within brackets, which tell two of one name apart
 
 
 @dataclass(frozen=True, slots=True)
 class Place:
     """Where and when something is entered: names of people and organisations are understood from there.
 
-    For many rows `names` holds all that they name.
+    For many rows `names` holds all that they name. `kept` has the stored values of what is corrected: these may be
+    sent again, as they are stored or shown, even if they could not be entered today.
     """
 
     organization: Organization
     on: date
     names: Names | None = None
+    kept: Sequence[Mapping[str, Any]] = ()
+
+    def list_kept(self, field: FieldDefinition) -> list[str]:
+        """Return what a field holds already."""
+        return [str(value) for value in flatten(row[field.code] for row in self.kept if field.code in row)]
+
+
+@dataclass(frozen=True, slots=True)
+class Accepted:
+    """A value that `read_values` returned before, and that is not read again."""
+
+    value: Any
 
 
 class ValuesRefused(SeveralRefused[str]):
@@ -108,8 +127,10 @@ def missing(field: FieldDefinition) -> Refused:
 
 def read_value(field: FieldDefinition, given: Any, place: Place) -> Any:
     """Return the value of one field, however it was written; None for an empty one."""
+    if isinstance(given, Accepted):
+        return given.value
     value = _read_several(field, given, place) if field.type in SEVERAL else _read_one(field, given, place)
-    if value is not None:
+    if value is not None and [str(part) for part in flatten([value])] != place.list_kept(field):
         require_limits(field, value)
     return value
 
@@ -129,6 +150,8 @@ def _read_one(field: FieldDefinition, given: Any, place: Place) -> Any:
             return _read_number(field, given)
         if field.type in (FieldType.DAY, FieldType.MONTH):
             return _read_day(field, given, place)
+        if field.type in PROTECTED:
+            return read_protected(field, given, place.on, place.list_kept(field))
         if isinstance(given, time):  # chosen in a browser, or the cell of a workbook
             return f"{given:%H:%M}"
         return _READERS[field.type](field, strip_hidden_characters(cell_text(given)).strip(), place)
@@ -160,7 +183,8 @@ def _parse_number(field: FieldDefinition, given: Any) -> Decimal | None:
     if not is_percentage(given):
         return read_number(given)
     percentage = read_percentage(given)
-    return percentage if percentage is None or counts_percent(field.label.zh) else percentage / 100
+    as_written = field.type is FieldType.PERCENT or counts_percent(field.label.zh)
+    return percentage if percentage is None or as_written else percentage / 100
 
 
 def _read_day(field: FieldDefinition, given: Any, place: Place) -> date | str:
@@ -199,40 +223,12 @@ def _read_flag(_field: FieldDefinition, text: str, _place: Place) -> bool:
     return word == "yes"
 
 
-def _read_organization(field: FieldDefinition, text: str, place: Place) -> str:
-    """Return the code of an organisation by its code or a name; of several the one below where this is entered."""
-    names = place.names or Names(place.on)
-    found = names.find_written(place.organization.pk, text) or names.find_organizations(text)
-    if len(found) > 1:
-        path = names.find_path(place.organization.pk)
-        found = {code: where for code, where in found.items() if where.startswith(path)}
-    if len(found) == 1:
-        return next(iter(found))
-    raise Refused(
-        _("There is no single organisation called “{text}”."),
-        _("Enter its code or its full name."),
-        code="registers.organization",
-        text=text[:60],
-        field=field.label,
-    )
-
-
-def _read_person(field: FieldDefinition, text: str, place: Place) -> str:
-    """Return the identifier of a member that is named by it, or by a name that only one member here has."""
-    names = place.names or Names(place.on)
-    found = names.find_written(place.organization.pk, text) or names.find_people(text)
-    if text not in found and "" not in found.values():
-        path = names.find_path(place.organization.pk)
-        found = {key: where for key, where in found.items() if where.startswith(path)}
-    if len(found) == 1:
-        return next(iter(found))
-    raise Refused(
-        _("There is no single member called “{text}” in this organisation."),
-        _("Check the name, or choose the member from the list."),
-        code="registers.person",
-        text=text[:60],
-        field=field.label,
-    )
+def _read_mention(field: FieldDefinition, text: str, place: Place) -> str:
+    """Return the code of the organisation, or the identifier of the person or the entry, that a text means."""
+    mention = Mention(field, text, place.organization.pk, place.names or Names(place.on), place.list_kept(field))
+    if field.type is FieldType.ORGANIZATION:
+        return mention.find_organization()
+    return mention.find_entry() if field.type is FieldType.ENTRY else mention.find_person()
 
 
 _READERS: Mapping[FieldType, Callable[[FieldDefinition, str, Place], Any]] = {
@@ -242,16 +238,16 @@ _READERS: Mapping[FieldType, Callable[[FieldDefinition, str, Place], Any]] = {
     FieldType.CHOICE: _read_choice,
     FieldType.CHOICES: _read_choice,
     FieldType.FLAG: _read_flag,
-    FieldType.ORGANIZATION: _read_organization,
-    FieldType.PERSON: _read_person,
-    FieldType.PEOPLE: _read_person,
+    **dict.fromkeys(REFERENCES, _read_mention),
 }
+_DECIMAL = Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=20, decimal_places=6)]
 _MONEY = Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=17, decimal_places=2)]
 _PYDANTIC: Mapping[FieldType, Any] = {
     FieldType.TEXT: Annotated[str, Field(max_length=LONGEST_TEXT)],
     FieldType.LONG_TEXT: Annotated[str, Field(max_length=LONGEST_LONG_TEXT)],
     FieldType.WHOLE: Annotated[int, Field(ge=-LARGEST, le=LARGEST)],
-    FieldType.DECIMAL: Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=20, decimal_places=6)],
+    FieldType.DECIMAL: _DECIMAL,
+    FieldType.PERCENT: _DECIMAL,
     FieldType.MONEY: _MONEY,
     FieldType.DAY: date,
     FieldType.MONTH: Annotated[str, Field(pattern=MONTH)],
@@ -260,6 +256,15 @@ _PYDANTIC: Mapping[FieldType, Any] = {
     FieldType.ORGANIZATION: Annotated[str, Field(max_length=32)],
     FieldType.PERSON: UUID,
     FieldType.PEOPLE: list[UUID],
+    FieldType.ENTRY: UUID,
+    **dict.fromkeys(PROTECTED, str),
+}
+_MASKED = "Given out masked; the masked number, sent back, changes nothing."
+_COMMENTS = {
+    FieldType.PERCENT: "A percentage: 85 is 85%.",
+    FieldType.ENTRY: "An entry of the register {register}; its number or name can be sent, too.",
+    FieldType.PHONE: f"A telephone number. {_MASKED}",
+    FieldType.IDENTITY: f"An identity number of 18 characters. {_MASKED}",
 }
 
 
@@ -282,6 +287,8 @@ def describe_values(fields: Mapping[str, FieldDefinition]) -> dict[str, Any]:
     schema = build_model(tuple(fields.values())).model_json_schema()
     for code, field in fields.items():
         described = schema["properties"][code]
+        if field.type in _COMMENTS:
+            described["$comment"] = _COMMENTS[field.type].format(register=field.register)
         for form in described.get("anyOf", [described]):
             form.update(describe_limits(field, form.get("type")))
     return schema
@@ -292,14 +299,14 @@ def _not_possible(field: FieldDefinition, text: str) -> Refused:
         _("“{text}” is not possible in “{field}”."),
         _("Enter {wanted}."),
         code="registers.value",
-        text=text[:60],
+        text=mask_numbers(text)[:60],
         field=field.label,
         wanted=Word(_WANTED[field.type]),
     )
 
 
 _WANTED = {
-    **dict.fromkeys(NUMBERS, _("a number")),
+    **dict.fromkeys(NUMBERS | PROTECTED, _("a number")),
     FieldType.WHOLE: _("a whole number"),
     FieldType.TEXT: _("a shorter text"),
     FieldType.LONG_TEXT: _("a shorter text"),
@@ -308,7 +315,7 @@ _WANTED = {
     FieldType.TIME: _("a time such as 14:30, or 02:00 at night"),
     FieldType.FLAG: _("yes or no"),
     **dict.fromkeys((FieldType.CHOICE, FieldType.CHOICES), _("one of the options")),
-    **dict.fromkeys((FieldType.ORGANIZATION, FieldType.PERSON, FieldType.PEOPLE), _("a name")),
+    **dict.fromkeys(REFERENCES, _("a name")),
 }
 
 

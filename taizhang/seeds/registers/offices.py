@@ -9,7 +9,7 @@ from uuid import UUID
 
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.kinds import Kind
-from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.registers.actions.logs import LogInput
 from taizhang.domain.registers.actions.takeover import EntryHistory
 from taizhang.seeds.registers.books import TAKEN_OVER, YEAR, Histories, draw_days, entry_of, list_places, steps_on
@@ -200,9 +200,9 @@ def _kitchens(random: Random) -> Histories:
 
 
 def _stations(random: Random) -> Histories:
-    members, busy = cycle(_list_volunteers()), set[tuple[UUID, date]]()
+    volunteers, busy = _list_volunteers(), set[tuple[UUID, date]]()
     for of, name in islice((*list_places(Kind.STREET, Kind.COMMUNITY), *list_places(Kind.UNIT)), 166):
-        held = []
+        held, members = [], cycle(volunteers[of.pk])
         for day in draw_days(random, 7):
             named = [each for each in islice(members, 3) if (each, day) not in busy]
             busy |= {(each, day) for each in named}
@@ -214,12 +214,16 @@ def _stations(random: Random) -> Histories:
         yield EntryHistory(entry, {"open": YEAR}, {"activities": held, "carried": carried})
 
 
-def _list_volunteers() -> list[UUID]:
-    """Return the members who sign in to the demo, and some others."""
-    members = Membership.objects.on(TAKEN_OVER.on)
-    shown = members.filter(person__in=Account.objects.filter(demo=True).values("person")).order_by("person__sort_key")
-    others = members.order_by("person__sort_key").values_list("person_id", flat=True)[:400]
-    return list(dict.fromkeys([*shown.values_list("person_id", flat=True), *others]))
+def _list_volunteers() -> Mapping[UUID, list[UUID]]:
+    """Return of each organisation some members below it, first those who sign in to the demo."""
+    members = Membership.objects.on(TAKEN_OVER.on).placed(TAKEN_OVER.on).order_by("person__sort_key", "person_id")
+    shown = set(Account.objects.filter(demo=True).values_list("person", flat=True))
+    rows = sorted(members.values_list("person_id", "org_path"), key=lambda row: row[0] not in shown)
+    places = Placement.objects.on(TAKEN_OVER.on).filter(kind__in=(Kind.STREET, Kind.COMMUNITY, Kind.UNIT))
+    return {
+        organization: list(islice((person for person, below in rows if below.startswith(path)), 9))
+        for organization, path in places.values_list("organization_id", "path")
+    }
 
 
 def _pairings(random: Random) -> Histories:

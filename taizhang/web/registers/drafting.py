@@ -20,6 +20,7 @@ KIND_LABELS = {
     ColumnKind.IDENTITY: pgettext_lazy("column", "Identity number"),
     ColumnKind.CHOICE: pgettext_lazy("column", "Options"),
     ColumnKind.FLAG: pgettext_lazy("column", "Yes or no"),
+    ColumnKind.STEP: pgettext_lazy("column", "Done on (with a deadline)"),
     ColumnKind.MONTHLY: pgettext_lazy("column", "A row each month"),
     ColumnKind.NONE: pgettext_lazy("column", "Not this column"),
 }

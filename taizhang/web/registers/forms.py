@@ -10,7 +10,16 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.registers.actions.entries import LONGEST_REASON
 from taizhang.domain.registers.actions.steps import LONGEST_NOTE
 from taizhang.domain.registers.definitions import LogDefinition, RegisterDefinition
-from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import (
+    CHOICE_TYPES,
+    NUMBERS,
+    PROTECTED,
+    REFERENCES,
+    FieldDefinition,
+    FieldType,
+)
+from taizhang.domain.registers.limits import write_limit
+from taizhang.domain.registers.mentions import AmbiguousRefused
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
 from taizhang.web.ui.forms import DayField, DayInput, FilesField
@@ -34,13 +43,26 @@ class ValuesForm(forms.Form):
         **options: Any,
     ) -> None:
         super().__init__(data, **options)
-        self.codes = []
+        self.codes, self.locked = [], locked or {}
         for field in fields:
             self.fields[field.code] = built = self.build_field(field, lang)
-            if locked and field.code in locked:
-                built.disabled, built.required, built.help_text = True, False, locked[field.code]
+            if field.code in self.locked:
+                built.disabled, built.required, built.help_text = True, False, self.locked[field.code]
             else:
                 self.codes.append(field.code)
+
+    def has_changed(self) -> bool:
+        """Return whether anything else was sent than is stored, in a locked field too."""
+        return super().has_changed() or bool(self._list_overridden())
+
+    def clean(self) -> None:
+        """Refuse another value for a locked field, as from a page that was opened before the field was locked."""
+        for code in self._list_overridden():
+            self.add_error(code, self.locked[code])
+
+    def _list_overridden(self) -> list[str]:
+        sent = [self[code] for code in self.locked if code in self.fields and self.add_prefix(code) in self.data]
+        return [bound.name for bound in sent if _compact(bound.data) != _compact(bound.initial)]
 
     def build_field(self, field: FieldDefinition, lang: str) -> forms.Field:
         """Return the form field for a field of a register."""
@@ -52,14 +74,22 @@ class ValuesForm(forms.Form):
         return {code: self.cleaned_data.get(code) for code in self.codes}
 
     def refuse(self, refused: ValuesRefused) -> None:
-        """Show each fault beside its field."""
+        """Show each fault beside its field; one that names a single person or entry offers those of that name."""
         for code, fault in refused.faults.items():
+            if isinstance(fault, AmbiguousRefused) and code in self.fields and not fault.several:
+                field: Any = self.fields[code]
+                field.choices = [("", "—"), *((text, text) for text in fault.choices)]
+                field.widget, field.help_text = forms.Select(choices=field.choices), ""
             self.add_error(code if code in self.fields else None, fault.sentence(gettext))
 
 
 def build_field(field: FieldDefinition, lang: str) -> forms.Field:
     """Return the form field for a field of a register."""
-    shared: dict[str, Any] = {"label": field.label.words(lang), "required": field.required}
+    shared: dict[str, Any] = {
+        "label": field.label.words(lang),
+        "required": field.required,
+        "help_text": _write_help(field),
+    }
     if field.type in CHOICE_TYPES:
         options = [(code, label.words(lang)) for code, label in field.options.items()]
         if field.type is FieldType.CHOICES:
@@ -71,10 +101,23 @@ def build_field(field: FieldDefinition, lang: str) -> forms.Field:
         return forms.CharField(widget=DayInput, **shared)
     if field.type is FieldType.LONG_TEXT:
         return forms.CharField(widget=forms.Textarea(attrs={"rows": 3}), max_length=LONGEST_LONG_TEXT, **shared)
-    found = forms.CharField(max_length=LONGEST_TEXT, help_text=_HELP.get(field.type, ""), **shared)
-    if field.type in NUMBERS:
-        found.widget.attrs["inputmode"] = "decimal"
-    return found
+    longest = LONGEST_LONG_TEXT if field.type in REFERENCES else LONGEST_TEXT
+    return forms.CharField(max_length=longest, widget=forms.TextInput(_ATTRIBUTES.get(field.type)), **shared)
+
+
+def _compact(value: Any) -> set[str]:
+    """Return a value without what browsers change in it: spaces, line ends and the order of options."""
+    parts = value if isinstance(value, list) else [value]
+    return {"".join(str(part).split()) for part in parts if part is not None} - {""}
+
+
+def _write_help(field: FieldDefinition) -> str:
+    """Say what a field takes, and within which limits."""
+    limits = _LIMITS.get((field.least is not None, field.most is not None), "")
+    if field.least is not None and field.least == field.most:
+        limits = _("Exactly %(least)s.")
+    said = limits % {"least": write_limit(field.least), "most": write_limit(field.most)}
+    return f"{_HELP.get(field.type, '')} {said}".strip()
 
 
 _HELP = {
@@ -82,6 +125,19 @@ _HELP = {
     FieldType.ORGANIZATION: _("Its name or code."),
     FieldType.PERSON: _("The member's name."),
     FieldType.PEOPLE: _("The members' names, separated by commas."),
+    FieldType.ENTRY: _("The number or the name of the entry."),
+    FieldType.PERCENT: _("In percent, such as 85."),
+    **dict.fromkeys(PROTECTED, _("Stored encrypted and shown masked. Enter the whole number.")),
+}
+_LIMITS = {  # by whether there is a least and a most
+    (True, True): _("From %(least)s to %(most)s."),
+    (True, False): _("At least %(least)s."),
+    (False, True): _("At most %(most)s."),
+}
+_ATTRIBUTES = {
+    **{kind: {"inputmode": "decimal"} for kind in NUMBERS},
+    FieldType.PHONE: {"inputmode": "tel", "autocomplete": "off"},
+    FieldType.IDENTITY: {"autocomplete": "off"},
 }
 
 

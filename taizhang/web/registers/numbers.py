@@ -23,7 +23,10 @@ from taizhang.web.ui.formats import format_number
 
 NUMBER = DecimalField(max_digits=24, decimal_places=6)
 # What a label says of numbers that mean nothing when added up: shares, ages, prices, ranks.
-NOT_ADDED = re.compile(r"[%％率]|比例|占比|比重|年龄|周岁|岁数|年份|单价|均价|平均|人均|排名|名次|序号|折扣")
+NOT_ADDED_AMOUNTS = re.compile(r"单价|均价|平均|[人户月日年]均|标准(?:[（(].*)?$")
+NOT_ADDED = re.compile(
+    rf"[%％率]|比例|占比|比重|[年党工]龄|周岁|岁数|年份|年度$|排名|名次|序号|折扣|{NOT_ADDED_AMOUNTS.pattern}"
+)
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,10 +39,15 @@ class EntryNumbers:
 
 
 def list_added(definition: RegisterDefinition) -> Iterator[FieldDefinition]:
-    """Yield the fields that are added up below a list, calculated ones too."""
-    for each in definition.fields.values():
-        if each.type in NUMBERS and not each.known and not NOT_ADDED.search(each.label.zh):
-            yield each
+    """Return the fields that are added up below a list, calculated ones too."""
+    return (field for field in definition.fields.values() if is_added(field))
+
+
+def is_added(field: FieldDefinition) -> bool:
+    """Return whether the sum of a field means something: that of a grant by a rate does, that of the rate not."""
+    if field.type not in NUMBERS or field.type is FieldType.PERCENT or field.known:
+        return False
+    return not (NOT_ADDED_AMOUNTS if field.type is FieldType.MONEY else NOT_ADDED).search(field.label.zh)
 
 
 def calculate_numbers(definition: RegisterDefinition, rows: EntryQuerySet, on: date) -> EntryNumbers:
@@ -84,6 +92,11 @@ def describe_totals(definition: RegisterDefinition, numbers: EntryNumbers, lang:
         for code, total in numbers.totals.items()
         if total
     ]
+
+
+def write_value(field: FieldDefinition, value: Any) -> str:
+    """Write the number of a field; a percentage has its sign."""
+    return write_number(value, amount=field.type is FieldType.MONEY) + ("%" if field.type is FieldType.PERCENT else "")
 
 
 def write_number(value: Any, *, amount: bool) -> str:

@@ -3,25 +3,25 @@
 from collections.abc import Mapping
 from typing import Any
 
+from django.urls import reverse
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.explanations import find_missing
-from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import NUMBERS, PROTECTED, REFERENCES, FieldDefinition, FieldType
 from taizhang.domain.registers.models import Entry
-from taizhang.domain.registers.references import REFERENCES, find_names
+from taizhang.domain.registers.references import find_all_names
 from taizhang.kernel.identity import mask_numbers
-from taizhang.web.registers.numbers import write_number
+from taizhang.web.registers.numbers import write_value
 
 
 def find_entry_names(state: EntryState) -> dict[str, str]:
     """Return the names to which an entry and its logs refer."""
-    names = find_names(state.definition.fields.values(), [state.entry.values], state.on)
-    for code, rows in state.logs.items():
-        if code not in state.definition.logs:  # of a version that was replaced
-            continue
-        names |= find_names(state.definition.logs[code].fields.values(), [row.values for row in rows], state.on)
-    return names
+    parts = [(state.definition.fields.values(), [state.entry.values])]
+    for code, log in state.definition.logs.items():
+        parts.append((log.fields.values(), [row.values for row in state.logs.get(code, ())]))
+    return find_all_names(parts, state.on)
 
 
 def list_values(state: EntryState) -> list[tuple[FieldDefinition, Any]]:
@@ -39,26 +39,28 @@ def explain_missing(state: EntryState, field: FieldDefinition, lang: str) -> str
 
 
 def show_value(field: FieldDefinition, value: Any, lang: str, names: Mapping[str, str]) -> str | None:
-    """Return a stored or calculated value as text."""
+    """Return a stored or calculated value as text, another entry as a link."""
     if value in (None, "", []):
         return None
     if field.type in NUMBERS:
-        return write_number(value, amount=field.type is FieldType.MONEY)
+        return write_value(field, value)
+    if field.type is FieldType.ENTRY and str(value) in names:
+        return format_html('<a href="{}">{}</a>', reverse("registers:entry", args=[value]), names[str(value)])
     return _("Yes") if value is True else _("No") if value is False else field.words(value, lang, names)
 
 
 def show_masked(field: FieldDefinition, value: Any, lang: str, names: Mapping[str, str]) -> str | None:
     """Return a value of a register with personal details: identity and telephone numbers are whole in its form only."""
     text = show_value(field, value, lang, names)
-    return mask_numbers(text) if text else text
+    return mask_numbers(text) if text and field.type is not FieldType.ENTRY else text
 
 
 def build_initial(entry: Entry, lang: str, names: Mapping[str, str]) -> dict[str, Any]:
-    """Return the stored values as a form shows them: people and organisations by their names."""
+    """Return the stored values as a form shows them: what they refer to by name, protected numbers masked."""
     fields = entry.register.definition.typed_fields
     found: dict[str, Any] = {}
     for code, value in entry.values.items():
-        refers = code in fields and fields[code].type in REFERENCES
+        refers = code in fields and fields[code].type in REFERENCES | PROTECTED
         found[code] = fields[code].words(value, lang, names) if refers else value
         if isinstance(value, bool):
             found[code] = "yes" if value else "no"

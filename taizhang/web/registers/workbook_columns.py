@@ -20,6 +20,7 @@ from taizhang.kernel.tables.units import find_unit_above
 from taizhang.kernel.tables.vocabulary import Headings, Item, choices
 
 YUAN = Decimal(1)
+KINDS = {FieldType.MONEY: "money", FieldType.PERCENT: "percent"}
 FACT = "fact:"  # before the code of a field that is calculated or known: it is written, and never read
 
 
@@ -41,7 +42,7 @@ class WorkbookColumn:
         """How its cells are written: texts keep their zeros and digits, amounts have their thousands apart."""
         if self.field is None or self.field.type is FieldType.DAY:
             return ""
-        return "money" if self.field.type is FieldType.MONEY else "" if self.field.type in NUMBERS else "text"
+        return KINDS.get(self.field.type, "") if self.field.type in NUMBERS else "text"
 
 
 def list_default_columns(definition: RegisterDefinition) -> list[tuple[str, str]]:
@@ -89,20 +90,22 @@ def _find_field(definition: RegisterDefinition, key: str) -> FieldDefinition | N
 class EntryLines:
     """The cells of entries below some columns; names, steps and logs are loaded for many entries at a time."""
 
-    def __init__(self, definition: RegisterDefinition, columns: Sequence[WorkbookColumn], on: date) -> None:
-        self._definition, self._columns, self._on = definition, columns, on
+    def __init__(
+        self, definition: RegisterDefinition, columns: Sequence[WorkbookColumn], on: date, whole: Names
+    ) -> None:
+        self._definition, self._columns, self._on, self._whole = definition, columns, on, whole
 
     def read(self, entries: Sequence[Entry], first: int) -> Iterator[list[Any]]:
         """Yield the cells of each entry; the running numbers begin with the first."""
         names = write_names(self._definition, entries, self._on)
+        if self._whole:
+            names = {key: {**names.get(key, {}), **self._whole} for key in {entry.organization_id for entry in entries}}
         places = name_organizations({entry.organization.code for entry in entries}, self._on)
         for number, state in enumerate(load_states(entries, self._on), start=first):
             entry = state.entry
             facts = {NUMBER: number, ORGANIZATION: places.get(entry.organization.code, entry.organization.code)}
-            yield [
-                facts[each.key] if each.key in facts else read_cell(each, state, names.get(entry.organization_id, {}))
-                for each in self._columns
-            ]
+            known = names.get(entry.organization_id, {})
+            yield [facts[each.key] if each.key in facts else read_cell(each, state, known) for each in self._columns]
 
 
 def read_cell(column: WorkbookColumn, state: EntryState, names: Names) -> Any:
@@ -112,6 +115,8 @@ def read_cell(column: WorkbookColumn, state: EntryState, names: Names) -> Any:
         return value
     if isinstance(value, bool):
         return cell_text(value)
+    if field.type is FieldType.PERCENT:  # a share, which the sheet shows as a percentage
+        return Decimal(value) / 100
     return Decimal(value) / column.factor if field.type in NUMBERS else field.words(value, ZH, names)
 
 

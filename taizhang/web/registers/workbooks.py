@@ -1,7 +1,7 @@
 """Write a register as the workbook that an office keeps, with its headings, order and units."""
 
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -50,6 +50,7 @@ class RegisterWorkbook:
     definition: RegisterDefinition
     layout: Layout
     on: date
+    whole: Mapping[str, str] | None = None  # numbers that were revealed, by their stored form
 
     def respond(self, rows: EntryQuerySet | None) -> FileResponse:
         """Return the entries as a download; without any, a workbook to fill in."""
@@ -80,7 +81,11 @@ class RegisterWorkbook:
 
     def _lines(self, columns: Sequence[WorkbookColumn], rows: EntryQuerySet) -> Iterator[list[Any]]:
         """Yield the cells of each entry, many at a time."""
-        lines, entries, first = EntryLines(self.definition, columns, self.on), rows.order_by("year", "serial"), 1
+        lines, entries, first = (
+            EntryLines(self.definition, columns, self.on, self.whole or {}),
+            rows.order_by("year", "serial"),
+            1,
+        )
         waiting = entries.select_related("register", "organization").iterator(CHUNK)
         while part := list(islice(waiting, CHUNK)):
             yield from lines.read(part, first)
@@ -99,6 +104,8 @@ class RegisterWorkbook:
             return next(iter(field.options.values())).zh
         samples = {FieldType.DAY: self.on, FieldType.MONTH: f"{self.on:%Y-%m}", FieldType.TIME: "09:30"}
         samples |= {FieldType.FLAG: cell_text(True), FieldType.TEXT: f"…{field.label.zh}"}
+        if field.type is FieldType.PERCENT:
+            return Decimal("0.85")
         return Decimal(1000) if field.type in NUMBERS else samples.get(field.type)
 
 

@@ -13,7 +13,9 @@ from taizhang.domain.registers.conversion import convert_workbook
 from taizhang.domain.registers.definition_file import parse_definition
 from taizhang.domain.registers.draft_writing import write_definition
 from taizhang.domain.registers.drafts import clean_title, draft_register
+from taizhang.domain.registers.field_definitions import PROTECTED
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.protected import open_protected
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.vocabulary import plain_heading
 from tests.factories.office_files import OfficeList
@@ -58,7 +60,7 @@ def spoken(register: Register) -> dict[str, dict[str, str]]:
 
 def fields_word(fields, label: str, value) -> str:
     field = next(each for each in fields.values() if each.label.zh == label)
-    return field.words(value, "zh-hans")
+    return open_protected(value) if field.type in PROTECTED else field.words(value, "zh-hans")
 
 
 @pytest.mark.django_db
@@ -124,6 +126,12 @@ def kinds(draft) -> dict[str, str]:
         ("完成投资（万元）", [100, 3.5], "money"),
         ("党员数", [23, 31], "number"),
         ("联系电话", [12900000031, 12900000032], "phone"),
+        ("联系方式", ["12900000031/12900000032", "无"], "phone"),
+        ("办公电话", ["0371-62345678", 62345679], "text"),
+        ("固定电话", ["0371-62345678", 62345679], "phone"),
+        ("身份证号", ["999999194603100016", "99999919500722002X"], "identity"),  # the import names the mistake
+        ("身份证号", ["999***********0016", "999***********0024"], "text"),
+        ("项目代码", ["202041010300000123", "202041010300000124"], "text"),
         ("点位编号", ["000123", "004567"], "text"),
         ("年度", [2017, 2018], "text"),  # nobody adds them up
         ("是否销号", ["是", "否"], "flag"),
@@ -166,6 +174,43 @@ def test_a_list_in_which_nothing_differs_is_refused_with_a_remedy(tmp_path):
 def test_a_list_of_the_ill_is_for_those_who_may_see_personal_details(tmp_path):
     assert drafted(tmp_path, ["姓名", "情形"], ["甲", "因病"], ["乙", "因残"]).private == ["情形"]
     assert drafted(tmp_path, ["姓名", "特长"], ["甲", "理发"], ["乙", "水电"]).private == []
+
+
+@pytest.mark.parametrize("cell", ["患尿毒症", "二级残疾", "低保户", "配偶999999194603100016"])
+def test_health_hardship_and_numbers_seal_a_list_below_any_heading(tmp_path, cell):
+    assert drafted(tmp_path, ["姓名", "备注"], ["甲", cell], ["乙", "已走访"]).private == ["备注"]
+
+
+def defined(draft):
+    return parse_definition(write_definition(draft, "办法", TODAY).encode(), "x")
+
+
+@pytest.mark.django_db
+def test_people_of_one_name_are_known_by_their_numbers_which_no_draft_shows(tmp_path):
+    rows = [1, "甲", "999999194603100016", 12900000031, "5%"], [2, "甲", "999999195007220024", 12900000032, "9%"]
+    draft = drafted(tmp_path, ["序号", "姓名", "身份证号", "电话", "比例"], *rows)
+    definition = defined(draft)
+    assert [field.type for field in definition.fields.values()] == ["text", "identity", "phone", "percent"]
+    assert (definition.key, definition.sensitive, draft.private) == ("shen_fen_zheng_hao", True, ["身份证号"])
+    assert draft.show_rows()[0] == ["1", "甲", "999***********0016", "129****0031", "5%"]
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("heads", "done", "steps"),
+    [
+        (["整改时限", "整改完成日期"], "2018-05-02", {"整改完成": "整改时限"}),
+        (["完成时限", "销号时间"], None, {"销号": "完成时限"}),
+        (["计划完成时间", "实际完成时间"], "2018-05-02", {"实际完成": "计划完成时间"}),
+        (["整改时限", "完成时间"], "2018-12-31", {}),  # still ahead, so it is a plan
+        (["整改时限", "排查日期"], "2018-05-02", {}),
+        (["排查日期", "销号日期"], "2018-05-02", {}),
+    ],
+)
+def test_a_deadline_belongs_to_the_step_that_meets_it(tmp_path, heads, done, steps):
+    definition = defined(drafted(tmp_path, ["问题", *heads], ["甲", "2018-06-30", done], ["乙", "2018-07-31", None]))
+    assert {step.label.zh: definition.fields[step.due].label.zh for step in definition.steps.values()} == steps
+    assert len(definition.fields) == 3 - len(steps)
 
 
 @pytest.mark.django_db

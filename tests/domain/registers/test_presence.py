@@ -12,14 +12,14 @@ from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, corre
 from taizhang.domain.registers.measures import calculate_measures
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.kernel.errors import Refused
-from tests.factories.orgs import DAY, SEED, branch, person, street
-from tests.factories.registers import entry, register
+from tests.factories.orgs import DAY, SEED, branch, person
+from tests.factories.registers import entry, keeper_above, register
 
 pytestmark = pytest.mark.django_db
 
 
-def station(name: str = "建中街志愿者服务站") -> Entry:
-    return entry(register("volunteer-stations"), street(), name=name)
+def station(near: Person, name: str = "建中街志愿者服务站") -> Entry:
+    return entry(register("volunteer-stations"), keeper_above(near), name=name)
 
 
 def activity(of: Entry, who: list[Person], begins: str = "9:00", ends: str = "11:30", on: date = DAY) -> LogRow:
@@ -29,7 +29,8 @@ def activity(of: Entry, who: list[Person], begins: str = "9:00", ends: str = "11
 
 
 def test_hours_are_calculated_and_the_same_time_counts_once():
-    here, there, volunteer = station(), station("政通路志愿者服务站"), person(branch())
+    volunteer = person(branch())
+    here, there = station(volunteer), station(volunteer, "政通路志愿者服务站")
     assert activity(here, [volunteer]).values["hours"] == "25"
     with pytest.raises(Refused, match=r"from 09:00 to 11:30\. The same time counts once"):
         activity(there, [volunteer], "11:00", "12:00")
@@ -43,7 +44,8 @@ def test_hours_are_calculated_and_the_same_time_counts_once():
 
 
 def test_what_is_taken_out_frees_the_time_and_what_comes_back_takes_it_again():
-    here, there, volunteer = station(), station("政通路志愿者服务站"), person(branch())
+    volunteer = person(branch())
+    here, there = station(volunteer), station(volunteer, "政通路志愿者服务站")
     remove_log_row(row=activity(here, [volunteer]), because="填错了", by=SEED)
     row = activity(here, [volunteer])
     remove_entry(entry=here, because="重复", by=SEED)
@@ -57,7 +59,8 @@ def test_what_is_taken_out_frees_the_time_and_what_comes_back_takes_it_again():
 
 
 def test_a_certificate_says_what_was_recorded_and_its_code_finds_it():
-    here, volunteer, other = station(), person(branch()), person(branch())
+    volunteer, other = person(branch()), person(branch())
+    here = station(volunteer)
     activity(here, [volunteer])
     activity(here, [volunteer], on=date(2018, 4, 1))
     found = register("volunteer-stations")

@@ -88,7 +88,7 @@ def test_a_volunteer_gets_a_certificate_that_anyone_can_check(town, client):
     volunteer = town.member.person
     own = browser_of(town.member)
     assert "还没有志愿服务时数" in said(own.get(at("hours", volunteer.pk)))
-    activity(station(), [volunteer])
+    activity(station(volunteer), [volunteer])
     assert "2.5" in said(own.get(at("hours", volunteer.pk)))
     address = own.post(at("new_certificate", volunteer.pk, "volunteer-stations")).url
     assert volunteer.name in said(own.get(address))
@@ -112,7 +112,7 @@ def test_the_publisher_sees_what_is_asked_elsewhere_too(town, officer):
 def test_people_see_in_which_registers_they_stand_but_nobody_else(town):
     mentor = town.member.person
     entry(register("joining-the-party"), town.first, name="刘新", contacts=[mentor.name])
-    activity(station(), [mentor])
+    activity(station(mentor), [mentor])
     own = browser_of(town.member)
     page = said(own.get("/me/data/"))
     assert "发展党员" in page and "2018-0001" in page and "刘新" not in page

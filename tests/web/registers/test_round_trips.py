@@ -13,8 +13,9 @@ from taizhang.domain.orgs.imports import runs
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization, Person, Placement
 from taizhang.domain.registers.actions.entries import EntryInput, add_entries
-from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import PROTECTED, FieldDefinition, FieldType
 from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.protected import open_protected
 from taizhang.domain.registers.references import ZH, write_names
 from taizhang.kernel.tables.cells import cell_text
 from taizhang.packs import REGISTERS
@@ -107,11 +108,11 @@ def change_cell(path: Path, of: Register, field: FieldDefinition) -> Any:
     book = load_workbook(path)
     heads = [str(cell.value) for cell in book.active[2]]
     first = Entry.objects.of(of.code).order_by("year", "serial").select_related("organization")[0]
-    stored = first.values.get(field.code)
+    stored = open_protected(first.values.get(field.code))
     others = (choose(field, first.organization, variant) for variant in range(2, 9))
     value = next(each for each in others if each != stored and each not in (str(stored), cell_text(stored)))
     names = write_names(of.definition, [Entry(organization=first.organization, values={field.code: value})], DAY)
-    said = field.words(value, ZH, names.get(first.organization_id, {}))
+    said = value if field.type in PROTECTED else field.words(value, ZH, names.get(first.organization_id, {}))
     book.active.cell(3, heads.index(field.label.zh) + 1).value = said
     book.save(path)
     return first.pk

@@ -22,6 +22,7 @@ from taizhang.domain.registers.actions.presence import recount_people
 from taizhang.domain.registers.actions.reviewing import withdraw_waiting_steps
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.models import Correction, Entry, Participation, Register, StepTaken
 from taizhang.domain.registers.refusals import EntriesRefused
 from taizhang.domain.registers.rights import Rights, not_yours
@@ -97,7 +98,7 @@ def _find_names(definition: RegisterDefinition, entries: Sequence[EntryInput | E
     """Return the names of entries: the value of the key, and of a person the name."""
     keys = [each.values[definition.key] for each in entries]
     if not definition.of_person:
-        return keys
+        return [definition.fields[definition.key].words(key, "zh") for key in keys]  # an identity number is masked
     names = {str(key): name for key, name in Person.objects.filter(pk__in=keys).values_list("pk", "name")}
     return [names[key] for key in keys]
 
@@ -200,8 +201,9 @@ def refuse_doubles(register: Register, rows: Sequence[Entry]) -> None:
 
 
 def _identify(entry: Entry, definition: RegisterDefinition) -> tuple[UUID, str]:
-    """Return by what an entry is recognised: its organisation, and its person or its name."""
-    return entry.organization_id, str(entry.person_id) if definition.of_person else entry.name
+    """Return by what an entry is recognised: its organisation, and its name, its person or its identity number."""
+    is_named = definition.fields[definition.key].type is FieldType.TEXT
+    return entry.organization_id, entry.name if is_named else str(entry.values.get(definition.key))
 
 
 @action
@@ -209,7 +211,7 @@ def change_entry(*, entry: Entry, values: Mapping[str, Any], by: Actor) -> Entry
     """Correct some values, given as written."""
     found = lock_entry(entry)
     sent = {code: field for code, field in found.register.definition.typed_fields.items() if code in values}
-    read = read_values(sent, values, Place(found.organization, by.on))
+    read = read_values(sent, values, Place(found.organization, by.on, kept=[found.values]))
     change_entries(changes={found.pk: {code: read.get(code) for code in sent}}, by=by)
     found.refresh_from_db()
     return found

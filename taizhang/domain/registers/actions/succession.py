@@ -1,12 +1,12 @@
 """Bring the entries of a register under another of its versions, with everything that is stored of them."""
 
 from django.db.models import F
-from django.db.models.fields.json import KT
 from django.db.models.functions import Coalesce
 
 from taizhang.core.actor import Actor
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register, StepTaken
+from taizhang.domain.registers.stored_forms import cast_shown
 from taizhang.domain.registers.stored_values import Reading, read_stored_values
 from taizhang.kernel.errors import Refused, _
 
@@ -38,7 +38,7 @@ def bring_entries(register: Register, by: Actor) -> None:
     if definition.of_person:
         rows.update(register=register)
     else:
-        rows.update(register=register, name=Coalesce(KT(f"values__{definition.key}"), F("name")))
+        rows.update(register=register, name=Coalesce(cast_shown(definition.fields[definition.key]), F("name")))
     for place, step in enumerate(definition.order):
         taken = StepTaken.objects.filter(entry__register_code=register.code, step=step)
         taken.exclude(place=place).update(place=place)

@@ -14,6 +14,7 @@ from taizhang.domain.registers.field_definitions import NUMBERS, FieldType
 from taizhang.domain.registers.imports.columns import COLUMN, STEP, list_columns
 from taizhang.domain.registers.models import Layout
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import CellError, cell_text, is_empty
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import read_amount, read_day
@@ -123,7 +124,8 @@ def _list_options(titles: Iterable[str], examples: Mapping[str, str]) -> tuple[t
 def _read_examples(table: Table) -> dict[str, str]:
     """Return some cells of each column that is not read."""
     texts = {
-        title: dict.fromkeys(show_cell(cell)[:20] for cell in _read_column(table, title)) for title in table.unread
+        title: dict.fromkeys(mask_numbers(show_cell(cell))[:20] for cell in _read_column(table, title))
+        for title in table.unread
     }
     return {title: "、".join(list(each)[:SHOWN_CELLS]) for title, each in texts.items()}
 

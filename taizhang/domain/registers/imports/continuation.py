@@ -13,6 +13,7 @@ from taizhang.domain.registers.imports.matching import Matter, StoredEntries, no
 from taizhang.domain.registers.imports.reading import EntryReading
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.step_definitions import StepDefinition
+from taizhang.kernel.identity import mask_numbers
 
 GONE, NAMES, EMPTIED, AGAIN = "gone", "names", "emptied", "again"  # the questions
 KEEP, REMOVE, FINISH = "keep", "remove", "finish"
@@ -54,7 +55,8 @@ class Continuation:
         for table in self._reading.tables:
             column = table.head.columns[self._definition.key][0]
             rows = (table.sheet.rows[number - 1] for number in table.hidden)
-            found |= {normalize_key(show_cell(row[column])) for row in rows if column < len(row)}
+            keys = [show_cell(row[column]) for row in rows if column < len(row)]
+            found |= {normalize_key(text) for key in keys for text in (key, mask_numbers(key))}
         return found
 
     def match_renamed(self, matters: Iterable[Matter], gone: list[Entry]) -> list[Entry]:
@@ -76,7 +78,9 @@ class Continuation:
                 matter.entry = entry
         text = gettext("%(count)s rows are written like entries that are missing here. Are they the same?")
         options = ((SAME, gettext("Yes, the name was corrected")), (NEW, gettext("No, these are new entries")))
-        self._ask(NAMES, text, len(pairs), options, [f"{entry.name} → {matter.key}" for matter, entry in pairs[:NAMED]])
+        self._ask(
+            NAMES, text, len(pairs), options, [f"{entry.name} → {matter.name}" for matter, entry in pairs[:NAMED]]
+        )
         return left
 
     def _may_be_one(self, matter: Matter, entry: Entry) -> bool:
@@ -116,7 +120,7 @@ class Continuation:
             )
             options = ((KEEP, gettext("No, keep the values")), (CLEAR, gettext("Yes, empty them")))
             examples = [
-                f"{matter.key} · {labels[code].label.zh}: {labels[code].words(value, 'zh-hans')}"
+                f"{matter.name} · {labels[code].label.zh}: {labels[code].words(value, 'zh-hans')}"
                 for matter, code, value in cells[:NAMED]
             ]
             self._ask(EMPTIED, text, len(cells), options, examples)
@@ -128,7 +132,7 @@ class Continuation:
         if unclear and answer is None:
             text = gettext("%(count)s rows have the name of a finished entry, but other values. What are they?")
             options = ((NEW, gettext("New entries")), (SAME, gettext("Corrections of the finished ones")))
-            self._ask(AGAIN, text, len(unclear), options, [matter.key for matter in unclear[:NAMED]])
+            self._ask(AGAIN, text, len(unclear), options, [matter.name for matter in unclear[:NAMED]])
         if answer != SAME:
             for matter in unclear:
                 matter.entry = None
@@ -139,7 +143,7 @@ class Continuation:
         """Ask once; where the first answer is to keep what there is, that one counts until another is given."""
         if key not in self._reading.answers:
             usual = KEEP if options[0][0] == KEEP else ""
-            shown = "；".join(examples)
+            shown = mask_numbers("；".join(examples))
             self._reading.ask([Question(key, text % {"count": count}, count, options, example=shown, usual=usual)])
 
 

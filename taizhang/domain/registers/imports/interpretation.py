@@ -10,20 +10,30 @@ from taizhang.core.actor import Actor
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import PEOPLE, PROTECTED, REFERENCES, FieldDefinition, FieldType
 from taizhang.domain.registers.imports.amounts import Units
 from taizhang.domain.registers.imports.column_questions import show_cell
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.days import Days
 from taizhang.domain.registers.imports.keepers import Keepers
+from taizhang.domain.registers.imports.masked_keys import MaskedKeys
 from taizhang.domain.registers.imports.matching import Matter, StoredEntries
 from taizhang.domain.registers.imports.months import MONTH, split_key
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
 from taizhang.domain.registers.imports.shares import Shares
 from taizhang.domain.registers.imports.words import Words
 from taizhang.domain.registers.names import Names
-from taizhang.domain.registers.references import PEOPLE, REFERENCES, find_known_names
-from taizhang.domain.registers.values import Place, ValuesRefused, missing, read_value, read_values, split_names
+from taizhang.domain.registers.protected import is_masked
+from taizhang.domain.registers.references import find_known_names
+from taizhang.domain.registers.values import (
+    Accepted,
+    Place,
+    ValuesRefused,
+    missing,
+    read_value,
+    read_values,
+    split_names,
+)
 from taizhang.kernel.errors import Refused
 
 
@@ -32,7 +42,9 @@ class Interpreter:
 
     def __init__(self, reading: EntryReading, definition: RegisterDefinition, directory: Directory, by: Actor) -> None:
         self._reading, self._definition, self._on = reading, definition, by.on
-        self._optional = {code: replace(each, required=False) for code, each in definition.typed_fields.items()}
+        self._optional = {
+            code: replace(each, required=False, least=None, most=None) for code, each in definition.typed_fields.items()
+        }
         self.keepers = Keepers(reading, definition, directory)
         self.places = self._find_places()
         self.days, self.words = Days(reading, by.on), Words(reading)
@@ -66,10 +78,16 @@ class Interpreter:
         fields = [each for each in self._definition.typed_fields.values() if each.type in REFERENCES]
         if not fields:
             return Names(self._on)
-        people = self._list_names(field for field in fields if field.type in PEOPLE)
-        others = self._list_names(field for field in fields if field.type not in PEOPLE)
-        names = Names.load(self._on, others, people)
-        names.written = find_known_names(self._definition, organizations, self._on)
+        written = find_known_names(self._definition, organizations, self._on)
+        people = [field for field in fields if field.type in PEOPLE]
+        known = {key for names in written.values() for key in names.values()} if people else set()
+        others = self._list_names(field for field in fields if field.type is FieldType.ORGANIZATION)
+        names = Names.load(self._on, others, {*self._list_names(people), *known})
+        names.written = written
+        names.describe_people(known)
+        for field in fields:
+            if field.type is FieldType.ENTRY:
+                names.load_links(field.register, set(self._list_names([field])))
         return names
 
     def _list_names(self, fields: Iterable[FieldDefinition]) -> Iterator[str]:
@@ -81,10 +99,12 @@ class Interpreter:
     def _read_keys(self) -> Iterator[Matter]:
         """Yield the rows that name their entry."""
         field = self._definition.fields[self._definition.key]
+        masked = MaskedKeys(self._definition, {place.organization.pk for place in self.places.values()})
         for number, place in self.places.items():
             row = self._reading.rows[number]
             try:
-                key = read_value(field, row.cells.get(field.code), place)
+                kept = masked.find(row, place.organization.pk)
+                key = read_value(field, row.cells.get(field.code), replace(place, kept=kept))
                 if key is None:
                     raise missing(field)
             except Refused as refused:
@@ -112,15 +132,18 @@ class Interpreter:
             for key in row.cells
             if key.startswith(STEP) and (day := self.days.read(row, key))
         }
-        given = dict(self._prepare(row))
+        given = {**dict(self._prepare(row)), self._definition.key: Accepted(matter.key)}
+        hidden = [code for code, cell in given.items() if self._optional[code].type in PROTECTED and _is_hidden(cell)]
+        matter.masked = {code: given.pop(code) for code in hidden}
+        place = replace(matter.place, kept=[entry.values for entry in self.stored.found.get(matter.identity, ())])
         try:
-            matter.values = read_values(self._optional, given, matter.place)
+            matter.values = read_values(self._optional, given, place)
         except ValuesRefused as refused:
             others = self.words.add(row, refused.faults)
             for code, each in others.items():
                 self._reading.refuse(row, code, each)
             clear = {code: cell for code, cell in given.items() if code not in refused.faults}
-            matter.values = {} if others else read_values(self._optional, clear, matter.place)
+            matter.values = {} if others else read_values(self._optional, clear, place)
         return len(self._reading.faults) == before
 
     def _prepare(self, row: EntryRow) -> Iterator[tuple[str, Any]]:
@@ -132,3 +155,8 @@ class Interpreter:
                 yield code, day and date.fromordinal(day.toordinal())
             elif field is not None:
                 yield code, self.words.read(field, self.shares.read(row, code, self.units.read(row, code, cell)))
+
+
+def _is_hidden(cell: Any) -> bool:
+    """Return whether a cell has nothing but masked numbers; its entry may be known only later, by a similar name."""
+    return is_masked(cell) and all(map(is_masked, split_names(cell)))

@@ -9,9 +9,11 @@ from typing import Any
 from uuid import UUID
 
 from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldType, mask_protected
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.reading import EntryRow
 from taizhang.domain.registers.models import Entry, StepTaken
+from taizhang.domain.registers.protected import is_encrypted
 from taizhang.domain.registers.values import Place
 from taizhang.kernel.tables.vocabulary import plain_word
 
@@ -36,15 +38,21 @@ class Matter:
 
     row: EntryRow
     place: Place
-    key: str
+    key: str  # as it is stored
     identity: tuple[UUID, str] = field(init=False)  # by which its entry is recognised
     values: Mapping[str, Any] = field(default_factory=dict)
     steps: Mapping[str, date] = field(default_factory=dict)
     entry: Entry | None = None
+    masked: Mapping[str, Any] = field(default_factory=dict)  # cells with masked numbers, which change nothing
 
     def __post_init__(self) -> None:
         """Normalize the key once."""
         self.identity = self.place.organization.pk, normalize_key(self.key)
+
+    @property
+    def name(self) -> str:
+        """Its key as it is shown."""
+        return mask_protected(self.key) if is_encrypted(self.key) else self.key
 
 
 class StoredEntries:
@@ -52,6 +60,7 @@ class StoredEntries:
 
     def __init__(self, definition: RegisterDefinition, matters: Sequence[Matter]) -> None:
         self.definition = definition
+        self._called_alike = definition.fields[definition.key].type is not FieldType.TEXT  # people, masked numbers
         self.closing = {step.code for step in definition.steps.values() if step.closes}
         self.found: defaultdict[tuple[UUID, str], list[Entry]] = defaultdict(list)
         self.steps: defaultdict[UUID, dict[str, date]] = defaultdict(dict)
@@ -64,7 +73,7 @@ class StoredEntries:
 
     def _load(self, sought: set[tuple[UUID, str]]) -> Iterable[Entry]:
         """Yield the entries with one of these keys: names are compared here, as their spelling may differ."""
-        column = "person_id" if self.definition.of_person else "name"
+        column = f"values__{self.definition.key}" if self._called_alike else "name"
         entries = Entry.objects.of(self.definition.code).standing()
         rows = entries.filter(organization__in={place for place, _key in sought})
         keys = [
@@ -75,7 +84,7 @@ class StoredEntries:
         return entries.filter(pk__in=keys).select_related("register").order_by("year", "serial")
 
     def _identify(self, entry: Entry) -> tuple[UUID, str]:
-        key = str(entry.person_id) if self.definition.of_person else entry.name
+        key = str(entry.values.get(self.definition.key)) if self._called_alike else entry.name
         return entry.organization_id, normalize_key(key)
 
     def is_finished(self, entry: Entry) -> bool:

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -15,7 +16,7 @@ from taizhang.domain.registers.imports.matching import Matter
 from taizhang.domain.registers.imports.months import group_by_month
 from taizhang.domain.registers.imports.reading import EntryReading
 from taizhang.domain.registers.models import LogRow
-from taizhang.domain.registers.values import ValuesRefused, read_values
+from taizhang.domain.registers.values import Accepted, ValuesRefused, read_values
 
 
 class MonthRows:
@@ -64,11 +65,15 @@ class MonthRows:
             typed, stored = self._logs[log].typed_fields, before.get((log, first), {})
             kept = {code: value for code, value in stored.items() if code in typed}
             try:
-                values = read_values(typed, {**kept, **cells}, matter.place)
+                values = read_values(typed, {**_accept(kept), **cells}, replace(matter.place, kept=[kept]))
             except ValuesRefused as refused:
                 for code, each in refused.faults.items():
                     self._reading.refuse(matter.row, keys.get(code, next(iter(keys.values()))), each)
             else:
                 if values != kept:
-                    found[log].append(LogInput(first, values))
+                    found[log].append(LogInput(first, _accept(values)))
         return found
+
+
+def _accept(values: Mapping[str, Any]) -> dict[str, Accepted]:
+    return {code: Accepted(value) for code, value in values.items()}

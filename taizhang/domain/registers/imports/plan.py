@@ -12,6 +12,7 @@ from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.registers.actions.entries import EntryInput
 from taizhang.domain.registers.actions.takeover import EntryHistory, Rows
 from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.imports.admission import admit_values
 from taizhang.domain.registers.imports.amounts import Units
 from taizhang.domain.registers.imports.column_questions import ask_required_columns
 from taizhang.domain.registers.imports.columns import COLUMN
@@ -91,12 +92,15 @@ def _compare(plan: EntryPlan, matter: Matter, steps: Mapping[str, date], rows: R
     definition = plan.reading.register.definition if plan.reading.register else None
     if definition is None:
         return
+    changed = _find_changed(matter, definition)
+    if not admit_values(plan.reading, definition.typed_fields, matter, changed):
+        return
     if matter.entry is None:
         history = EntryHistory(EntryInput(matter.place.organization, matter.values), steps, rows)
         if not _refuse_incomplete(plan.reading, matter, definition):
             plan.added.append((matter.row, history))
         return
-    values = {**_find_changed(matter, definition), **dict.fromkeys(cleared)}
+    values = {**changed, **dict.fromkeys(cleared)}
     if values or steps or rows:
         plan.changed.append((matter.row, EntryChange(matter.entry, values, steps, rows)))
     else:
@@ -118,7 +122,7 @@ def _find_changed(matter: Matter, definition: RegisterDefinition) -> dict[str, A
     stored = matter.entry.values if matter.entry else {}
     changed = {code: value for code, value in matter.values.items() if stored.get(code) != value}
     key = definition.key
-    if key in changed and normalize_key(str(changed[key])) == normalize_key(str(stored.get(key))):
+    if matter.entry and key in changed and normalize_key(str(changed[key])) == normalize_key(str(stored.get(key))):
         del changed[key]
     return changed
 
@@ -130,7 +134,7 @@ def _refuse_doubles(matters: Sequence[Matter], stored: StoredEntries, reading: E
         finished = not stored.closing.isdisjoint(matter.steps) or (matter.entry and stored.is_finished(matter.entry))
         if not finished:
             if first := opened.get(matter.identity):
-                reading.refuse(matter.row, stored.definition.key, _double(matter.key, first))
+                reading.refuse(matter.row, stored.definition.key, _double(matter.name, first))
                 continue
             opened[matter.identity] = matter.row.number
         yield matter

@@ -7,9 +7,9 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Question
-from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import FieldDefinition
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
-from taizhang.domain.registers.units import counts_percent
+from taizhang.domain.registers.units import holds_percent
 from taizhang.kernel.tables.sheets import Table
 
 SHARES, PERCENT = "share", "percent"
@@ -28,7 +28,7 @@ class Shares:
         self._found = set[tuple[int, str]]()
         for table in reading.tables:
             for key in table.head.columns.keys() & fields.keys():
-                if fields[key].type is FieldType.DECIMAL and counts_percent(fields[key].label.zh):
+                if holds_percent(fields[key]):
                     self._settle(reading, table, key)
 
     def read(self, row: EntryRow, key: str, cell: Any) -> Any:

@@ -21,15 +21,17 @@ from taizhang.domain.orgs.imports.preview import (
     count_states,
 )
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import NUMBERS, PROTECTED, FieldDefinition, FieldType
 from taizhang.domain.registers.imports.column_questions import show_cell
 from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP
 from taizhang.domain.registers.imports.months import MONTH, split_key
 from taizhang.domain.registers.imports.notes import describe_cells
 from taizhang.domain.registers.imports.plan import EntryChange, EntryPlan
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.protected import mask_written
 from taizhang.domain.registers.references import ZH, Names, write_names
-from taizhang.domain.registers.units import counts_percent, find_factor
+from taizhang.domain.registers.units import find_factor, holds_percent
+from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.cells import is_empty
 from taizhang.kernel.tables.sheets import Table
 
@@ -47,6 +49,9 @@ TYPES: Mapping[FieldType, Callable[[], str]] = {
     FieldType.ORGANIZATION: lambda: pgettext("type of a column", "organisation"),
     FieldType.PERSON: lambda: pgettext("type of a column", "person"),
     FieldType.PEOPLE: lambda: pgettext("type of a column", "people"),
+    FieldType.ENTRY: lambda: pgettext("type of a column", "entry of a register"),
+    FieldType.PHONE: lambda: pgettext("type of a column", "telephone number, stored encrypted"),
+    FieldType.IDENTITY: lambda: pgettext("type of a column", "identity number, stored encrypted"),
 }
 
 
@@ -118,7 +123,7 @@ class _TableView:
     def _describe_field(self, key: str, field: FieldDefinition) -> str:
         if field.type is FieldType.MONEY:
             return gettext("amount") + self._name_unit(key, field)
-        if field.type is FieldType.DECIMAL and counts_percent(field.label.zh):
+        if holds_percent(field):
             return gettext("percentage")
         return TYPES[field.type]()
 
@@ -137,7 +142,8 @@ class _TableView:
 
     def _show_cell(self, column: int, cell: Any, change: EntryChange | None) -> PreviewCell:
         """Return a cell as the sheet shows it, with the value that it replaces."""
-        key, text = self._keys.get(column, ""), "" if is_empty(cell) else show_cell(cell)
+        key = self._keys.get(column, "")
+        text = _show(self._definition, key, cell)
         if change is None:
             return PreviewCell(text)
         if key in change.values:
@@ -166,13 +172,21 @@ class _TableView:
         if field.type in NUMBERS:
             unit = self._plan.units.name(self._table, key) if self._plan.units else ""
             return f"{(Decimal(str(value)) / (find_factor(unit) or 1)).normalize():f}"
-        return field.words(value, ZH, names)
+        return _show(self._definition, key, field.words(value, ZH, names))
 
     def _check_sums(self) -> Iterator[SumCheck]:
         """Yield the totals that the sheet states, beside what was read."""
         for total in self._table.totals:
             title = self._table.head.title(total.key)
             yield SumCheck(title, f"{total.stated:f}", f"{total.read:f}", total.agrees, total.row)
+
+
+def _show(definition: RegisterDefinition, key: str, cell: Any) -> str:
+    """Return a cell as text. Personal numbers are masked, also in columns that are not read, and however written."""
+    text, field = "" if is_empty(cell) else show_cell(cell), definition.fields.get(key)
+    if field is not None and field.type in PROTECTED:
+        return mask_written(text)
+    return mask_numbers(text) if field is None or definition.sensitive else text
 
 
 def sample_entries(plan: EntryPlan) -> dict[str, list[Sample]]:
@@ -182,7 +196,7 @@ def sample_entries(plan: EntryPlan) -> dict[str, list[Sample]]:
     definition = plan.reading.register.definition
     return {
         "added": [
-            Sample(row.number, str(row.cells[definition.key]), "", row.organization)
+            Sample(row.number, _show(definition, definition.key, row.cells[definition.key]), "", row.organization)
             for row, _each in plan.added[:SHOWN_ROWS]
         ],
         "changed": [

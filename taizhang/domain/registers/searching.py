@@ -1,0 +1,22 @@
+"""Find the entries that have a text in a field, as the field is shown."""
+
+from datetime import date
+
+from django.db.models import Q
+from django.db.models.lookups import IContains
+
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.registers.field_definitions import PEOPLE, FieldDefinition, FieldType
+from taizhang.domain.registers.links import find_links
+from taizhang.domain.registers.stored_forms import any_of, cast_shown
+from taizhang.kernel.names import normal_name
+
+
+def match_text(field: FieldDefinition, text: str, on: date) -> Q:
+    """Return the condition for a text: people and linked entries by their whole name, masked numbers as shown."""
+    sought = [text]
+    if field.type is FieldType.ENTRY:
+        sought = [link.key for link in find_links(field.register, {text}, on)[text]]
+    elif field.type in PEOPLE:
+        sought += map(str, Person.objects.filter(name=normal_name(text)).values_list("pk", flat=True))
+    return any_of(Q(IContains(cast_shown(field), part)) for part in sought)

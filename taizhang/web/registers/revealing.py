@@ -1,0 +1,75 @@
+"""What of a register can be revealed, and the form that asks why."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import PROTECTED, FieldDefinition
+from taizhang.domain.registers.protected import is_encrypted
+from taizhang.web.people.forms import DisclosureForm
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class MaskedItem:
+    """An encrypted number of an entry; one of a log has the day of its row."""
+
+    field: FieldDefinition
+    stored: str
+    on: date | None = None
+
+    def label(self, lang: str) -> str:
+        """Return what it is called."""
+        return f"{self.field.label.words(lang)} {format_day(self.on) if self.on else ''}".strip()
+
+
+class RevealForm(DisclosureForm):
+    """Which number of an entry, and why it must be seen."""
+
+    what = forms.ChoiceField(label=_("Which item"), widget=forms.RadioSelect)
+    field_order = ("what", "because")
+
+    def __init__(self, items: Mapping[str, MaskedItem], lang: str, data: Any = None) -> None:
+        super().__init__(data, initial={"what": next(iter(items), "")})
+        what: Any = self.fields["what"]
+        what.choices = [
+            (key, f"{item.label(lang)} {item.field.words(item.stored, lang)}") for key, item in items.items()
+        ]
+
+
+def list_masked_items(state: EntryState) -> dict[str, MaskedItem]:
+    """Return the encrypted numbers of an entry and of the rows of its logs, each by a key."""
+    parts: list[tuple[str, Mapping[str, FieldDefinition], Any, date | None]] = [
+        ("", state.definition.fields, state.entry.values, None)
+    ]
+    for code, log in state.definition.logs.items():
+        parts += [(f"{row.pk}.", log.fields, row.values, row.on) for row in state.logs.get(code, ())]
+    return {
+        f"{prefix}{code}": MaskedItem(field, values[code], on)
+        for prefix, fields, values, on in parts
+        for code, field in fields.items()
+        if field.type in PROTECTED and is_encrypted(values.get(code))
+    }
+
+
+def may_reveal(request: PageRequest, state: EntryState) -> bool:
+    """Return whether an entry has masked numbers that the reader may open."""
+    if request.on != request.today or not list_masked_items(state):
+        return False
+    return policy.may(request.account, Permission.PEOPLE_REVEAL, state.entry.organization_id, on=request.today)
+
+
+def may_disclose(request: PageRequest, definition: RegisterDefinition) -> bool:
+    """Return whether a register has masked numbers, and the reader may open some."""
+    if request.on != request.today or not any(field.type in PROTECTED for field in definition.fields.values()):
+        return False
+    return policy.may(request.account, Permission.PEOPLE_REVEAL, on=request.today)

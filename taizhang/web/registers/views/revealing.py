@@ -1,0 +1,73 @@
+"""Show identity and telephone numbers whole, of one entry or in a workbook; who looked and why is logged."""
+
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse, HttpResponseBase
+from django.urls import reverse
+
+from taizhang.domain.orgs.actions.people import MOST_REVEALED
+from taizhang.domain.registers.actions.revealing import reveal_numbers
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.models import EntryQuerySet
+from taizhang.kernel.errors import Refused
+from taizhang.web.people.forms import DisclosureForm
+from taizhang.web.registers.lookups import REVEAL, find_visible_entries, get_entry, get_register, note_look_at_all
+from taizhang.web.registers.revealing import RevealForm, list_masked_items
+from taizhang.web.registers.views.registers import find_listed_entries
+from taizhang.web.registers.views.workbook_download import find_layout
+from taizhang.web.registers.workbook_columns import build_columns
+from taizhang.web.registers.workbooks import RegisterWorkbook
+from taizhang.web.ui.forms import add_refusal
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+
+@page(REVEAL, methods=("GET", "POST"))
+def revelation(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one number of an entry once."""
+    entry, request.no_store = get_entry(request, key, REVEAL), True
+    items = list_masked_items(load_states([entry], request.today)[0])
+    form = RevealForm(items, request.lang, request.POST or None)
+    context: dict[str, Any] = {"entry": entry, "form": form, "back": reverse("registers:entry", args=[key])}
+    if form.is_valid():
+        item, because = items[form.cleaned_data["what"]], form.cleaned_data["because"]
+        try:
+            whole = reveal_numbers(numbers={entry: [(item.field, item.stored)]}, because=because, by=request.by)
+        except Refused as refused:
+            add_refusal(form, refused)
+        else:
+            context["revealed"] = [(item.label(request.lang), whole[item.stored])]
+    return _render(request, entry.register.definition, context)
+
+
+@page(REVEAL, methods=("GET", "POST"))
+def disclosure(request: PageRequest, code: str) -> HttpResponseBase:
+    """Download the filtered entries as the workbook of an office, with whole numbers."""
+    definition, request.no_store = get_register(request, code).definition, True
+    rows = find_listed_entries(request, definition, find_visible_entries(request, code, REVEAL))
+    form = DisclosureForm(request.POST or None)
+    if form.is_valid():
+        try:
+            return _write_workbook(request, definition, rows, form.cleaned_data["because"])
+        except Refused as refused:
+            add_refusal(form, refused)
+    back = reverse("registers:entries", args=[code], query=request.GET)
+    return _render(request, definition, {"entry": None, "form": form, "count": rows.count(), "back": back})
+
+
+def _write_workbook(
+    request: PageRequest, definition: RegisterDefinition, rows: EntryQuerySet, because: str
+) -> HttpResponseBase:
+    """Reveal the numbers for which the layout has a column."""
+    layout = find_layout(request, definition)
+    fields = [column.field for column in build_columns(definition, layout, request.on) if column.field]
+    numbers = {row: [(field, row.values.get(field.code)) for field in fields] for row in rows[: MOST_REVEALED + 1]}
+    whole = reveal_numbers(numbers=numbers, because=because, by=request.by)
+    note_look_at_all(request, definition.code, rows)
+    return RegisterWorkbook(definition, layout, request.on, whole).respond(rows)
+
+
+def _render(request: PageRequest, definition: RegisterDefinition, context: dict[str, Any]) -> HttpResponse:
+    context |= {"definition": definition, "lang": request.lang}
+    return render_page(request, "registers/reveal.html", context, status=422 if context["form"].errors else 200)
