@@ -107,7 +107,7 @@ def find_end(sheet: Sheet, head: Head) -> int:
     gap = False
     for number in range(head.last + 1, len(sheet.rows)):
         begun = [cell for _column, cell in islice(filled(sheet.rows[number]), 2)]
-        if len(begun) < 2:
+        if len(begun) < 2 or (gap and _is_title_line(sheet.rows[number])):
             gap = not begun or not names_organization(str(begun[0]))
             continue
         if (gap or begun[0] in written) and _begins_table(sheet.rows[number], titles, gap):
@@ -123,8 +123,8 @@ def _find_own_title(sheet: Sheet, number: int, head: Head) -> int | None:
     before = _list_lines(sheet, range(max(head.first - TITLE_ROWS, 0), head.first))
     titles, unit = set(map(plain_title, before)), find_unit_above(before)
     for row in range(_find_title(sheet, number, head.last), number):
-        (line,) = _list_lines(sheet, range(row, row + 1)) or [""]
-        if (is_title(line) and plain_title(line) not in titles) or find_unit_above([line]) not in ("", unit):
+        lines = _list_lines(sheet, range(row, row + 1))
+        if (is_title(lines[0]) and plain_title(lines[0]) not in titles) or find_unit_above(lines) not in ("", unit):
             return row
     return None
 
@@ -161,9 +161,16 @@ def _are_headings(words: Sequence[str]) -> bool:
 
 def _find_title(sheet: Sheet, number: int, after: int) -> int:
     """Return the row of the title above some headings."""
-    while number - 1 > after and len(list(filled(sheet.rows[number - 1]))) == 1:
+    while number - 1 > after and _is_title_line(sheet.rows[number - 1]):
         number -= 1
     return number
+
+
+def _is_title_line(row: Sequence[Any]) -> bool:
+    """Return whether a row has one cell, or a title with one word beside it: 联系人一览表, 单位：人."""
+    cells = [cell for _column, cell in islice(filled(row), 3)]
+    titled = len(cells) == 2 and all(isinstance(cell, str) for cell in cells) and is_title(cells[0])
+    return titled or len(cells) == 1
 
 
 def _is_passed_over(sheet: Sheet) -> bool:

@@ -93,6 +93,11 @@ def test_what_closes_a_table_is_left_out_and_said(below):
     assert (names(table), table.left_out) == (NAMES, list(range(5, 5 + len(below))))
 
 
+def test_a_second_table_may_have_a_word_beside_its_title():
+    (table,) = tables(HEADS, *YARDS, [], ["联系人一览表", "单位：人"], ["社区", "联系人"], ["测东社区", "测甲"])
+    assert (names(table), table.left_out) == (NAMES, [6, 7, 8])
+
+
 def test_the_title_of_the_next_page_is_no_entry():
     above = [["楼院改造台账"], ["单位：万元"], HEADS]
     (table,) = tables(*above, YARDS[0], ["楼院改造台账（续）"], *above[1:], *YARDS[1:])
