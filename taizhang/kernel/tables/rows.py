@@ -24,6 +24,7 @@ from taizhang.kernel.tables.units import find_unit_above
 from taizhang.kernel.tables.vocabulary import Item, choices, plain_heading, plain_word
 
 LONGEST_WORD = 8  # characters; no word for “nothing” or “as above” is longer
+ZEROS = (0, "0", "0.0", "0.00")  # a text file has them as they are shown
 
 
 @dataclass(slots=True)
@@ -172,7 +173,7 @@ class RowReader:
     def _is_filler(self, cells: Mapping[str, Any]) -> bool:
         """Return whether a row has only a running number, what was dragged down, or formulas that wait for values."""
         return all(
-            key == "number" or cell == 0 or cell == CellError(NO_VALUE) or self._before.get(key) == cell
+            key == "number" or cell in ZEROS or cell == CellError(NO_VALUE) or self._before.get(key) == cell
             for key, cell in cells.items()
         )
 

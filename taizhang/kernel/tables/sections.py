@@ -53,7 +53,7 @@ class Sections:
         """Read a line that stands above its rows, alone or with their sums; return whether the row is one."""
         numbered = self._is_numbered_group(cells)
         text = next((each for each in texts if not is_numeral(each)), "").strip()
-        if (len(texts) != 1 and not numbered) or not text or is_total(text):
+        if (len(texts) != 1 and not numbered and not _has_remark(texts)) or not text or is_total(text):
             return False
         name, level = clean_section(text), find_level(text)
         alone = len(cells) == 1
@@ -121,3 +121,8 @@ class Sections:
             return None
         cells = (row[column] for row in self._sheet.rows[self._first : self._end] if column < len(row))
         return column if any(read_whole(cell) is not None for cell in cells) else None
+
+
+def _has_remark(texts: Sequence[str]) -> bool:
+    """Return whether a line that counts its rows has a word beside it: 一、淮河路街道（2个）, 包片领导：测甲."""
+    return len(texts) == 2 and names_group(texts[0])

@@ -126,6 +126,16 @@ def test_a_line_that_counts_or_names_the_rows_below_it_is_a_section(line, sectio
     assert [entry.section for entry in table.entries] == [section] * 3
 
 
+def test_a_section_may_have_a_word_beside_it():
+    (table,) = tables([*HEADS, "情况"], ["一、淮河路街道（3个）", "", "包片领导：测甲"], *YARDS)
+    assert [entry.section for entry in table.entries] == ["淮河路街道"] * 3
+
+
+def test_prepared_rows_of_a_text_file_are_no_entries():
+    (table,) = tables(HEADS, ["甲院", "100"], ["", "0.00"])
+    assert table.left_out == [3]
+
+
 def test_groups_are_known_wherever_the_running_numbers_stand():
     rows = [
         ["预算", "内容", "楼院", "序号"],

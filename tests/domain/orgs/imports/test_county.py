@@ -197,3 +197,11 @@ def test_branches_of_one_name_below_different_towns_are_different_branches():
 def test_one_answer_does_not_move_the_branches_of_one_name_below_two_places():
     rows = [HEADS, ["东岗镇"], ["第九支部"], person(120), ["西岗镇"], ["第九支部"], person(121)]
     assert [each["example"] for each in offered({"名册": rows}).run.questions] == ["赵甲", "赵乙"]
+
+
+def test_a_list_of_posts_is_no_roster_in_whatever_order_its_columns_stand():
+    rows = [
+        ["任职日期", "公民身份号码", "党内职务", "姓名", "党组织"],
+        ["2018-05-03", "", "委员", "赵甲", "赵庄村党支部"],
+    ]
+    assert offered({"班子": rows}).run.refused == []

@@ -223,9 +223,9 @@ def _read_as_subjects(sheet: Sheet, about: str) -> Iterator[tuple[str, Table]]:
     if sure == members and members and not _is_followed(members[-1]):
         return  # a long roster is read once
     posts = [] if about == "organization" else find_tables([sheet], items("post"), (("name",),), ("name",))
-    named = {_place(table) for table in posts if _names_posts(table)}
+    named = {(table.head.first, table.head.columns["name"]) for table in posts if _names_posts(table)}
     placed = [table for table in members if table.head.columns.keys() & set(PLACE_COLUMNS)]
-    yield from (("member", table) for table in placed if _place(table) not in named)
+    yield from (("member", table) for table in placed if (table.head.first, table.head.columns["name"]) not in named)
     listed = [] if about == "post" else find_tables([sheet], items("organization"), (("name",),), ("name",))
     for table in listed:
         if about or table.head.columns.keys() & set(ORGANIZATION_COLUMNS):
