@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterable, Mapping, Sequence
+from decimal import Decimal
 from typing import Any
 
 from taizhang.core.models import AuditEntry
@@ -11,7 +12,7 @@ from taizhang.domain.orgs.models import ImportRun, ImportUndo
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.models import Register
 
-AMOUNT = re.compile(r"-?[\d,]*(?:\.\d+)?")
+NUMBER = re.compile(r"-?\d+(?:\.\d+)?")
 MOST_VISIBLE = 8  # columns; in a wider table each changed row names what changes
 FROM_ITS_PAGE = ("register", "organization")  # answered by the page from which a file was sent
 MOST_SUMS = 4  # columns of which the agreeing total is named
@@ -25,17 +26,21 @@ def show_tables(tables: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
 
 def _show_table(table: Mapping[str, Any]) -> dict[str, Any]:
     filled = [place for place, _column in enumerate(table["columns"]) if _is_filled(table["rows"], place)]
-    columns = [
-        {**table["columns"][place], "align": "end" if _holds_amounts(table["rows"], place) else "start"}
-        for place in filled
+    columns = [{**table["columns"][place]} for place in filled]
+    for column in columns:
+        column["align"] = "end" if column.get("unit") else "start"
+    rows = [
+        {**row, "cells": [_show_cell(row["cells"][place], table["columns"][place].get("unit", "")) for place in filled]}
+        for row in table["rows"]
     ]
-    rows = [{**row, "cells": [row["cells"][place] for place in filled]} for row in table["rows"]]
+    named = (place for place in range(len(columns)) if _holds_names(rows, place))
     for row in rows:
         changed = (column["title"] for column, cell in zip(columns, row["cells"], strict=True) if is_changed(cell))
         row["changed"] = "、".join(changed) if len(filled) > MOST_VISIBLE else ""
     return {
         **table,
         "columns": columns,
+        "name": next(named, 0),
         "rows": [row for row in rows if row["state"] != UNCHANGED],
         "unchanged": [row for row in rows if row["state"] == UNCHANGED],
     }
@@ -50,10 +55,22 @@ def _is_filled(rows: Sequence[Mapping[str, Any]], place: int) -> bool:
     return any(row["cells"][place]["text"] or is_changed(row["cells"][place]) for row in rows)
 
 
-def _holds_amounts(rows: Sequence[Mapping[str, Any]], place: int) -> bool:
-    """Check whether all cells of a column are numbers and one has thousands: codes and years have none."""
+def _holds_names(rows: Sequence[Mapping[str, Any]], place: int) -> bool:
+    """Check whether a column can say which row it is; running numbers change from month to month."""
     texts = [row["cells"][place]["text"] for row in rows]
-    return any("," in text for text in texts) and all(AMOUNT.fullmatch(text) for text in texts)
+    return all(text and not text.isdecimal() for text in texts)
+
+
+def _show_cell(cell: Mapping[str, Any], unit: str) -> dict[str, Any]:
+    before = cell["before"] and _show_number(cell["before"], unit)
+    return {"text": _show_number(cell["text"], unit), "before": before}
+
+
+def _show_number(text: str, unit: str) -> str:
+    """Return an amount with its thousands apart, a percentage with its sign, and anything else as it is."""
+    if not unit or not NUMBER.fullmatch(text):
+        return text
+    return f"{text}%" if unit == "%" else f"{Decimal(text):,f}"
 
 
 def show_questions(run: ImportRun, stored: Mapping[str, Any]) -> list[dict[str, Any]]:
@@ -81,13 +98,18 @@ def count_changes(run: ImportRun, tables: Sequence[Mapping[str, Any]]) -> dict[s
 
 def show_sums(tables: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
     """Return the totals that agree with what was read, one for each column, and all that do not."""
-    sums = [each for table in tables for each in table["sums"]]
+    sums = [_show_sum(each, table) for table in tables for each in table["sums"]]
     agreeing = {each["title"]: each["stated"] for each in sums if each["agrees"]}  # of several the last, which is whole
     return {
         "agreeing": list(agreeing.items())[:MOST_SUMS],
         "more": max(0, len(agreeing) - MOST_SUMS),
         "differing": [each for each in sums if not each["agrees"]],
     }
+
+
+def _show_sum(total: Mapping[str, Any], table: Mapping[str, Any]) -> dict[str, Any]:
+    unit = next((column.get("unit", "") for column in table["columns"] if column["title"] == total["title"]), "")
+    return {**total, **{key: f"{Decimal(total[key]):,f} {unit}".strip() for key in ("stated", "read")}}
 
 
 def leave_out_repeated(notes: Iterable[str], tables: Iterable[Mapping[str, Any]]) -> list[str]:

@@ -15,6 +15,7 @@ class PreviewColumn:
 
     title: str
     meaning: str = ""
+    unit: str = ""  # of its numbers: 万元, %
 
 
 @dataclass(frozen=True, slots=True)
