@@ -11,7 +11,7 @@ from taizhang.domain.registers.definition_parts import list_entries, read_decima
 from taizhang.domain.registers.definition_values import read_fields
 from taizhang.domain.registers.definitions import DURATION, TODAY, Check, LogDefinition, Presence, Rates
 from taizhang.domain.registers.dependencies import Dependencies
-from taizhang.domain.registers.field_definitions import OF_FORMULAS, FieldDefinition, FieldType
+from taizhang.domain.registers.field_definitions import OF_FORMULAS, REFERENCES, FieldDefinition, FieldType
 from taizhang.domain.registers.fillers import read_filler
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.kernel.errors import _
@@ -20,7 +20,7 @@ from taizhang.kernel.periods import Kind
 
 EVERY = {kind.value: kind for kind in Kind if kind is not Kind.WEEK}
 LISTS = (FieldType.PEOPLE, FieldType.CHOICES)
-TEXTS = (FieldType.TEXT, FieldType.LONG_TEXT, FieldType.MONTH, FieldType.TIME, FieldType.ORGANIZATION, FieldType.PERSON)
+TEXTS = (FieldType.TEXT, FieldType.LONG_TEXT, FieldType.MONTH, FieldType.TIME, *REFERENCES)
 KINDS = {**dict.fromkeys(TEXTS, TEXT), **dict.fromkeys(LISTS, SEVERAL), **OF_FORMULAS}  # of what formulas can name
 
 

@@ -24,7 +24,7 @@ from taizhang.domain.registers.definition_fields import (
 from taizhang.domain.registers.definition_limits import check_counts, check_limits
 from taizhang.domain.registers.definition_parts import list_entries, read_code_of, read_flag, read_label
 from taizhang.domain.registers.definition_steps import complete_steps, read_steps
-from taizhang.domain.registers.definition_values import read_fields
+from taizhang.domain.registers.definition_values import check_sensitive, read_fields
 from taizhang.domain.registers.definitions import Aggregate, MeasureDefinition, Rates, RegisterDefinition
 from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.settlement import find_payment_logs
@@ -227,11 +227,13 @@ def _check_whole(root: Cursor, definition: RegisterDefinition) -> None:
         )
     _check_key(root, definition)
     check_circles(root.at("fields"), definition.dependencies)
+    check_sensitive(root, definition)
 
 
 def _check_key(root: Cursor, definition: RegisterDefinition) -> None:
-    """Note a key by which entries cannot be recognised: persons are by themselves, everything else by a text."""
+    """Note a key by which entries cannot be recognised: persons are by themselves, the rest by a text or number."""
     key, wanted = definition.fields.get(definition.key), FieldType.PERSON if definition.of_person else FieldType.TEXT
-    if key and not (key.required and key.typed and key.type is wanted):
+    possible = (wanted,) if definition.of_person else (wanted, FieldType.IDENTITY)
+    if key and not (key.required and key.typed and key.type in possible):
         rule = _("Entries are recognised by “{name}”, which is not a required field of the type {type}.")
         root.at("key").problem(rule, _("Name such a field."), code="key", name=definition.key, type=wanted.value)
