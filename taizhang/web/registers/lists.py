@@ -17,8 +17,11 @@ from taizhang.domain.registers.measures import keep
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.sealing import find_sealed_versions
+from taizhang.domain.registers.searching import match_text
 from taizhang.domain.registers.stored_forms import cast_readable
 from taizhang.web.registers.numbers import NUMBER, EntryNumbers
+from taizhang.web.registers.workbook_columns import KINDS
+from taizhang.web.ui import clock
 from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition, match_number
 from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Count, Table
 from taizhang.web.ui.lists.views import Bar, Listing, Summary
@@ -69,7 +72,9 @@ def _condition(field: FieldDefinition, lang: str) -> Any:
     if field.type is FieldType.DAY:
         since = gettext("%(field)s since") % {"field": label}
         return condition(since, f"{column}__gte", default="", type="date")
-    return condition(label, f"{column}__icontains", default="", type="text")
+    return condition(
+        label, lambda rows, text: rows.filter(match_text(field, text, clock.today())), default="", type="text"
+    )
 
 
 def _options(field: FieldDefinition, lang: str) -> Options:
@@ -138,13 +143,15 @@ def _column(field: FieldDefinition, lang: str, *, shown: bool) -> Column:
             found = row.values.get(field.code) if found is None and field.typed else found  # as it was written
             if not isinstance(found, Decimal):
                 return found
+            if field.type is FieldType.PERCENT:  # a share, as columns of this kind have it
+                return found / 100
             return found.normalize() if field.typed else round(found, 2).normalize()
         stored = row.values.get(field.code)
         if field.type is FieldType.DAY and stored:
             return row.state.value(field.code) or stored
         return "" if stored is None else field.words(stored, lang, row.names)
 
-    align, kind = "end" if field.type in NUMBERS else "start", "money" if field.type is FieldType.MONEY else ""
+    align, kind = "end" if field.type in NUMBERS else "start", KINDS.get(field.type, "")
     return Column(field.code, field.label.words(lang), value, align=align, kind=kind, shown=ALWAYS if shown else ASKED)
 
 

@@ -54,3 +54,12 @@ def test_values_of_a_sealed_entry_are_masked_as_on_its_page(town):
         ("帮扶对象", "刘新"),
         ("帮扶人", "王师傅"),
     ]
+
+
+def test_a_corrected_telephone_number_is_neither_whole_nor_a_ciphertext(town):
+    text = HARDSHIP.replace("steps:", "  phone: {type: phone, label: {zh: 本人电话}}\nsteps:")
+    made = entry(register(text=text), town.first, name="刘新", phone="13800138000")
+    change_entry(entry=made, values={"phone": "13900139001"}, by=SEED)
+    [(label, before, after)] = CHANGE.findall(said(browser_of(town.secretary).get(history(made))))
+    assert label == "本人电话"
+    assert re.fullmatch(r"138\*+8000", before) and re.fullmatch(r"139\*+9001", after)

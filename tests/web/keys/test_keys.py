@@ -76,7 +76,7 @@ def test_a_key_beyond_what_one_may_is_refused(confirmed, changes, words):
 def test_only_what_one_holds_is_offered(confirmed):
     page = confirmed("secretary").get("/me/keys/new/").content.decode()
     assert 'value="records.write"' in page
-    assert 'value="records.review"' not in page and 'value="people.reveal"' not in page
+    assert 'value="records.review"' not in page and 'value="forms.issue"' not in page
 
 
 def test_ones_own_key_is_revoked(signed_in, cast):

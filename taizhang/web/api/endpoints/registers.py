@@ -16,6 +16,7 @@ from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.measures import find_counted_entries
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.protected import mask_values
 from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.registers.values import describe_values
 from taizhang.kernel.errors import Refused, _
@@ -193,7 +194,7 @@ def _entry(state: EntryState) -> RegisterEntryLine:
         name=found.name,
         organization=organization_ref(found.organization.code, found.org_name),
         opened_on=found.opened_on,
-        values=found.values,
+        values=mask_values(found.values),
         steps=[StepLine(step=each.step, on=each.on, confirmed=each.confirmed) for each in state.steps],
         light=state.light,
         href=api_address(f"registers/entries/{found.pk}"),

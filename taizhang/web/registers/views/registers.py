@@ -14,7 +14,6 @@ from taizhang.domain.registers.actions.withdrawal import describe_withdrawal, wi
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definition_file import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.definitions import RegisterDefinition
-from taizhang.domain.registers.field_definitions import NUMBERS
 from taizhang.domain.registers.measures import find_counted_entries, measure_register
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
 from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
@@ -36,7 +35,8 @@ from taizhang.web.registers.lookups import (
     note_look,
     note_look_at_all,
 )
-from taizhang.web.registers.numbers import NUMBER, calculate_numbers, describe_totals, is_amount, write_number
+from taizhang.web.registers.numbers import NUMBER, calculate_numbers, describe_totals, is_added, is_amount, write_number
+from taizhang.web.registers.revealing import may_disclose
 from taizhang.web.registers.timeline import build_timeline
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Options
@@ -96,6 +96,7 @@ def _render_entries(
         "may_write": may_add,
         "may_import": may_add and _may_import(request, register),
         "may_withdraw": _may_withdraw(request, register),
+        "may_disclose": may_disclose(request, definition),
         "measures": _measures(request, register),
         "totals": describe_totals(definition, numbers, request.lang),
         "faults": [fault.sentence(_) for fault in numbers.faults.values()],
@@ -242,7 +243,7 @@ def _find_charts(request: PageRequest, definition: RegisterDefinition, rows: Ent
     lang = request.lang
     charts = []
     for log in definition.logs.values():
-        fields = {code: each for code, each in log.fields.items() if each.type in NUMBERS}
+        fields = {code: each for code, each in log.fields.items() if is_added(each)}
         if not fields:
             continue
         sums = {f"sum_{code}": Sum(cast_readable(each, NUMBER)) for code, each in fields.items()}
