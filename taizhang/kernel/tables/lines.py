@@ -41,7 +41,8 @@ def may_be_line(cells: Held, row: Sequence[Any], titles: frozenset[str]) -> bool
         return True
     first, last = _signs()
     texts = [cell for _column, cell in cells if isinstance(cell, str) and len(cell) <= LONGEST_TOTAL]
-    return any(isinstance(cell, str) and cell[-1:] in last for cell in row) or any(
+    ending = (cell for cell in row if isinstance(cell, str) and cell[-1:] in last)
+    return any(cell[-1] not in NUMERALS or is_numeral(cell) for cell in ending) or any(  # 三 numbers a group, 张三 not
         text[:1] in first or text[:1] in titles or ":" in text or "：" in text for text in texts
     )
 
