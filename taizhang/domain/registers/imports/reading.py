@@ -64,9 +64,10 @@ class Look:
     columns: tuple[tuple[str, str, str], ...]
 
     @classmethod
-    def of(cls, table: Table, yuan: Mapping[str, str] = NOTHING) -> "Look":
-        """Describe a table; a column that is not imported has no key, and only money has the yuan of its unit."""
+    def of(cls, table: Table, yuan: Mapping[str, str] = NOTHING, by_column: bool = True) -> "Look":
+        """Describe a table; a column that is not imported has no key, and only numbers have the size of their unit."""
         keys = {column: key for key, columns in table.head.columns.items() for column in columns[:1]}
+        keys = {column: key for column, key in keys.items() if by_column or key != ORGANIZATION}
         titles = (
             (title, keys.get(column, ""), yuan.get(keys.get(column, ""), ""))
             for column, title in enumerate(table.head.titles)
