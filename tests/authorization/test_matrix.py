@@ -87,7 +87,7 @@ def _wrong(there: World, one: Address, row: Row, clients: dict[str, Client]) -> 
 def _wrong_for_mixed(there: World, one: Address, row: Row, clients: dict[str, Client]) -> Iterator[str]:
     """Two roles open what either opens, never the one's permission in the other's reach; a past opens nothing."""
     for name, (place, cells) in MIXED.items():
-        allowed = any(row.right.allows(*cell) for cell in cells)
+        allowed = row.right.permission != "nobody" and any(row.right.allows(*cell) for cell in cells)  # or its owner
         for method in one.gate.methods if one.gate else ("GET",):
             status = _asked(clients[name], method, *_request(one, row, there, place), json=row.json)
             if status >= 500 or (status in DENIED) == allowed:

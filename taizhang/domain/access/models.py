@@ -1,7 +1,7 @@
 """Accounts, grants, and the keys by which programs act for accounts."""
 
 from datetime import date, datetime, timedelta
-from functools import cached_property
+from functools import cached_property, lru_cache
 from hashlib import sha256
 from typing import Any, ClassVar, Self
 
@@ -118,6 +118,7 @@ def has_left(day: date) -> Q:
     return Q(~Exists(memberships.filter(not_ended(day))), Exists(memberships))
 
 
+@lru_cache(maxsize=8)  # every request asks, and building subqueries takes longer than running them
 def _lost_basis(day: date) -> Q:
     """Build the condition that a business role has lost its post or membership by a day."""
     own = {"person": OuterRef("person"), "organization": OuterRef("organization")}
