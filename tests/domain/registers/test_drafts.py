@@ -7,6 +7,7 @@ from io import BytesIO
 import pytest
 from openpyxl import Workbook
 
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.imports import runs, storage
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.registers.conversion import convert_workbook
@@ -211,6 +212,17 @@ def test_a_deadline_belongs_to_the_step_that_meets_it(tmp_path, heads, done, ste
     definition = defined(drafted(tmp_path, ["问题", *heads], ["甲", "2018-06-30", done], ["乙", "2018-07-31", None]))
     assert {step.label.zh: definition.fields[step.due].label.zh for step in definition.steps.values()} == steps
     assert len(definition.fields) == 3 - len(steps)
+
+
+@pytest.mark.django_db
+def test_the_open_rows_of_a_drafted_list_get_their_deadlines(cast):
+    body = "甲 | =2018-05-20 | =2018-05-18\n乙 | =2018-06-30 |"
+    office = replace(PETITIONS, heads="问题 | 整改时限 | 整改完成日期", body=body, key="问题")
+    converted(office)
+    assert dict(Entry.objects.values_list("name", "step")) == {"甲": "finished", "乙": ""}
+    assert list(Duty.objects.unfinished().filter(title__contains="整改完成").values_list("due_on", flat=True)) == [
+        date(2018, 6, 30)
+    ]
 
 
 @pytest.mark.django_db

@@ -10,6 +10,7 @@ from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.protected import is_encrypted, open_protected
+from taizhang.domain.registers.sealing import name_openly
 from taizhang.kernel.errors import Refused, _
 
 ITEMS = {FieldType.IDENTITY: "id_number", FieldType.PHONE: "phone"}  # as the trail calls those of members
@@ -28,7 +29,17 @@ def reveal_numbers(*, numbers: Mapping[Entry, Sequence[Stored]], because: str, b
         whole |= {value: open_protected(value) for _field, value in sealed}
         for what in sorted({ITEMS[field.type] for field, _value in sealed}):
             details, person = {"what": what, "because": because}, [entry.person_id] if entry.person_id else []
-            note(Note("people.reveal", entry, by, entry.organization_id, details=details, subjects=person))
+            note(
+                Note(
+                    "people.reveal",
+                    entry,
+                    by,
+                    entry.organization_id,
+                    name_openly(entry, "zh"),
+                    details,
+                    subjects=person,
+                )
+            )
     return whole
 
 
