@@ -16,6 +16,7 @@ from taizhang.domain.registers.field_definitions import PROTECTED, REFERENCES, m
 from taizhang.domain.registers.models import Correction, Entry, LogRow, Register
 from taizhang.domain.registers.protected import is_encrypted, mask_written
 from taizhang.domain.registers.references import find_names
+from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.registers.stored_forms import any_of, has_value, is_unwritten, write_as
 from taizhang.domain.registers.values import Place, missing
 from taizhang.kernel.errors import Refused
@@ -35,6 +36,8 @@ class Misfit:
     why: Refused
 
     def __str__(self) -> str:
+        if is_sealed(self.entry.register_id):  # who publishes may not be one who may open it
+            return f"{self.entry.number} · {self.field}"
         return f"{self.entry.number} {self.entry.name} · {self.field}: {self.value}"
 
 
