@@ -11,7 +11,7 @@ from taizhang.kernel.characters import normalize_code
 from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.units import find_unit
 from taizhang.kernel.tables.values import is_percentage, names_unit, read_day
-from taizhang.kernel.tables.vocabulary import choices, plain_heading, plain_word
+from taizhang.kernel.tables.vocabulary import choices, plain_heading, plain_word, write_month_in_digits
 
 LONGEST_OPTION, ROWS_AN_OPTION = 20, 3  # characters; rows that a word stands in on average, or it is no option
 NUMBER = re.compile(r"[+-]?(0|[1-9]\d{0,9}|[1-9]\d{0,2}(,\d{3})+)(\.\d+)?")  # 0012 and what is longer are texts
@@ -39,7 +39,8 @@ def _guess_by_heading(heading: str) -> ColumnKind:
 
 def find_monthly(headings: Iterable[str]) -> dict[int, str]:
     """Return the places of headings such as 5月 and 6月完成投资, with what they say besides the month."""
-    found = {place: match[1] for place, each in enumerate(headings) if (match := pattern("month").fullmatch(each))}
+    matches = (pattern("month").fullmatch(write_month_in_digits(each)) for each in headings)
+    found = {place: match[1] for place, match in enumerate(matches) if match}
     often = Counter(found.values())
     return {place: words for place, words in found.items() if often[words] > 1}
 

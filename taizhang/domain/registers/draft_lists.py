@@ -1,29 +1,36 @@
 """Read the largest list of a workbook for a draft, with the reader that imports it later."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from pathlib import Path
 from typing import Any
 
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.imports.cells import describe_reading
 from taizhang.domain.registers.draft_columns import Column
 from taizhang.domain.registers.draft_evidence import find_monthly, guess_kind
 from taizhang.domain.registers.draft_keys import rank_keys
 from taizhang.domain.registers.draft_words import BRACKETS, is_called, speaks_of
+from taizhang.domain.registers.imports.notes import describe_cells
 from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.kernel.tables.sheets import Table, outline_tables
 
 Row = Mapping[int, Any]  # the filled cells of an entry, by their columns
 
 
-def read_list(path: Path, today: date) -> tuple[list[Column], list[Row]]:
-    """Return the columns and the rows of the largest list, which may go on from sheet to sheet.
+def read_list(path: Path, today: date) -> tuple[list[Column], list[Row], list[str]]:
+    """Return the columns and the rows of the largest list, which may go on from sheet to sheet, and what is left out.
 
     Where the same entries stand on each sheet, as on one for each month, the latest sheet counts.
     """
     lists: dict[frozenset[str], list[Table]] = {}
-    for table in outline_tables(read_sheets(path)):
+    sheets = read_sheets(path)
+    found = outline_tables(sheets)
+    for table in found:
         if table.entries:
             lists.setdefault(frozenset(table.head.titles), []).append(table)
     if not lists:
@@ -38,7 +45,24 @@ def read_list(path: Path, today: date) -> tuple[list[Column], list[Row]]:
     others = [row for table in tables if table is not latest for row in _read_rows(table, latest)]
     if others and not _repeats(_read_columns(latest, rows, today), rows, others):
         rows = [row for table in tables for row in _read_rows(table, latest)]
-    return _read_columns(latest, rows, today), rows
+    return _read_columns(latest, rows, today), rows, list(_describe(tables, found, sheets))
+
+
+def _describe(tables: Sequence[Table], found: Sequence[Table], sheets: Sequence[Sheet]) -> Iterator[str]:
+    """Yield what the register will not have, and the totals that differ from their rows."""
+    yield from describe_reading(tables, sheets)
+    yield from (note for table in tables for note in describe_cells(table, by_column=True))
+    read, names = set(map(id, tables)), {table.sheet.name for table in tables}
+    for other in (table for table in found if id(table) not in read and table.sheet.name in names and table.entries):
+        yield gettext("Another table begins in row %(row)s and is not read.") % {"row": other.head.first + 1}
+    text = gettext("%(title)s: the sheet states %(stated)s, but its rows add up to %(read)s.")
+    for table in tables:
+        for total in (total for total in table.totals if not total.agrees):
+            yield text % {
+                "title": table.head.title(total.key),
+                "stated": f"{total.stated:,f}",
+                "read": f"{total.read:,f}",
+            }
 
 
 def _read_month(table: Table) -> list[int]:

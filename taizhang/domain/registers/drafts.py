@@ -59,6 +59,7 @@ class Draft:
     rows: Sequence[Row]
     keys: tuple[int, ...]  # the best first
     key: int
+    notes: tuple[str, ...] = ()  # what is left out of the file
 
     @property
     def private(self) -> list[str]:
@@ -95,13 +96,13 @@ class Draft:
 
 def draft_register(path: Path, name: str, today: date) -> Draft:
     """Draft a register from the largest list of a workbook."""
-    found, rows = read_list(path, today)
+    found, rows, notes = read_list(path, today)
     columns = [(column, guess_kind(column)) for column in found]
     keys = rank_keys(columns, len(rows))
     step = find_step(columns)
     columns = [(column, ColumnKind.STEP if column is step else kind) for column, kind in columns]
     drafted = tuple(DraftColumn(column, kind, column.list_kinds(kind)) for column, kind in columns)
-    return Draft(clean_title(name), drafted, rows, keys, keys[0])
+    return Draft(clean_title(name), drafted, rows, keys, keys[0], tuple(dict.fromkeys(notes)))
 
 
 ENDINGS = (".xlsx", ".xls", ".et", ".csv", ".txt")

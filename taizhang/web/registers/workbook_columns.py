@@ -72,7 +72,8 @@ def build_columns(definition: RegisterDefinition, layout: Layout, on: date) -> l
     for title, key, *unit in layout.columns:
         found = headings.find(title) if not key else None
         field = facts.get(found[0]) if found else _find_field(definition, key)
-        factor = Decimal(unit[0]) if unit and unit[0] else find_factor(title) or units.find_factor(above) or YUAN
+        named = (find_factor(title) or units.find_factor(above)) if field and field.type is FieldType.MONEY else None
+        factor = Decimal(unit[0]) if unit and unit[0] else named or YUAN
         heading = title if above else _name_unit(field, title, factor)
         month = said.find_first_day(key) if key.startswith(MONTH) else None
         columns.append(WorkbookColumn(heading, key, field, factor, month))

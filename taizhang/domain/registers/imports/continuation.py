@@ -1,5 +1,6 @@
 """Compare a file with the last one of the same office: what is gone, emptied or called otherwise is said and asked."""
 
+import unicodedata
 from collections.abc import Iterable, Mapping, Sequence
 from difflib import SequenceMatcher
 from typing import Any
@@ -14,6 +15,7 @@ from taizhang.domain.registers.imports.reading import EntryReading
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.step_definitions import StepDefinition
 from taizhang.kernel.identity import mask_numbers
+from taizhang.kernel.tables.vocabulary import says_nothing
 
 GONE, NAMES, EMPTIED, AGAIN = "gone", "names", "emptied", "again"  # the questions
 KEEP, REMOVE, FINISH = "keep", "remove", "finish"
@@ -35,10 +37,10 @@ class Continuation:
     def find_gone(self, matters: Sequence[Matter]) -> list[Entry]:
         """Return the open entries that the last file had and this one lacks; ask where its columns went.
 
-        A file with less than half of them is another list; one with fewer columns has corrections only.
+        A file with none of them is another list; one with fewer columns has corrections only.
         """
         here = {matter.entry.pk for matter in matters if matter.entry}
-        if not self._last or 2 * len(self._last & here) < len(self._last):
+        if self._last.isdisjoint(here):
             return []
         table, last = self._reading.tables[0], self._reading.last
         self._reading.ask(ask_renamed_columns(table, self._definition, last, self._reading.answers))
@@ -107,6 +109,7 @@ class Continuation:
             code: matter.entry.values[code]
             for code, field in self._definition.typed_fields.items()
             if code in columns and code not in matter.row.cells and code in matter.entry.values and not field.required
+            if not says_nothing(str(matter.entry.values[code]))  # 无 comes back as an empty cell
         }
 
     def settle_emptied(self, emptied: Sequence[tuple[Matter, Mapping[str, Any]]]) -> bool:
@@ -150,7 +153,7 @@ class Continuation:
 def _compare_names(matter: Matter, entry: Entry) -> float:
     """Return how alike two names are; 1, 2 and 3 of the same series are not."""
     here, there = matter.identity, (entry.organization_id, normalize_key(entry.name))
-    digits = [[sign for sign in text if sign.isnumeric()] for text in (here[1], there[1])]
+    digits = [[unicodedata.numeric(sign) for sign in text if sign.isnumeric()] for text in (here[1], there[1])]
     if here[0] != there[0] or digits[0] != digits[1]:
         return 0
     return SequenceMatcher(None, here[1], there[1]).ratio()

@@ -51,7 +51,7 @@ class Interpreter:
         matters = list(self._read_keys())
         self.stored = StoredEntries(definition, matters)
         self._by_row = {(id(each.row.table), each.row.number): each for each in matters}
-        self.shares = Shares(reading, definition.typed_fields)
+        self.shares = Shares(reading, definition.typed_fields, self._find_earlier)
         self.units = Units(reading, self._list_columns(), self._find_earlier)
         self.matters = [each for each in matters if self._read_values(each)]
         self.days.ask()

@@ -72,7 +72,7 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
         _compare(plan, matter, steps.find_new(matter), months.find_new(matter), cleared.get(id(matter), ()))
     said = (note for table in reading.tables for note in describe_cells(table, by_column=plan.by_column))
     reading.notes = tuple(dict.fromkeys([*reading.notes, *said]))
-    reading.look = Look.of(reading.tables[0], rows.units.list_factors(reading.tables[0]))
+    reading.look = Look.of(reading.tables[0], rows.units.list_factors(reading.tables[0]), plan.by_column)
     return plan
 
 

@@ -1,6 +1,6 @@
-"""Ask what numbers up to 1 mean below a heading that counts in percent: 0.85 is 85% where the sheet calculates it."""
+"""Ask what small numbers mean below a heading that counts in percent: 0.85 is 85% where the sheet calculates it."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -8,11 +8,14 @@ from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.cells import Question
 from taizhang.domain.registers.field_definitions import FieldDefinition
+from taizhang.domain.registers.imports.amounts import Earlier
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
 from taizhang.domain.registers.units import holds_percent
 from taizhang.kernel.tables.sheets import Table
+from taizhang.kernel.tables.values import is_percentage, read_number
 
 SHARES, PERCENT = "share", "percent"
+LARGEST_SHARE = 2  # a plan may be more than fulfilled: 1.05
 SHOWN = 3
 
 
@@ -24,31 +27,50 @@ def share_key(key: str) -> str:
 class Shares:
     """The columns of percentages that hold shares of 1."""
 
-    def __init__(self, reading: EntryReading, fields: Mapping[str, FieldDefinition]) -> None:
-        self._found = set[tuple[int, str]]()
-        for table in reading.tables:
-            for key in table.head.columns.keys() & fields.keys():
-                if holds_percent(fields[key]):
-                    self._settle(reading, table, key)
+    def __init__(self, reading: EntryReading, fields: Mapping[str, FieldDefinition], earlier: Earlier) -> None:
+        self._reading, self._earlier = reading, earlier
+        self._found = {
+            (id(table), key)
+            for table in reading.tables
+            for key in table.head.columns
+            if key in fields and holds_percent(fields[key]) and self._holds_shares(table, key)
+        }
 
     def read(self, row: EntryRow, key: str, cell: Any) -> Any:
         """Return a share as a percentage."""
-        is_share = (id(row.table), key) in self._found and type(cell) in (int, float)
-        return Decimal(str(cell)) * 100 if is_share else cell
+        share = _read_bare(cell) if (id(row.table), key) in self._found else None
+        return cell if share is None else share * 100
 
-    def _settle(self, reading: EntryReading, table: Table, key: str) -> None:
-        """Find out what a column holds: only numbers up to 1, some of them fractions, may be shares."""
-        cells = [
-            row.cells[key] for row in reading.rows if row.table is table and type(row.cells.get(key)) in (int, float)
-        ]
-        if not any(0 < cell < 1 for cell in cells) or any(not 0 <= cell <= 1 for cell in cells):
-            return
-        if share_key(key) not in reading.answers:
-            text = gettext("The numbers below “%(title)s” are all up to 1. What does %(cell)s mean?")
-            cell = next(cell for cell in cells if 0 < cell < 1)
-            said = text % {"title": table.head.title(key), "cell": f"{cell:g}"}
-            options = ((SHARES, f"{cell * 100:g}%"), (PERCENT, f"{cell:g}%"))
-            example = "、".join(f"{each:g}" for each in cells[:SHOWN])
-            reading.ask([Question(share_key(key), said, len(cells), options, example=example)])
-        if reading.answers.get(share_key(key), SHARES) == SHARES:
-            self._found.add((id(table), key))
+    def _holds_shares(self, table: Table, key: str) -> bool:
+        """Return whether small numbers, some of them fractions, are shares: as earlier entries prove, else as said."""
+        rows = (row for row in self._reading.rows if row.table is table)
+        cells = [(row, number) for row in rows if (number := _read_bare(row.cells.get(key))) is not None]
+        numbers = [number for _row, number in cells]
+        fraction = next((number for number in numbers if 0 < number < 1), None)
+        if fraction is None or not 0 <= min(numbers) <= max(numbers) <= LARGEST_SHARE:
+            return False
+        if share_key(key) in self._reading.answers:
+            return self._reading.answers[share_key(key)] == SHARES
+        stored = [(number, Decimal(str(value))) for row, number in cells for value in self._earlier(row, key) if value]
+        if 2 * sum(number == value for number, value in stored) > len(stored):
+            return False
+        self._reading.ask([_ask(key, table.head.title(key), fraction, numbers)])
+        return True
+
+
+def _read_bare(cell: Any) -> Decimal | None:
+    """Return a number that does not say itself that it is a percentage; text files have theirs as texts."""
+    try:
+        return None if is_percentage(cell) else read_number(cell)
+    except ValueError:
+        return None
+
+
+def _ask(key: str, title: str, fraction: Decimal, numbers: Sequence[Decimal]) -> Question:
+    text = gettext("The numbers below “%(title)s” look like shares of 1. What does %(cell)s mean?")
+    shown = float(fraction)
+    options = ((SHARES, f"{shown * 100:g}%"), (PERCENT, f"{shown:g}%"))
+    example = "、".join(f"{float(number):g}" for number in numbers[:SHOWN])
+    return Question(
+        share_key(key), text % {"title": title, "cell": f"{shown:g}"}, len(numbers), options, example=example
+    )

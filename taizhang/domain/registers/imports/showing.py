@@ -84,7 +84,7 @@ class _TableView:
         shown += [self._show_gone(entry) for entry in gone[:SHOWN_ROWS]]
         return PreviewTable(
             table.sheet.name if len(self._plan.reading.tables) > 1 else "",
-            tuple(PreviewColumn(table.head.titles[column], self._describe(column)) for column in self._shown),
+            tuple(map(self._show_column, self._shown)),
             tuple(sorted(shown, key=lambda row: (row.state == GONE, row.number))),
             counts,
             tuple(self._check_sums()),
@@ -99,6 +99,15 @@ class _TableView:
             CHANGED: [(row.number, change) for row, change in self._plan.changed if row.table is here],
             UNCHANGED: [(row.number, None) for row, _entry in self._plan.unchanged if row.table is here],
         }
+
+    def _show_column(self, column: int) -> PreviewColumn:
+        key = self._keys.get(column, "")
+        field, unit = (
+            self._definition.fields.get(key),
+            self._plan.units.name(self._table, key) if self._plan.units else "",
+        )
+        unit = "%" if field and holds_percent(field) else unit
+        return PreviewColumn(self._table.head.titles[column], self._describe(column), unit)
 
     def _describe(self, column: int) -> str:
         """Return what a column became; nothing for one that is not read."""

@@ -150,3 +150,11 @@ def test_the_other_months_of_a_column_tell_october_from_january(cast, beside, re
     run = offer(workbook(["机井名称", "完工期限"], ["东井", 2018.1], ["西井", beside]), cast.street)
     assert [fault["row"] for fault in run.refused] == refused
     assert ("2018.10" in run.questions[0]["example"]) == (not refused)
+
+
+@pytest.mark.parametrize("cells", [("0.85", "1"), (0.85, 1.05)])
+def test_shares_are_asked_about_as_texts_and_beyond_one_too(cast, cells):
+    rows = [["机井名称", "完成率（%）"], *zip(("东井", "西井"), cells, strict=True)]
+    assert keys(offer(workbook(*rows), cast.street)) == ["share:rate"]
+    take_in(workbook(*rows), cast.street, **{"share:rate": "share"})
+    assert entries()["东井"] == {"rate": "85"}

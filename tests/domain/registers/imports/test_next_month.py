@@ -104,3 +104,13 @@ def test_without_days_it_is_asked_whether_a_finished_matter_is_meant(cast):
 def test_one_open_matter_stands_once_in_a_file(cast):
     run = offer(workbook(HEADS, *MAY, ["东井", "K9", 1, "在建"]), cast.street)
     assert [(each["row"], each["column"]) for each in run.refused] == [(6, "机井名称")]
+
+
+def test_a_renamed_column_and_missing_rows_are_asked_about_though_most_rows_are_new(cast):
+    run = offer(workbook([*HEADS[:3], "工程进展"], [*MAY[0][:3], "完工"], ["中井", "K5", 5, "在建"]), cast.street)
+    assert keys(run) == ["column:state", "gone"]
+
+
+def test_a_number_in_a_name_may_be_written_in_other_digits(cast):
+    run = offer(workbook(HEADS, MAY[0], ["西井（1期）", *MAY[1][1:]], *MAY[2:]), cast.street)
+    assert keys(run) == ["names"]
