@@ -15,7 +15,7 @@ def describe_cells(table: Table, *, by_column: bool) -> Iterator[str]:
     if hidden := [title for column in sorted(table.sheet.hidden_columns) if (title := titles.get(column))]:
         yield gettext("Hidden columns are not read: %(titles)s.") % {"titles": "、".join(hidden)}
     if ORGANIZATION in table.head.columns and not by_column:
-        text = gettext("“%(title)s” is not imported: it does not name the offices that keep this register.")
+        text = gettext("“%(title)s” is not imported, and does not decide whose entry a row is.")
         yield text % {"title": table.head.title(ORGANIZATION)}
     if table.sections:
         text = gettext("Read as headings of the rows below them: row %(rows)s.")
