@@ -6,6 +6,7 @@ rolls back its transaction as any other would. Commands, jobs and migrations hav
 
 import ctypes
 import os
+import sys
 import threading
 import time
 from collections.abc import Iterator
@@ -20,8 +21,14 @@ from django.dispatch import receiver
 from psycopg import sql
 
 LONG = 10  # times the usual limit, for requests that save, or write a file
-TICK = 0.5  # seconds between two rounds of the watcher
+TICK, SHORT_TICK = 0.5, 0.01  # seconds between two rounds of the watcher; while it waits for a safe place
 GRACE = 10  # seconds in which a thread may clean up before it is interrupted again
+# Modules that only calculate. Elsewhere an exception can fall between taking a lock and the `try` that releases it,
+# and stop every thread of the process; `taizhang.core` likewise sets and resets what outlasts a request.
+INTERRUPTIBLE: tuple[str, ...] = (
+    *("taizhang.kernel.", "taizhang.domain.", "taizhang.web.", "taizhang.modules."),
+    *("django.db.models.", "jinja2.runtime", "xlsxwriter.", "docx.", "reportlab."),
+)
 
 _lock = threading.Lock()
 _limits: dict[int, "_Limit"] = {}  # by thread
@@ -92,13 +99,30 @@ def _start_watcher(_process: int) -> None:
 
 
 def _watch() -> None:
+    waiting = False
     while True:
-        time.sleep(TICK)
+        time.sleep(SHORT_TICK if waiting else TICK)
         with _lock:
-            for thread, limit in _limits.items():
-                if limit.is_over:
-                    limit.interruptions += 1
-                    _interrupt(thread, TimeLimitExceeded)
+            overdue = {thread: limit for thread, limit in _limits.items() if limit.is_over}
+            for thread, limit in overdue.items():
+                limit.interruptions += _interrupt_safely(thread)
+        waiting = bool(overdue)
+
+
+def _interrupt_safely(thread: int) -> bool:
+    """Interrupt a thread if it rests at a safe place; return whether it did."""
+    if not _is_interruptible(thread):
+        return False
+    _interrupt(thread, TimeLimitExceeded)
+    if _is_interruptible(thread):
+        return True
+    _interrupt(thread, None)  # it has moved on meanwhile
+    return False
+
+
+def _is_interruptible(thread: int) -> bool:
+    frame = sys._current_frames().get(thread)
+    return frame is not None and frame.f_globals.get("__name__", "").startswith(INTERRUPTIBLE)
 
 
 def _interrupt(thread: int, exception: type[BaseException] | None) -> None:
