@@ -1,0 +1,29 @@
+"""Read the values of an .xlsx workbook's cells. Call it only through `read_isolated`."""
+
+from __future__ import annotations
+
+from typing import IO, Any
+
+from python_calamine import CalamineWorkbook, SheetVisibleEnum
+
+from taizhang.kernel.tables.cells import Merged, Sheet
+from taizhang.kernel.tables.limits import MOST_COLUMNS, MOST_ROWS, too_many_columns, too_many_rows
+
+
+def read_values(file: IO[bytes]) -> list[Sheet]:
+    """Read the sheets in their order."""
+    book = CalamineWorkbook.from_filelike(file)
+    return [_read_sheet(book, about) for about in book.sheets_metadata]
+
+
+def _read_sheet(book: CalamineWorkbook, about: Any) -> Sheet:
+    hidden = about.visible is not SheetVisibleEnum.Visible
+    if str(about.typ) != "SheetTypeEnum.WorkSheet":
+        return Sheet(about.name, [], hidden=True)
+    sheet = book.get_sheet_by_name(about.name)
+    if sheet.total_height > MOST_ROWS + 1:
+        raise too_many_rows()
+    if sheet.total_width > MOST_COLUMNS:
+        raise too_many_columns()
+    merged = tuple(Merged(*first, *last) for first, last in sheet.merged_cell_ranges or ())
+    return Sheet(about.name, sheet.to_python(skip_empty_area=False), hidden=hidden, merged=merged)
