@@ -24,6 +24,7 @@ from taizhang.domain.cases.queries import find_contact, find_named_organization,
 from taizhang.domain.cases.texts import LONGEST_NAME, LONGEST_SUBJECT, clean_text
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.secrets import reveal, seal
 from taizhang.kernel.errors import Refused, _
 
@@ -337,6 +338,7 @@ def reveal_value(*, case: Case, by: Actor) -> str:
             _("The correct value is cleared some time after the answer."),
             code="cases.no-value",
         )
+    require_daily_allowance([case.person.pk], by)
     details = {"what": case.item, "because": case.number}
     note(Note("people.reveal", case.person, by, case.office_id, details=details))
     return reveal(case.value)

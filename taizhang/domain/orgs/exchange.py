@@ -13,8 +13,8 @@ from django_stubs_ext import StrPromise
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs import secrets
 from taizhang.domain.orgs.actions.people import MOST_REVEALED
+from taizhang.domain.orgs.disclosure import require_daily_allowance, reveal_field
 from taizhang.domain.orgs.fields import ETHNICITIES, require_reason
 from taizhang.domain.orgs.imports.cells import Fault, ImportScope
 from taizhang.domain.orgs.imports.members import MemberChange, RosterPlan, plan_roster
@@ -204,6 +204,7 @@ def export_members(*, paths: Sequence[str], on: date, because: str, by: Actor) -
             count=len(rows),
             most=MOST_REVEALED,
         )
+    require_daily_allowance([row.person_id for row in rows], by)
     for row in rows:
         details = {"what": "exchange", "because": because}
         note(Note("people.reveal", row.person, by, row.organization_id, details=details))
@@ -214,9 +215,9 @@ def _member(row: Any) -> tuple[Any, ...]:
     """Return one line in the order of EXPORT_COLUMNS."""
     person = row.person
     values = {
-        "id_number": secrets.reveal(person.id_number),
-        "phone": secrets.reveal(person.phone),
-        "address": secrets.reveal(person.address),
+        "id_number": reveal_field(person, "id_number"),
+        "phone": reveal_field(person, "phone"),
+        "address": reveal_field(person, "address"),
         "sex": Sex(person.sex).label,
         "ethnicity": ETHNICITIES.get(person.ethnicity, ""),
         "standing": Standing(row.standing).label,

@@ -13,7 +13,7 @@ from django.db import IntegrityError, models
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
-from taizhang.domain.orgs import secrets
+from taizhang.domain.orgs.disclosure import require_daily_allowance, reveal_field
 from taizhang.domain.orgs.fields import (
     field_label,
     require_of_age,
@@ -338,6 +338,7 @@ def reveal_protected_field(*, person: Person, what: ProtectedField, because: str
         raise Refused(
             _("There is no protected information called “{what}”."), code="orgs.no-secret", what=field_label(what)
         )
+    require_daily_allowance([person.pk], by)
     details = {"what": what, "because": because}
     note(
         Note(
@@ -348,7 +349,7 @@ def reveal_protected_field(*, person: Person, what: ProtectedField, because: str
             details=details,
         )
     )
-    return secrets.reveal(getattr(person, what))
+    return reveal_field(person, what)
 
 
 def _set_protected(person: Person, changes: Mapping[str, Any], by: Actor, allow_fictional: bool) -> list[str]:
@@ -406,7 +407,8 @@ def reveal_id_numbers(*, people: Sequence[UUID], because: str, by: Actor) -> Map
         )
     where = dict(Membership.objects.on(by.on).filter(person__in=people).values_list("person_id", "organization_id"))
     found = list(Person.objects.filter(pk__in=people))
+    require_daily_allowance([person.pk for person in found], by)
     details = {"what": "id_number", "because": because}
     for person in found:
         note(Note("people.reveal", person, by, where.get(person.pk), details=details))
-    return {person.pk: secrets.reveal(person.id_number) for person in found}
+    return {person.pk: reveal_field(person, "id_number") for person in found}

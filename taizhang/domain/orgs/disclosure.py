@@ -1,0 +1,54 @@
+"""Open a person's protected values for a user: of a limited number of people a day, and only the person's own."""
+
+from collections.abc import Collection
+from datetime import datetime, time, timedelta
+from hmac import compare_digest
+from uuid import UUID
+
+from django.conf import settings
+from django.utils import timezone
+
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import lock_series
+from taizhang.core.models import AuditEntry
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.secrets import blind_index, reveal
+from taizhang.kernel.errors import Refused, _
+
+INDEXES = {"id_number": "id_index", "phone": "phone_index"}
+
+
+def require_daily_allowance(people: Collection[UUID], by: Actor) -> None:
+    """Refuse to open the values of more people than one user may in a day; call it in the action that notes the look.
+
+    Looking at the same person again does not count. Commands have no limit: who runs them holds the keys.
+    """
+    if by.person_id is None:
+        return
+    lock_series(f"reveal {by.person_id}")
+    midnight = timezone.make_aware(datetime.combine(by.on, time()))
+    looks = AuditEntry.objects.filter(
+        actor_id=by.person_id, verb="people.reveal", at__gte=midnight, at__lt=midnight + timedelta(days=1)
+    )
+    seen = set(looks.order_by().values_list("subject_id", flat=True).distinct())
+    if (new := set(people) - seen) and len(seen) + len(new) > settings.REVEALS_A_DAY:
+        raise Refused(
+            _("You can view the protected information of up to {most} people a day. Today you have viewed {count}."),
+            _("Choose fewer people, or continue tomorrow."),
+            code="orgs.reveal-daily",
+            most=settings.REVEALS_A_DAY,
+            count=len(seen),
+        )
+
+
+def reveal_field(person: Person, name: str) -> str:
+    """Decrypt a field; refuse a ciphertext that does not fit the index beside it, as one copied from another row."""
+    value = reveal(getattr(person, name))
+    if value and name in INDEXES and not compare_digest(blind_index(value), getattr(person, INDEXES[name]) or ""):
+        raise Refused(
+            _("The protected information of {name} was changed outside the app."),
+            _("Tell the security administrator, then enter the value again."),
+            code="orgs.secret-moved",
+            name=person.name,
+        )
+    return value
