@@ -23,6 +23,7 @@ from taizhang.config.messages import format_message
 from taizhang.config.postgres_server import ensure_running, keep_running
 from taizhang.config.processes import exclusive_lock, run_alongside, run_taizhang
 from taizhang.config.schema import expected_state, recorded_state
+from taizhang.config.setup_code import describe_setup
 from taizhang.kernel.errors import _
 
 LOOPBACK = {"127.0.0.1", "::1", "localhost"}
@@ -70,6 +71,8 @@ def serve(host: str, port: int, *, empty: bool, allow_http: bool = False) -> int
         return 1
     if warning := find_transport_warning(host):
         _tell(warning)
+    if setup := describe_setup(folder):
+        print(setup, flush=True)
     _gunicorn(host, port, folder)
     return 0
 

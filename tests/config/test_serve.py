@@ -16,6 +16,7 @@ import psutil
 import pytest
 
 from taizhang.config.postgres_server import PostgresServer
+from taizhang.config.setup_code import derive_setup_code
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("served")]  # one process starts them, once
 BY_TLS = {"X-Forwarded-Proto": "https"}
@@ -66,9 +67,7 @@ def served(home: Path) -> Iterator[list[Served]]:
     both = []
     for port in free_ports(2):
         command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--port", str(port)]
-        process = subprocess.Popen(
-            command, env=environment, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE, text=True
-        )
+        process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
         both.append(Served(process, port))
     try:
         for one in both:
@@ -91,6 +90,10 @@ def free_ports(count: int) -> list[int]:
 
 def test_two_first_starts_at_once_both_serve(served: list[Served]) -> None:
     assert [one.status() for one in served] == [200, 200]
+
+
+def test_a_first_start_prints_the_code_for_setting_up(home: Path, served: list[Served]) -> None:
+    assert derive_setup_code(home) in served[0].process.stdout.readline()
 
 
 def test_no_socket_is_open_by_which_the_server_of_another_district_could_be_ended(served: list[Served]) -> None:

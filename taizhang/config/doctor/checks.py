@@ -11,6 +11,7 @@ from taizhang.config import catalogues, database, demo
 from taizhang.config.database import shares_connections
 from taizhang.config.doctor import database as server
 from taizhang.config.doctor import district, machine
+from taizhang.config.doctor.access import check_access
 from taizhang.config.doctor.district import check_exposure, remind_of_backups
 from taizhang.config.doctor.machine import (
     check_catalogues,
@@ -119,4 +120,5 @@ def _check_with_django(connection: server.Connection) -> Iterator[Remark]:
     yield from district.check_connectors(now)
     hosts = [host for host in settings.ALLOWED_HOSTS if host not in settings.LOOPBACK]
     yield from check_exposure(debug=settings.DEBUG, demo=settings.DEMO, hosts=hosts, https=settings.HTTPS)
+    yield from check_access(on)
     yield remind_of_backups()

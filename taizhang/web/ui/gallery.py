@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from django import forms
+from django.conf import settings
 from django.http import Http404, HttpResponse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
@@ -237,7 +238,7 @@ SPRITE = Path(__file__).parents[1] / "static" / "vendor" / "icons.svg"
 @page(signed_in=True)
 def gallery(request: PageRequest, part: str = "work") -> HttpResponse:
     """Show one part of the gallery; its people, organisations and numbers are samples, none is real."""
-    if part not in PARTS:
+    if not settings.GALLERY or part not in PARTS:
         raise Http404
     return render_page(request, "gallery.html", context(part))
 
