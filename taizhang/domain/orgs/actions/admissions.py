@@ -8,6 +8,7 @@ from taizhang.domain.orgs.actions.people import check_accepts_members, check_per
 from taizhang.domain.orgs.fields import ONE_DAY, require_of_age, require_past, require_reason
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Standing
+from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel.errors import Refused, _
 
 
@@ -37,7 +38,7 @@ def admit_person(*, person: Person, organization: Organization, on: date, by: Ac
 def undo_membership_change(*, person: Person, on: date, because: str, by: Actor) -> None:
     """Undo the last change of a membership, that of a day: joining, confirmation, transfer or departure.
 
-    Posts and roles that ended with it stay ended.
+    Posts that ended with it stay ended, and so do roles, unless they needed no post and no night has passed.
     """
     because = require_reason(because)
     person = Person.objects.select_for_update().get(pk=person.pk)
@@ -52,6 +53,7 @@ def undo_membership_change(*, person: Person, on: date, because: str, by: Actor)
         Membership.objects.filter(pk=ended.pk).update(ends_on=None)
     home = (ended or rows[-1]).organization_id
     note(Note("people.undo-change", person, by, home, details={"on": on, "because": because}))
+    tenures_ended.send(sender=Membership, people=[person.pk], by=by)
 
 
 def _require_last(person: Person, on: date, changed: Membership | None, last: Membership | None) -> None:

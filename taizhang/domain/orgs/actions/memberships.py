@@ -14,6 +14,7 @@ from taizhang.domain.orgs.actions.people import check_accepts_members
 from taizhang.domain.orgs.fields import ONE_DAY, require_foreseeable, require_near, require_past, require_reason
 from taizhang.domain.orgs.models import Exemption, Group, Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Ground, Standing
+from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel.errors import Refused, _
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.names import normal_name
@@ -40,6 +41,7 @@ def transfer_member(*, person: Person, to: Organization, on: date, because: str,
     end_dated_rows(Post.objects.filter(person=person, organization_id=current.organization_id), on)
     Group.objects.filter(leader=person, organization_id=current.organization_id).update(leader=None)
     _note("people.transfer", person, by, to.pk, on=on, because=because, left=str(current.organization_id))
+    tenures_ended.send(sender=Membership, people=[person.pk], by=by)
     return moved
 
 
@@ -85,6 +87,7 @@ def end_membership(*, person: Person, on: date, because: str, by: Actor) -> Memb
     end_dated_rows(Post.objects.filter(person=person), on)
     Group.objects.filter(leader=person).update(leader=None)
     _note("people.leave", person, by, current.organization_id, on=on, because=because)
+    tenures_ended.send(sender=Membership, people=[person.pk], by=by)
     return current
 
 
