@@ -73,7 +73,7 @@ def list_logs(request: PageRequest, state: EntryState, forms: Mapping[str, Any])
 
 def _list_waiting(request: PageRequest, state: EntryState, rights: Rights) -> list[WaitingRow]:
     logs, person_id = state.definition.logs, request.account.person_id
-    if request.on != request.today or not any(log.review for log in logs.values()):
+    if request.on != request.today or not logs:
         return []
     rows = list(state.entry.log_rows.waiting().filter(log__in=logs).select_related("replaces"))
     names = {

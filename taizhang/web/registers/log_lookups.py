@@ -19,7 +19,7 @@ def get_log_row(request: PageRequest, key: UUID, permission: Permission = WRITE)
     """Find a row of an entry that a person may change; else 404."""
     row: LogRow | None = LogRow.objects.filter(pk=key).first()
     if row is None:
-        raise Refused(_("This row does not exist."), _("Open the entry again."), code="registers.row")
+        raise Refused(_("This row does not exist."), _("Open the entry again."), code="registers.row.unknown")
     row.entry = get_entry(request, row.entry_id, permission)
     return row
 

@@ -7,9 +7,11 @@ import pytest
 from taizhang.domain.access.roles import Role
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.models import Certificate, LogRow
+from tests.domain.registers.offices import Offices, acting
 from tests.domain.registers.test_log_rows import TEXT
 from tests.domain.registers.test_presence import activity
 from tests.factories.access import account, grant
+from tests.factories.orgs import DAY
 from tests.factories.registers import entry, register
 from tests.web.api.programs import new, program_of
 from tests.web.district import actor, browser_of
@@ -128,3 +130,12 @@ def test_a_certificate_of_hours_that_were_taken_out_says_that_it_is_no_longer_va
     assert "已失效" not in said(client.get(address))
     browser_of(town.street_officer).post(at("row_removal", service.pk), {"because": "没有举行"})
     assert "已失效" in said(client.get(address))
+
+
+def test_the_page_of_a_centre_with_a_payment_that_waits_stays_within_its_queries(town, django_assert_max_num_queries):
+    offices = Offices.of(town)
+    centre, reader = offices.grade_centre(), browser_of(offices.district_colleague)
+    add_log_rows(entry=centre, log="payments", rows=[LogInput(DAY, {"amount": 100})], by=acting(offices.district))
+    reader.get(at("entry", centre.pk))
+    with django_assert_max_num_queries(15):
+        assert "新增待确认" in said(reader.get(at("entry", centre.pk)))
