@@ -138,7 +138,8 @@ class _Builder:
             kept |= log.typed_fields.keys() - given.keys() if change.amends else set()
         fields = {code: field for code, field in log.typed_fields.items() if code not in kept}
         sent = {code: value for code, value in given.items() if code not in kept}
-        values = read_values(fields, sent, Place(change.entry.organization, self._by.on, self._names))
+        place = Place(change.entry.organization, self._by.on, self._names, [earlier.values] if earlier else [])
+        values = read_values(fields, sent, place)
         if earlier is not None:
             values |= {code: value for code, value in earlier.values.items() if code in kept}
         require_row_checks(log, values)

@@ -11,8 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.registers.actions.entries import LONGEST_REASON
 from taizhang.domain.registers.definitions import LogDefinition
-from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
-from taizhang.domain.registers.references import REFERENCES
+from taizhang.domain.registers.field_definitions import PROTECTED, REFERENCES, FieldDefinition, FieldType
 from taizhang.domain.registers.rights import Rights, not_yours
 from taizhang.kernel.periods import Period
 from taizhang.web.registers.forms import ValuesForm
@@ -87,7 +86,7 @@ def write_row(
     log: LogDefinition, values: Mapping[str, Any], lang: str, names: Mapping[str, str], *, cells: bool = False
 ) -> dict[str, Any]:
     """Return the stored values of a row as its form shows them; in `cells`, several options are one line."""
-    spelled = REFERENCES | {FieldType.CHOICES} if cells else REFERENCES
+    spelled = REFERENCES | PROTECTED | ({FieldType.CHOICES} if cells else set())
     initial = {}
     for code, field in log.typed_fields.items():
         if isinstance(value := values.get(code), bool):

@@ -12,6 +12,7 @@ from taizhang.web.registers.views import (
     logs,
     periods,
     registers,
+    revealing,
     steps,
     workbook_download,
     workbook_upload,
@@ -34,6 +35,7 @@ urlpatterns = [
     path("registers/entries/<uuid:key>/change/", entries.entry_change, name="changing"),
     path("registers/entries/<uuid:key>/removal/", entries.entry_removal, name="removal"),
     path("registers/entries/<uuid:key>/restoration/", entries.entry_restoring, name="restoring"),
+    path("registers/entries/<uuid:key>/reveal/", revealing.revelation, name="reveal"),
     path("registers/entries/<uuid:key>/steps/", steps.new_step, name="steps"),
     path("registers/entries/<uuid:key>/logs/<slug:log>/", logs.new_log_rows, name="logs"),
     path("registers/steps/<uuid:key>/files/<uuid:file_key>/", steps.step_file, name="file"),
@@ -52,6 +54,7 @@ urlpatterns = [
     path("registers/<slug:code>/logs/<slug:log>/filling/", periods.period_filling, name="period_filling"),
     path("registers/<slug:code>/import/", workbook_upload.upload, name="upload"),
     path("registers/<slug:code>/workbook/", workbook_download.workbook, name="workbook"),
+    path("registers/<slug:code>/disclosure/", revealing.disclosure, name="disclosure"),
     path("registers/<slug:code>/withdrawal/", registers.withdrawal, name="withdrawal"),
     path("registers/<slug:code>/definition/", definitions.definition_file, name="definition"),
 ]

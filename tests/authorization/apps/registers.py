@@ -187,3 +187,5 @@ rows("registers.write", "api:register_waiting_rows")
 rows("registers.write", "api:register_row_confirmation", keys=row, body=lambda _at: {"id": str(uuid7())}, json=True)
 rows("registers.write", "api:register_row_correction", "api:register_row_removal", "api:register_row_return",
      "api:register_row_withdrawal", keys=row, body=explained, json=True)  # fmt: skip
+rows("people.reveal", "registers:reveal", keys=entry)
+rows("people.reveal", "registers:disclosure", keys=register, over="whole")

@@ -66,7 +66,7 @@ def _counted_twice(found: Participation) -> Refused:
         _("Correct the times, or take the name out of one of the activities."),
         code="registers.presence",
         person=found.person.name,
-        entry=found.row.entry.name,
+        entry=str(found.row.entry),
         day=found.row.on,
         begin=f"{lower:%H:%M}",
         end=f"{upper:%H:%M}",

@@ -12,6 +12,7 @@ from pydantic import Field
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
 from taizhang.domain.registers.actions.logs import LogInput, correct_log_row, remove_log_row
 from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.protected import mask_values
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.endpoints.registers import Values
 from taizhang.web.api.idempotency import run_once
@@ -134,7 +135,7 @@ def _build_line(row: LogRow) -> LogRowLine:
         entry=api_address(f"registers/entries/{row.entry_id}"),
         log=row.log,
         on=row.on,
-        values=row.values,
+        values=mask_values(row.values),
         state="ended" if row.removed_at else "counts" if row.confirmed else "waiting",
         replaces=row.replaces_id,
         removes=row.removes,
