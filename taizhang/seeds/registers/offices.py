@@ -40,6 +40,7 @@ TARGETS = (
     "党建品牌培育",
     "党建信息系统运用",
 )
+TARGET_DAYS = (date(2018, 9, 28), date(2018, 10, 31), date(2018, 11, 30), date(2018, 12, 20))
 INDUSTRY = (
     "智能终端产业园",
     "现代物流枢纽",
@@ -119,7 +120,8 @@ def _targets(random: Random) -> Histories:
         percents = [min(100, month * random.randint(14, 22)) for month in range(1, 6)]
         progress = [LogInput(date(2018, month, 1), {"percent": each}) for month, each in enumerate(percents, 1)]
         steps = steps_on(("agreed", "under_way"), [YEAR, date(2018, 1, 15 + place % 10)])
-        yield EntryHistory(entry_of(district, name=name, owner=next(leads)), steps, {"progress": progress})
+        target = entry_of(district, name=name, owner=next(leads), due_on=TARGET_DAYS[place % len(TARGET_DAYS)])
+        yield EntryHistory(target, steps, {"progress": progress})
 
 
 def _sites(random: Random) -> Histories:
