@@ -18,7 +18,9 @@ CHANGE = re.compile(r"<li>([^<]*)：<del>([^<]*)</del>.*?<ins>([^<]*)</ins>")
 
 
 def test_an_entry_that_was_added_with_others_is_called_by_its_own_name(town):
-    given = [EntryInput(town.street, {"name": name, "tier": "district", "investment": 5}) for name in ("甲园", "乙园")]
+    given = [
+        EntryInput(town.street, {"name": name, "tier": "district", "investment": 500}) for name in ("甲园", "乙园")
+    ]
     second = add_entries(register=register(), entries=given, by=SEED)[1]
     step_taken(second)
     log_row(second)
