@@ -75,7 +75,8 @@ def test_a_certificate_says_what_was_recorded_and_its_code_finds_it():
 
 
 def test_a_night_ends_on_the_next_day_and_overlaps_with_both_days():
-    here, volunteer, eve = station(), person(branch()), DAY - timedelta(days=1)
+    volunteer, eve = person(branch()), DAY - timedelta(days=1)
+    here = station(volunteer)
     assert activity(here, [volunteer], "22:00", "02:00", eve).values["hours"] == "40"
     with pytest.raises(Refused, match="The same time counts once"):
         activity(here, [volunteer], "01:00", "03:00")
@@ -88,7 +89,8 @@ def test_a_night_ends_on_the_next_day_and_overlaps_with_both_days():
 
 
 def test_hours_follow_a_correction_which_does_not_collide_with_its_own_row():
-    here, volunteer = station(), person(branch())
+    volunteer = person(branch())
+    here = station(volunteer)
     given = LogInput(DAY, {"ends": "10:00", "volunteers": 5})
     correct_log_row(row=activity(here, [volunteer]), given=given, because="多填了", by=SEED)
     assert count_hours(volunteer.pk, DAY)["volunteer-stations"].hours == 1

@@ -91,6 +91,7 @@ def publish_register(*, definition: RegisterDefinition, follow: bool = True, by:
     _refuse_other_list(definition)
     _refuse_older(definition)
     _refuse_figures(definition, by.on)
+    _refuse_unknown_links(definition)
     refuse_repeated(definition, by.on)
     count = Entry.objects.of(definition.code).standing().count()
     if follow:
@@ -153,6 +154,20 @@ def _refuse_other_list(definition: RegisterDefinition) -> None:
             name=definition.code,
             free=find_free_code(definition.code),
         )
+
+
+def _refuse_unknown_links(definition: RegisterDefinition) -> None:
+    """Refuse a link to a register that there is not: nothing could be entered."""
+    parts = (definition.fields, *(log.fields for log in definition.logs.values()))
+    for field in (field for fields in parts for field in fields.values() if field.register):
+        if field.register != definition.code and not Register.objects.filter(code=field.register).exists():
+            raise Refused(
+                _("“{field}” links to the register “{name}”, which does not exist."),
+                _("Correct its code, or publish that register first."),
+                code="registers.link-target",
+                field=field.label,
+                name=field.register,
+            )
 
 
 def _refuse_older(definition: RegisterDefinition) -> None:

@@ -1,0 +1,117 @@
+"""Whom and what the values of an entry may name, and what stays when that changes."""
+
+import pytest
+
+from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.registers.actions.entries import change_entry, remove_entry
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.definition_file import RegisterFileRefused
+from taizhang.domain.registers.references import find_names
+from tests.domain.refusals import refused
+from tests.domain.registers.imports.offering import offer, workbook
+from tests.factories.definitions import define
+from tests.factories.orgs import DAY, SEED, branch, id_number, person, street
+from tests.factories.registers import entry
+
+pytestmark = pytest.mark.django_db
+PEOPLE = "people: {type: people, label: {zh: 联系人}}"
+AREA = "area: {type: whole, most: 10, label: {zh: 面积}}"
+LINK = "site: {type: entry, register: sites, label: {zh: 所在阵地}}"
+VISITS = "logs: {visits: {label: {zh: 走访}, fields: {who: {type: person, label: {zh: 走访人}}}}}"
+
+
+@pytest.fixture(autouse=True)
+def files(settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+
+
+def publish(*fields, **more):
+    return publish_register(definition=define(*fields, **more), by=SEED)
+
+
+def test_the_row_of_a_log_names_no_stranger_by_identifier():
+    made, stranger = entry(publish(rest=VISITS), branch(), name="甲"), person()
+    with refused("registers.person"):
+        add_log_rows(entry=made, log="visits", rows=[LogInput(DAY, {"who": str(stranger.pk)})], by=SEED)
+
+
+def test_two_members_of_one_name_are_offered_and_each_can_be_chosen():
+    trial, here = publish(PEOPLE), branch()
+    twins = [str(person(here, name="王伟", id_number=id_number(serial)).pk) for serial in (401, 402)]
+    with pytest.raises(Exception, match="can mean several") as raised:
+        entry(trial, here, name="甲", people="王伟")
+    made = entry(trial, here, name="甲", people="、".join(raised.value.faults["people"].choices))
+    assert sorted(made.values["people"]) == sorted(twins)
+
+
+def test_who_has_left_stays_where_named_but_is_named_nowhere_else():
+    trial, here = publish(PEOPLE), branch()
+    gone, other = person(here, name="张敏"), person(here, name="李静")
+    made, second = entry(trial, here, name="甲", people="张敏"), entry(trial, here, name="乙")
+    transfer_member(person=gone, to=branch(), on=DAY, because="转出", by=SEED)
+    for sent in ("张敏、李静", [str(gone.pk), str(other.pk)]):
+        changed = change_entry(entry=made, values={"people": sent}, by=SEED)
+        assert changed.values["people"] == [str(gone.pk), str(other.pk)]
+    with refused("registers.person"):
+        change_entry(entry=second, values={"people": [str(gone.pk)]}, by=SEED)
+    run = offer(workbook(["名称", "联系人"], ["甲", "张敏、李静"], ["乙", "张敏"], ["丙", "张敏"]), here, "trial")
+    assert [(fault["row"], "“张敏”" in fault["message"]) for fault in run.refused] == [(3, True), (4, True)]
+
+
+def test_a_value_from_before_a_limit_may_stay_but_no_new_one_is_beyond_it():
+    here = street()
+    made = entry(publish(AREA.replace("10", "99")), here, name="甲", area=50)
+    publish(AREA, version=2)
+    assert change_entry(entry=made, values={"area": "50"}, by=SEED).values["area"] == 50
+    with refused("registers.limits"):
+        change_entry(entry=made, values={"area": 51}, by=SEED)
+    run = offer(workbook(["名称", "面积"], ["甲", 50], ["乙", 50], ["丙", 10]), here, "trial")
+    assert [(fault["row"], fault["column"]) for fault in run.refused] == [(3, "面积")]
+
+
+def test_a_link_leads_to_an_entry_of_the_organisation_or_below_by_name_or_number():
+    sites, trial, here = publish(code="sites"), publish(LINK), street()
+    below, foreign = entry(sites, branch(here), name="梅园"), entry(sites, street(), name="兰园")
+    for number, text in enumerate(("梅园", below.number, f"{below.number} 梅园", str(below.pk))):
+        made = entry(trial, here, name=f"第{number}件", site=text)
+        assert made.values["site"] == str(below.pk)
+    for text in ("兰园", foreign.number, str(foreign.pk), str(made.pk), f"{below.number} 兰园"):
+        with refused("registers.link"):
+            entry(trial, here, name="其他", site=text)
+    remove_entry(entry=below, because="撤并", by=SEED)
+    assert change_entry(entry=made, values={"site": f"{below.number} 梅园"}, by=SEED).values == made.values
+    with refused("registers.link"):
+        entry(trial, here, name="其他", site=below.number)
+
+
+def test_an_entry_with_personal_details_is_linked_by_its_number_alone():
+    sites, trial, here = publish(code="sites", rest="sensitive: true"), publish(LINK), street()
+    target = entry(sites, here, name="马测一")
+    with refused("registers.link"):
+        entry(trial, here, name="甲", site="马测一")
+    made = entry(trial, here, name="甲", site=target.number)
+    assert find_names(trial.definition.fields.values(), [made.values], DAY) == {str(target.pk): target.number}
+
+
+def test_a_link_needs_its_register_which_may_be_its_own():
+    with refused("registers.link-target"):
+        publish(LINK)
+    assert publish(LINK, code="sites").definition.fields["site"].register == "sites"
+
+
+def test_a_link_does_not_follow_its_field_to_another_register():
+    here = street()
+    for code in ("sites", "yards"):
+        entry(publish(code=code), here, name="梅园")
+    entry(publish(LINK), here, name="甲", site="梅园")
+    with refused("registers.misfits"):
+        publish(LINK.replace("sites", "yards"), version=2)
+
+
+@pytest.mark.parametrize(
+    "keys", ["type: entry", "type: text, register: sites", "type: phone, formula: name", "type: identity"]
+)
+def test_a_field_that_cannot_work_is_named(keys):
+    with pytest.raises(RegisterFileRefused, match=r"fields\.one|sensitive"):
+        define(f"one: {{{keys}, label: {{zh: 一}}}}")
