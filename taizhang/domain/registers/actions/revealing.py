@@ -6,6 +6,7 @@ from typing import Any
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.actions.people import MOST_REVEALED
+from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.registers.field_definitions import FieldDefinition, FieldType
 from taizhang.domain.registers.models import Entry
@@ -23,6 +24,7 @@ def reveal_numbers(*, numbers: Mapping[Entry, Sequence[Stored]], because: str, b
     """Return whole numbers by their stored form; the trail of each entry records who read which, and why."""
     because = require_reason(because)
     _require_few(numbers)
+    require_daily_allowance([entry.pk for entry in numbers], by)
     whole: dict[str, str] = {}
     for entry, stored in numbers.items():
         sealed = [(field, value) for field, value in stored if field.type in ITEMS and is_encrypted(value)]

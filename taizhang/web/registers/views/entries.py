@@ -36,6 +36,7 @@ from taizhang.web.registers.lookups import (
     note_look,
     require_keepers,
 )
+from taizhang.web.registers.revealing import may_reveal
 from taizhang.web.registers.showing import (
     build_initial,
     explain_missing,
@@ -77,6 +78,7 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
             for field, value in list_values(state)
         ],
         "shown": show,
+        "may_reveal": may_reveal(request, state),
         "may_write": may_write,
         "may_review": state.waiting is not None and _may_review(request, entry),
         "steps": StepCard(request, state, may_write=may_write, refused=forms.get("step")),
