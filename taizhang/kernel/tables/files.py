@@ -36,7 +36,8 @@ def read_sheets(path: Path) -> list[Sheet]:
     if head.startswith(b"PK\x03\x04"):
         sheets = workbooks.read_workbook(path)
     elif head == OLD_WORKBOOK:
-        sheets = old_workbooks.read_workbook(path)
+        with path.open("rb") as file:
+            sheets = workbooks.read_guarded(old_workbooks.read_workbook, file)
     else:
         sheets = [Sheet("", _text_rows(path))]
     if all(is_blank(row) for sheet in sheets for row in sheet.rows):

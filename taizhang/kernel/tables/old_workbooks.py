@@ -1,25 +1,25 @@
-"""Read workbooks of Excel 97–2003, and those that WPS saves as .et."""
+"""Read workbooks of Excel 97–2003, and those that WPS saves as .et. Call it only through `read_isolated`."""
 
 from __future__ import annotations
 
 import io
 import struct
-from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 from taizhang.kernel.tables.cells import CellError, Merged, Sheet, is_blank
 from taizhang.kernel.tables.formats import read_format
 from taizhang.kernel.tables.limits import MOST_ROWS, damaged, locked, too_many_rows
 
 
-def read_workbook(path: Path) -> list[Sheet]:
+def read_workbook(file: IO[bytes]) -> list[Sheet]:
     """Read the sheets of an old workbook; `xlrd` also finds hidden rows and formats."""
     import xlrd  # read when the first old workbook comes, not at every start
 
-    if "EncryptedPackage".encode("utf-16-le") in path.read_bytes():  # an .xlsx with a password is packed into this form
+    content = file.read()
+    if "EncryptedPackage".encode("utf-16-le") in content:  # an .xlsx with a password is packed into this form
         raise locked()
     try:
-        book = xlrd.open_workbook(path, formatting_info=True, ragged_rows=True, logfile=io.StringIO())
+        book = xlrd.open_workbook(file_contents=content, formatting_info=True, ragged_rows=True, logfile=io.StringIO())
         return [_read_sheet(book, sheet) for sheet in book.sheets()]
     except (xlrd.XLRDError, xlrd.compdoc.CompDocError, struct.error) as broken:
         raise (locked() if "encrypted" in str(broken) else damaged()) from broken

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from typing import Any
-
-from python_calamine import CalamineError, CalamineWorkbook, SheetVisibleEnum
+from typing import IO
 
 from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive
-from taizhang.kernel.tables.cells import CellError, Merged, Sheet
+from taizhang.kernel.isolation import ReaderExhausted, ReaderFailed, read_isolated
+from taizhang.kernel.tables.cell_values import read_values
+from taizhang.kernel.tables.cells import CellError, Sheet
 from taizhang.kernel.tables.limits import (
     MOST_CELLS,
     MOST_COLUMNS,
@@ -44,36 +44,22 @@ def read_workbook(path: Path) -> list[Sheet]:
     with open_workbook(path) as archive:
         marks = read_marks(archive)
         with archive.repack() as file:
-            try:
-                return list(_read_sheets(CalamineWorkbook.from_filelike(file), marks))
-            except (CalamineError, OSError, ValueError, IndexError) as broken:
-                raise damaged() from broken
+            sheets = read_guarded(read_values, file)
+    for sheet, mark in zip(sheets, marks, strict=False):
+        _apply_marks(mark, sheet)
+        if sum(len(each.rows) * len(each.rows[0]) for each in sheets if each.rows) > MOST_CELLS:
+            raise too_large_unpacked()  # one value in a far corner makes five million
+    return sheets
 
 
-def _read_sheets(book: CalamineWorkbook, marks: list[SheetMarks]) -> Iterator[Sheet]:
-    """Yield the sheets while their cells are few enough: one value in a far corner makes five million."""
-    cells = 0
-    for number, about in enumerate(book.sheets_metadata):
-        sheet = _read_sheet(book, about)
-        if number < len(marks):
-            _apply_marks(marks[number], sheet)
-        cells += sum(map(len, sheet.rows))
-        if cells > MOST_CELLS:
-            raise too_large_unpacked()
-        yield sheet
-
-
-def _read_sheet(book: CalamineWorkbook, about: Any) -> Sheet:
-    hidden = about.visible is not SheetVisibleEnum.Visible
-    if str(about.typ) != "SheetTypeEnum.WorkSheet":
-        return Sheet(about.name, [], hidden=True)
-    sheet = book.get_sheet_by_name(about.name)
-    if sheet.total_height > MOST_ROWS + 1:
-        raise too_many_rows()
-    if sheet.total_width > MOST_COLUMNS:
-        raise too_many_columns()
-    merged = tuple(Merged(*first, *last) for first, last in sheet.merged_cell_ranges or ())
-    return Sheet(about.name, sheet.to_python(skip_empty_area=False), hidden=hidden, merged=merged)
+def read_guarded(reader: Callable[[IO[bytes]], list[Sheet]], file: IO[bytes]) -> list[Sheet]:
+    """Let a library read the sheets in a process of its own; refuse a workbook that it fails at."""
+    try:
+        return read_isolated(reader, file)
+    except ReaderExhausted as error:
+        raise too_large_unpacked() from error
+    except ReaderFailed as error:
+        raise damaged() from error
 
 
 def _apply_marks(marks: SheetMarks, sheet: Sheet) -> None:
@@ -88,6 +74,8 @@ def _apply_marks(marks: SheetMarks, sheet: Sheet) -> None:
             sheet.rows[row][column] = ""
             sheet.pictures += 1
     for (row, column), code in sorted(marks.errors.items()):
+        if row > MOST_ROWS or column >= MOST_COLUMNS:
+            raise too_many_rows() if row > MOST_ROWS else too_many_columns()
         sheet.rows += [[] for _more in range(row + 1 - len(sheet.rows))]  # the reader leaves out an edge without values
         sheet.rows[row] += [""] * (column + 1 - len(sheet.rows[row]))
         sheet.rows[row][column] = CellError(code)
