@@ -30,7 +30,7 @@ PART = re.compile(r"其中[:,]")  # of the row above
 TITLE = re.compile(r".{2,}(?:表|台账|台帐|名册|名单|清单)(?:[(（].*[)）])?")
 CONTINUED = re.compile(r"\(续.?\)$|^续")
 LONGEST_LABEL = 8  # characters before the colon of a signature
-NUMBERS = re.compile(r"[¥￥]?[\d.,]+[%％元万亿]{0,3}")
+NUMBERS = re.compile(r"[¥￥]?[\d.,]+[%％十百千万亿元]{0,3}")
 NUMERALS = frozenset("一二三四五六七八九十")
 BEGINNINGS, ENDINGS = NUMERALS | frozenset("(（*※其 　"), frozenset(")）:：")
 
@@ -42,8 +42,11 @@ def may_be_line(cells: Held, row: Sequence[Any], titles: frozenset[str]) -> bool
     first, last = _signs()
     texts = [cell for _column, cell in cells if isinstance(cell, str) and len(cell) <= LONGEST_TOTAL]
     ending = (cell for cell in row if isinstance(cell, str) and cell[-1:] in last)
-    return any(cell[-1] not in NUMERALS or is_numeral(cell) for cell in ending) or any(  # 三 numbers a group, 张三 not
-        text[:1] in first or text[:1] in titles or ":" in text or "：" in text for text in texts
+    return (
+        any(cell[-1] not in NUMERALS or is_numeral(cell) for cell in ending)
+        or any(  # 三 numbers a group, 张三 not
+            text[:1] in first or text[:1] in titles or ":" in text or "：" in text for text in texts
+        )
     )
 
 
@@ -100,9 +103,11 @@ def list_words(cells: Held) -> list[str]:
 def heads_sums(cells: Held, texts: Sequence[str]) -> bool:
     """Return whether a row says that it sums up others: in its first text, or behind whose rows these are.
 
-    What stands behind its numbers is a remark on an entry: 甲院, 100, 两年合计.
+    More than that word behind its numbers is a remark on an entry: 甲院, 100, 两年合计.
     """
     if texts and is_total(texts[0]):
+        return True
+    if len(texts) <= SPARSE and any(plain_word(text) in row_words("sums") for text in texts):
         return True
     begun = dropwhile(lambda cell: cell not in texts, (cell for _column, cell in cells))
     labels = list(takewhile(lambda cell: cell in texts, begun))[1 : SPARSE if len(texts) <= SPARSE else 2]

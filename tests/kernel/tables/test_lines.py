@@ -43,6 +43,11 @@ def test_the_sum_of_a_street_stands_for_its_communities():
     assert (names(table), table.left_out) == (["淮河社区", "东岗村", "西彩社区"], [2, 5])
 
 
+@pytest.mark.parametrize("total", [["0百万元", "", "全区合计"], ["0百万元", "淮河路街道", "小计"]])
+def test_the_word_of_a_total_may_stand_behind_its_amounts(total):
+    assert names(*tables(["预算", "情况", "楼院"], ["0百万元", "在建", "甲院"], total)) == ["甲院"]
+
+
 def test_a_total_may_have_a_running_number():
     rows = [[1, "甲院", 100, 1], [2, "乙院", 200, 2], [3, "丙院", 50, 3], [4, "二七", 350, 6]]
     (table,) = outline_tables([Sheet("", [["序号", "楼院", "预算", "户数"], *rows])])
