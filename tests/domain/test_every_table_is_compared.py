@@ -8,7 +8,6 @@ from taizhang.core.tracking import tracked_tables
 # By the key of the comparison that reads them.
 COMPARED = {
     "approvals": "duties.Fulfilment",
-    "grants": "access.Grant",
     "passwords": "access.Account",
     "points": "points.PointEntry points.Reversal",
     "records": "records.Activity records.Attendance records.Ballot records.Decision",
@@ -35,6 +34,7 @@ NOT_COMPARED = {
         " notices.Attempt"
     ),
     "each use writes to it without an action": "access.Key access.Instruction feeds.Feed",
+    "it counts failed sign-ins for minutes, without an action": "access.Attempt",
     "it is an estimate, or calculated from other rows": "burden.Effort oddities.Fingerprint",
     "digests would show when, and so by whom, something anonymous was done": (
         "assessments.PanelSeat assessments.VoteCount cases.Case cases.CaseStep cases.Reading"

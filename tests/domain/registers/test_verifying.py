@@ -113,8 +113,10 @@ def test_no_act_on_a_register_is_a_discrepancy():
 def test_neither_an_import_nor_its_undoing_nor_clearing_what_expired_is_a_discrepancy():
     registers.register("wells", text=WELLS)
     office, headings = street(), ["机井名称", "深度", "开工"]
-    take_in(workbook(headings, *([f"{number}号井", 80, date(2018, 3, 1)] for number in range(12))), office)
-    second = take_in(workbook(headings, ["1号井", 95, date(2018, 3, 1)], ["新井", 70, date(2018, 4, 1)]), office)
+    wells = [[f"{number}号井", 80, date(2018, 3, 1)] for number in range(12)]
+    take_in(workbook(headings, *wells), office)
+    wells[1][1] = 95
+    second = take_in(workbook(headings, *wells, ["村东机井", 70, date(2018, 4, 1)]), office)
     assert (second.added, second.changed, differences()) == (1, 1, [])
     undo_import(run=second, by=SEED)
     assert clear_expired(by=SEED.later(SEED.at + timedelta(days=400)))

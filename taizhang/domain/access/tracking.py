@@ -1,0 +1,8 @@
+"""Name the tables of this app whose rows `taizhang verify` compares with their digests."""
+
+from taizhang.core.tracking import track
+from taizhang.domain.access import models
+from taizhang.kernel.errors import _
+
+track(_("grant"), models.Grant, named_by=("organization__code", "role"))
+track(_("account"), models.Recovery)
