@@ -28,7 +28,7 @@ def operator_language() -> str:
     return "zh-hant" if terminal.startswith(HANT) else "zh-hans"
 
 
-def format_message(sentence: str, code: str | None = None, **values: Any) -> str:
+def format_message(sentence: str, code: str | None = None, /, **values: Any) -> str:
     """Translate a sentence and fill it with its values."""
     return translate_message(sentence, code).format(**values)
 
