@@ -27,6 +27,7 @@ from taizhang.kernel.tables.files import read_sheets
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
 MB = 1024 * 1024
 CODE = "a" * 64
+CELL = "<c><v>1</v></c>"
 OFFICE = ("[Content_Types].xml", "xl/workbook.xml", "word/document.xml", "customXml/item1.xml", "docProps/custom.xml")
 METHODS = {"bzip2": zipfile.ZIP_BZIP2, "lzma": zipfile.ZIP_LZMA, "deflate": zipfile.ZIP_DEFLATED}
 # Whatever unpacks by itself, with the only files that may use it.
@@ -41,7 +42,7 @@ UNPACKERS = {
         "domain/reports/templates.py",  # an empty document
         *(f"domain/reports/typesetting/{name}.py" for name in ("word", "word_styles", "measurements")),  # typeset here
     },
-    "python_calamine": {"kernel/tables/workbooks.py"},  # a repacked copy
+    "python_calamine": {"kernel/tables/cell_values.py"},  # a repacked copy
     "pypdfium2": {"domain/reports/pdf_reader.py", "domain/reports/typesetting/measurements.py"},
     **dict.fromkeys(("openpyxl", "tarfile", "gzip", "bz2", "lzma", "shutil.unpack_archive"), frozenset()),
 }
@@ -155,6 +156,29 @@ def test_many_sheets_with_a_value_in_a_far_corner_are_refused(tmp_path, monkeypa
         for _sheet in range(3):
             book.add_worksheet().write(99, 99, 1)
     assert outcome(read_sheets, tmp_path / "sent")[0] == "imports.bomb"
+
+
+@pytest.mark.parametrize(
+    ("rows", "strings", "expected"),
+    [
+        ('<row><c t="s"><v>0</v></c></row>' * 2000, f"><si><t>{'x' * MB}</t></si>", "imports.bomb"),
+        (f"<row>{CELL * 5000}</row>" + f"<row>{CELL}</row>" * 10_000, ">", "imports.bomb"),
+        (f"<row>{CELL}</row>", ' uniqueCount="2000000000">', "imports.bomb"),
+        (f'<row>{CELL}<c r="A9000000" t="e"/></row>', ">", "imports.rows"),
+    ],
+    ids=["one long text in every cell", "cells without places", "a false count", "an error far out"],
+)
+def test_a_small_workbook_that_asks_for_gigabytes_is_refused(tmp_path, rows, strings, expected):
+    path = tmp_path / "sent"
+    with xlsxwriter.Workbook(path) as book:
+        book.add_worksheet().write(0, 0, "a")
+    with zipfile.ZipFile(path) as archive:
+        parts = {name: archive.read(name) for name in archive.namelist()}
+    parts["xl/worksheets/sheet1.xml"] = f"<worksheet><sheetData>{rows}</sheetData></worksheet>"
+    parts["xl/sharedStrings.xml"] = f"<sst{strings}</sst>"
+    path.write_bytes(pack(parts.items()))
+    answer, peak = outcome(read_sheets, path)
+    assert (answer, peak < 10 * MB) == (expected, True)
 
 
 def test_a_word_file_of_countless_tags_is_refused_before_they_are_read():
