@@ -5,19 +5,28 @@ from copy import copy
 from datetime import date
 from typing import Any
 
+from django.conf import settings
 from django.db.models import Case, F, JSONField, OuterRef, QuerySet, Subquery, TextField, Value, When
 from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Coalesce
+from django.utils import timezone
 
 from taizhang.core.cache import cached
 from taizhang.domain.duties.revocation import end_of_day
 from taizhang.domain.registers.definitions import RegisterDefinition
+from taizhang.domain.registers.field_definitions import FieldType
 from taizhang.domain.registers.models import Correction, Entry, EntryQuerySet, StepTaken
+
+VALUES_THEN = "values_then"
+
+
+def has_later_corrections(on: date) -> bool:
+    """Return whether any entry was corrected after a day; today none was, so its pages and actions need not ask."""
+    return on != (settings.TODAY or timezone.localdate()) and _has_later(on)
 
 
 @cached
-def has_later_corrections(on: date) -> bool:
-    """Return whether any entry was corrected after a day; today none was, so its lists read the entries alone."""
+def _has_later(on: date) -> bool:
     return _find_later(on).exists()
 
 
@@ -40,13 +49,13 @@ def annotate_past(entries: EntryQuerySet, definition: RegisterDefinition, on: da
     """
     values = select_values(on)
     past: dict[str, Any] = {f"{column}_then": F(column) for column in ("name", "step", "step_on")}
-    if has_later_corrections(on) and not definition.of_person:
+    if has_later_corrections(on) and definition.fields[definition.key].type is FieldType.TEXT:
         past["name_then"] = Coalesce(KeyTextTransform(definition.key, values), F("name"), output_field=TextField())
     if on < today and definition.steps:
         last = _find_last_steps(definition, on)
         past["step_then"] = Coalesce(Subquery(last.values("step")[:1]), Value(""))
         past["step_on_then"] = Subquery(last.values("on")[:1])
-    annotated: EntryQuerySet = entries.alias(values_then=values).annotate(**past)
+    annotated: EntryQuerySet = entries.alias(**{VALUES_THEN: values}).annotate(**past)
     return annotated
 
 
@@ -71,5 +80,5 @@ def _recall(entry: Entry, values: dict[str, Any]) -> Entry:
     recalled, definition = copy(entry), entry.register.readable
     recalled.values = values
     if definition is not None and not definition.of_person:
-        recalled.name = values.get(definition.key, entry.name)
+        recalled.name = definition.fields[definition.key].words(values.get(definition.key, entry.name), "zh")
     return recalled

@@ -12,11 +12,11 @@ from taizhang.domain.registers.stored_forms import any_of, cast_shown
 from taizhang.kernel.names import normal_name
 
 
-def match_text(field: FieldDefinition, text: str, on: date) -> Q:
+def match_text(field: FieldDefinition, text: str, on: date, column: str = "values") -> Q:
     """Return the condition for a text: people and linked entries by their whole name, masked numbers as shown."""
     sought = [text]
     if field.type is FieldType.ENTRY:
         sought = [link.key for link in find_links(field.register, {text}, on)[text]]
     elif field.type in PEOPLE:
         sought += map(str, Person.objects.filter(name=normal_name(text)).values_list("pk", flat=True))
-    return any_of(Q(IContains(cast_shown(field), part)) for part in sought)
+    return any_of(Q(IContains(cast_shown(field, column), part)) for part in sought)

@@ -63,9 +63,9 @@ def has_value(code: str) -> Q:
     return Q(IsNull(KT(f"values__{code}"), False))
 
 
-def cast_shown(field: FieldDefinition) -> Expression:
+def cast_shown(field: FieldDefinition, column: str = "values") -> Expression:
     """Return a stored value as text; of a protected number what is shown, without its ciphertext."""
-    stored = KT(f"values__{field.code}")
+    stored = KT(f"{column}__{field.code}")
     if field.type in PROTECTED:
         return Func(stored, Value(SEALED), Value(1), function="split_part", output_field=CharField())
     return Cast(stored, CharField())
@@ -105,9 +105,9 @@ def write_as(field: FieldDefinition, rows: QuerySet[Any]) -> None:
     rows.filter(Exact(kind, Value("string" if whole else "number"))).exclude(is_unwritten(field)).update(values=values)
 
 
-def cast_readable(field: FieldDefinition, kind: Field[Any, Any]) -> Expression:
+def cast_readable(field: FieldDefinition, kind: Field[Any, Any], column: str = "values") -> Expression:
     """Return a stored value in a type of the database; NULL where it has not the form of its field."""
-    stored = KT(f"values__{field.code}")
+    stored = KT(f"{column}__{field.code}")
     return Case(When(Regex(stored, READABLE[field.type]), then=Cast(stored, kind)), default=None, output_field=kind)
 
 

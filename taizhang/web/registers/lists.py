@@ -1,6 +1,6 @@
 """The list of a register: its filter and columns are built from the definition."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, make_dataclass
 from datetime import date
 from decimal import Decimal
@@ -15,6 +15,7 @@ from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import CHOICE_TYPES, NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.measures import keep
 from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.past import VALUES_THEN
 from taizhang.domain.registers.references import find_names
 from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.domain.registers.searching import match_text
@@ -33,11 +34,11 @@ COLOURS = (("red", _("Red")), ("yellow", _("Yellow")), ("green", _("Green")))
 
 def _search(rows: Any, words: str) -> Any:
     """Search by name or number."""
-    return rows.filter(match_number(words) or Q(name__icontains=words))
+    return rows.filter(match_number(words) or Q(name_then__icontains=words))
 
 
 def _at_step(rows: Any, step: str) -> Any:
-    return rows.filter(step="" if step == NOT_BEGUN else step)
+    return rows.filter(step_then="" if step == NOT_BEGUN else step)
 
 
 @dataclass(frozen=True)
@@ -63,7 +64,7 @@ def build_filter(definition: RegisterDefinition, lang: str) -> type[EntryFilter]
 
 def _condition(field: FieldDefinition, lang: str) -> Any:
     """Return the condition for a field, by its type."""
-    label, column = field.label.words(lang), f"values__{field.code}"
+    label, column = field.label.words(lang), f"{VALUES_THEN}__{field.code}"
     if field.type in CHOICE_TYPES or field.type is FieldType.FLAG:
         return condition(label, _equals(field), default="", options=_options(field, lang))
     if field.type in NUMBERS:
@@ -73,7 +74,10 @@ def _condition(field: FieldDefinition, lang: str) -> Any:
         since = gettext("%(field)s since") % {"field": label}
         return condition(since, f"{column}__gte", default="", type="date")
     return condition(
-        label, lambda rows, text: rows.filter(match_text(field, text, clock.today())), default="", type="text"
+        label,
+        lambda rows, text: rows.filter(match_text(field, text, clock.today(), VALUES_THEN)),
+        default="",
+        type="text",
     )
 
 
@@ -88,7 +92,8 @@ def _equals(field: FieldDefinition) -> Callable[[Any, str], Any]:
 
     def apply(rows: Any, text: str) -> Any:
         value = {"true": True, "false": False}.get(text, text) if field.type is FieldType.FLAG else text
-        return rows.filter(values__contains={field.code: [value] if field.type is FieldType.CHOICES else value})
+        sought = {field.code: [value] if field.type is FieldType.CHOICES else value}
+        return rows.filter(values_then__contains=sought)
 
     return apply
 
@@ -98,7 +103,9 @@ def _at_least(field: FieldDefinition) -> Callable[[Any, str], Any]:
         number = text.replace(",", "").strip()
         if not number.replace(".", "", 1).isdecimal():
             return rows.none()
-        return rows.annotate(number_sought=cast_readable(field, NUMBER)).filter(number_sought__gte=Decimal(number))
+        return rows.annotate(number_sought=cast_readable(field, NUMBER, VALUES_THEN)).filter(
+            number_sought__gte=Decimal(number)
+        )
 
     return apply
 
@@ -115,14 +122,15 @@ def build_listing(
         Column("org_short", _("Organisation")),
     ]
     if definition.steps:
-        columns.append(Column("step", _("Step"), lambda row: names.get(row.step, ""), by=("step",)))
-        columns.append(Column("due", _("Next deadline"), lambda row: _next_deadline(row.state)))
+        columns.append(Column("step", _("Step"), lambda row: names.get(row.step_then, ""), by=("step_then",)))
+        columns.append(Column("due", _("Next deadline"), lambda row: min(row.state.deadlines, default=None)))
     if definition.lights:
         columns.append(Column("light", _("Light"), lambda row: row.state.light))
 
     def load(rows: Sequence[Any]) -> None:
-        names = find_names(definition.fields.values(), [row.values for row in rows], on)
-        for row, state in zip(rows, load_states(rows, on), strict=True):
+        states = load_states(rows, on)
+        names = find_names(definition.fields.values(), [state.entry.values for state in states], on)
+        for row, state in zip(rows, states, strict=True):
             row.state, row.names = state, names
         sealed = find_sealed_versions()
         shown.extend(row for row in rows if row.register_id in sealed)
@@ -138,26 +146,26 @@ def build_listing(
 
 def _column(field: FieldDefinition, lang: str, *, shown: bool) -> Column:
     def value(row: Any) -> Any:
-        if field.formula is not None or field.type in NUMBERS:
-            found = row.state.value(field.code)
-            found = row.values.get(field.code) if found is None and field.typed else found  # as it was written
-            if not isinstance(found, Decimal):
-                return found
-            if field.type is FieldType.PERCENT:  # a share, as columns of this kind have it
-                return found / 100
-            return found.normalize() if field.typed else round(found, 2).normalize()
-        stored = row.values.get(field.code)
-        if field.type is FieldType.DAY and stored:
-            return row.state.value(field.code) or stored
-        return "" if stored is None else field.words(stored, lang, row.names)
+        return _read_cell(field, row.state, lang, row.names)
 
     align, kind = "end" if field.type in NUMBERS else "start", KINDS.get(field.type, "")
     return Column(field.code, field.label.words(lang), value, align=align, kind=kind, shown=ALWAYS if shown else ASKED)
 
 
-def _next_deadline(state: EntryState) -> date | None:
-    days = [due for step in state.next_steps if (due := state.due_on(step))]
-    return min(days, default=None)
+def _read_cell(field: FieldDefinition, state: EntryState, lang: str, names: Mapping[str, str]) -> Any:
+    """Return a number or a day as such, the rest in words; what has not the form of its field as it was written."""
+    if state.is_too_large(field.code):
+        return gettext("Too large to calculate")
+    value, stored = state.value(field.code), state.entry.values.get(field.code) if field.typed else None
+    if isinstance(value, Decimal):
+        number = (value if field.typed else round(value, 2)).normalize()
+        return number / 100 if field.type is FieldType.PERCENT else number  # a share, as columns of this kind have it
+    if field.type in NUMBERS:
+        return stored
+    if isinstance(value, bool):
+        return gettext("Yes") if value else gettext("No")
+    value = stored if value is None else value
+    return "" if value is None else value if isinstance(value, date) else field.words(value, lang, names)
 
 
 def _summarize_steps(definition: RegisterDefinition, lang: str, numbers: EntryNumbers, asked: EntryFilter) -> Summary:

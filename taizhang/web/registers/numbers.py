@@ -51,8 +51,8 @@ def is_added(field: FieldDefinition) -> bool:
 
 
 def calculate_numbers(definition: RegisterDefinition, rows: EntryQuerySet, on: date) -> EntryNumbers:
-    """Count the rows and add up their numbers; a field with a value that is no number has no total but a reason."""
-    steps = dict(rows.order_by().values_list("step").annotate(count=Count("pk")))
+    """Count rows of `annotate_past` and add up their numbers; a field with an unreadable value has a reason instead."""
+    steps = dict(rows.order_by().values_list("step_then").annotate(count=Count("pk")))
     codes = [each.code for each in list_added(definition)]
     try:
         return EntryNumbers(steps, _add_up(definition, rows, on, codes))

@@ -33,7 +33,9 @@ def list_values(state: EntryState) -> list[tuple[FieldDefinition, Any]]:
 
 
 def explain_missing(state: EntryState, field: FieldDefinition, lang: str) -> str | None:
-    """Say what a calculated field still needs."""
+    """Say what a calculated field still needs, or that it is too large."""
+    if state.is_too_large(field.code):
+        return _("Too large to calculate")
     needed = ", ".join(f"“{each.words(lang)}”" for each in find_missing(state, field))
     return _("– (needs %(fields)s)") % {"fields": needed} if needed else None
 

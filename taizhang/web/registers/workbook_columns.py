@@ -6,6 +6,8 @@ from datetime import date
 from decimal import Decimal
 from typing import Any
 
+from django.utils.translation import gettext
+
 from taizhang.domain.registers.calculation import EntryState, load_states, typed_value
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
@@ -98,11 +100,12 @@ class EntryLines:
 
     def read(self, entries: Sequence[Entry], first: int) -> Iterator[list[Any]]:
         """Yield the cells of each entry; the running numbers begin with the first."""
-        names = write_names(self._definition, entries, self._on)
+        states = load_states(entries, self._on)
+        names = write_names(self._definition, [state.entry for state in states], self._on)
         if self._whole:
             names = {key: {**names.get(key, {}), **self._whole} for key in {entry.organization_id for entry in entries}}
         places = name_organizations({entry.organization.code for entry in entries}, self._on)
-        for number, state in enumerate(load_states(entries, self._on), start=first):
+        for number, state in enumerate(states, start=first):
             entry = state.entry
             facts = {NUMBER: number, ORGANIZATION: places.get(entry.organization.code, entry.organization.code)}
             known = names.get(entry.organization_id, {})
@@ -112,6 +115,8 @@ class EntryLines:
 def read_cell(column: WorkbookColumn, state: EntryState, names: Names) -> Any:
     """Return a cell of an entry: amounts in the unit of the column, people and organisations by their names."""
     value, field = _find_value(column, state), column.field
+    if column.month is None and field is not None and state.is_too_large(field.code):
+        return gettext("Too large to calculate")
     if value in (None, "", []) or isinstance(value, date) or field is None:
         return value
     if isinstance(value, bool):

@@ -1,6 +1,7 @@
 """Take the steps of an entry, confirm them, and take them back; deadlines of later steps become duties."""
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date
 from functools import partial
 
@@ -62,7 +63,7 @@ def take_step(
 
 
 def _load(entry: Entry, by: Actor) -> EntryState:
-    return load_states([entry], by.on)[0]
+    return replace(load_states([entry], by.on)[0], entry=entry)  # the row itself is saved, never a copy of a past day
 
 
 def _add_step(state: EntryState, step: StepDefinition, on: date, words: str, by: Actor) -> StepTaken:
@@ -196,9 +197,9 @@ def follow_steps(entry: Entry, by: Actor) -> None:
 def follow_entries(entries: Sequence[Entry], by: Actor) -> None:
     """Do so for many entries; the number of queries does not grow with them."""
     states = load_states(entries, by.on)
-    for state in states:
+    for entry, state in zip(entries, states, strict=True):
         last = find_last_step(state.definition, state.taken.values())
-        state.entry.step, state.entry.step_on = (last.step, last.on) if last else ("", None)
+        entry.step, entry.step_on = (last.step, last.on) if last else ("", None)
     update_many(Entry, entries, ("step", "step_on"))
     follow_deadlines(states, by)
     follow_floating(entries, by)

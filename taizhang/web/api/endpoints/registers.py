@@ -16,6 +16,7 @@ from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.measures import find_counted_entries
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.past import annotate_past
 from taizhang.domain.registers.protected import mask_values
 from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.registers.values import describe_values
@@ -36,8 +37,8 @@ Values = dict[Annotated[str, Field(max_length=40)], Any]
 class RegisterEntryFilter(Filter):
     """Which entries: by name, at which step, counted by which measure."""
 
-    name: str = condition(_("Name"), "name", default="")
-    step: str = condition(_("Step"), "step", default="")
+    name: str = condition(_("Name"), "name_then", default="")
+    step: str = condition(_("Step"), "step_then", default="")
     measure: str = condition(_("Counted for"), applied_by_view, default="")
 
 
@@ -153,7 +154,7 @@ def _line(found: Register) -> dict[str, Any]:
 def entries(request: PageRequest, code: str) -> Page[RegisterEntryLine]:
     """List the entries of a register."""
     definition, filters = get_register(request, code).definition, read_filter(request, RegisterEntryFilter)
-    rows = filters.apply(find_visible_entries(request, code))
+    rows = filters.apply(annotate_past(find_visible_entries(request, code), definition, request.on, request.today))
     if filters.measure:
         measure = definition.measures.get(filters.measure)
         if measure is None:

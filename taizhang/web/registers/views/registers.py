@@ -16,6 +16,7 @@ from taizhang.domain.registers.definition_file import RegisterFileRefused, parse
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.measures import find_counted_entries, measure_register
 from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Register
+from taizhang.domain.registers.past import annotate_past
 from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.registers.stored_forms import cast_readable
 from taizhang.domain.registers.supplied import find_demo_document
@@ -179,6 +180,7 @@ def _options(request: PageRequest, definition: RegisterDefinition, keepers: Opti
 
 def _narrow(request: PageRequest, definition: RegisterDefinition, asked: Any, rows: EntryQuerySet) -> EntryQuerySet:
     """Apply the conditions that depend on the day or on the user."""
+    rows = annotate_past(rows, definition, request.on, request.today)
     if asked.organization:
         rows = rows.under(find_organization(request, asked.organization, VIEW).path)
     if asked.measure in definition.measures:
@@ -213,7 +215,7 @@ def _find_timeline(request: PageRequest, definition: RegisterDefinition, rows: E
     """Return the entries with the latest steps; nothing for a register without steps."""
     if not definition.steps:
         return {}
-    shown = list(rows.exclude(step="").order_by("-step_on", "-id")[:MOST_LINES])
+    shown = list(rows.exclude(step_then="").order_by("-step_on_then", "-id")[:MOST_LINES])
     note_look(request, shown)
     return {"timeline": build_timeline(load_states(shown, request.on), request.on, request.lang)}
 
@@ -222,15 +224,15 @@ def _find_board(request: PageRequest, definition: RegisterDefinition, rows: Entr
     """Return a column for each step with its latest entries; nothing for a register without steps."""
     if not definition.steps:
         return {}
-    counts = dict(rows.order_by().values_list("step").annotate(count=Count("pk")))
+    counts = dict(rows.order_by().values_list("step_then").annotate(count=Count("pk")))
     labels = {"": _("Not begun"), **{code: step.label.words(request.lang) for code, step in definition.steps.items()}}
-    latest = (F("step_on").desc(), F("id").desc())
-    ranked = rows.annotate(rank=Window(RowNumber(), partition_by="step", order_by=latest))
+    latest = (F("step_on_then").desc(), F("id").desc())
+    ranked = rows.annotate(rank=Window(RowNumber(), partition_by="step_then", order_by=latest))
     shown = list(ranked.filter(rank__lte=SHOWN).order_by(*latest))
     note_look(request, shown)
     by_step = defaultdict(list)
-    for state in load_states(shown, request.on):
-        by_step[state.entry.step].append(state)
+    for row, state in zip(shown, load_states(shown, request.on), strict=True):
+        by_step[row.step_then].append(state)
     columns = [
         {"code": code or NOT_BEGUN, "label": label, "count": counts.get(code, 0), "states": by_step[code]}
         for code, label in labels.items()
