@@ -57,10 +57,12 @@ class LogCard:
         return any(waiting.row.replaces_id == row.pk for waiting in self.waiting)
 
 
-def list_logs(request: PageRequest, state: EntryState, forms: Mapping[str, Any]) -> list[LogCard]:
+def list_logs(
+    request: PageRequest, state: EntryState, forms: Mapping[str, Any], rights: Rights | None = None
+) -> list[LogCard]:
     """Return a card for each log; `forms` are those that were refused."""
     logs, organization_id = state.definition.logs, state.entry.organization_id
-    rights = find_rights(request, logs.values(), [organization_id])
+    rights = rights or find_rights(request, logs.values(), [organization_id])
     waiting, latest = _list_waiting(request, state, rights), None if "all" in request.GET else -LATEST
     cards = []
     for code, log in logs.items():

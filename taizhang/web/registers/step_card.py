@@ -46,6 +46,11 @@ class StepCard:
             self._closures = closures.get(entry.pk, [])
             self._rights = Rights.of(request.by, {entry.organization_id, *list_offices(closures)}, request.account)
 
+    @property
+    def rights(self) -> Rights | None:
+        """The posts of the reader, if the steps needed them: other cards need not load them again."""
+        return None if self._rights.operator else self._rights
+
     def list_lines(self) -> list[StepLine]:
         """Return the steps that were taken, and those of the order that are ahead."""
         state = self._state

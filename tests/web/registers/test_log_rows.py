@@ -68,7 +68,7 @@ def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, proje
     sent, page = {"payments-on": "2018-05-02", "payments-amount": "600"}, at("entry", project.pk)
     assert at("logs", project.pk, "payments") not in said(street.get(page))
     refusal = said(street.post(at("logs", project.pk, "payments"), sent), 422)
-    assert "“拨付”由" in refusal
+    assert "由以下岗位填写：区委" in refusal
     assert not LogRow.objects.exists()
     first.post(at("logs", project.pk, "payments"), sent)
     row = LogRow.objects.waiting().get()
