@@ -113,6 +113,14 @@ def test_a_number_is_shown_whole_only_with_a_reason_that_is_logged(town, officer
     assert "通知开会" in said(officer.get("/history/", {"subject": made.pk, "kind": "entry"}))
 
 
+def test_nobody_reveals_without_the_permission_or_beyond_its_reach(town):
+    made, sent = entry(publish(PHONE), town.first, name="甲", phone=MOBILE), {"what": "phone", "because": "通知"}
+    for reader in (town.leader, town.other_secretary):
+        assert browser_of(reader).post(at("reveal", made.pk), sent).status_code in (403, 404)
+        browser_of(reader).post(at("disclosure", "trial"), sent)
+    assert list_reveals() == []
+
+
 def test_entries_count_against_the_daily_allowance_of_reveals(town, officer, settings):
     settings.REVEALS_A_DAY, trial = 1, publish(PHONE)
     made = [entry(trial, town.street, name=name, phone=MOBILE) for name in "甲乙"]
