@@ -113,8 +113,7 @@ def variables() -> set[str]:
     """Return the environment variables that the code reads, however it spells them."""
     text = "".join(path.read_text("utf-8") for path in CODE)
     whole = set(re.findall(r"TAIZHANG_[A-Z]+(?:_[A-Z]+)*", text))
-    switches = {f"TAIZHANG_{name}" for name in re.findall(r'_on\("([A-Z_]+)"\)', text)}
-    return whole | switches | {f"TAIZHANG_{name.upper()}_KEY" for name in KEY_LENGTHS}
+    return whole | {f"TAIZHANG_{name.upper()}_KEY" for name in KEY_LENGTHS}
 
 
 @pytest.mark.parametrize("path", DOCS, ids=short)
