@@ -67,6 +67,7 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
     show = partial(
         show_masked if definition.sensitive else show_value, lang=request.lang, names=find_entry_names(state)
     )
+    steps = StepCard(request, state, may_write=may_write, refused=forms.get("step"))
     context = {
         "entry": entry,
         "state": state,
@@ -81,8 +82,8 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
         "may_reveal": may_reveal(request, state),
         "may_write": may_write,
         "may_review": state.waiting is not None and _may_review(request, entry),
-        "steps": StepCard(request, state, may_write=may_write, refused=forms.get("step")),
-        "logs": list_logs(request, state, forms),
+        "steps": steps,
+        "logs": list_logs(request, state, forms, steps.rights),
     }
     return render_page(request, "registers/entry.html", context, status=422 if forms else 200)
 
