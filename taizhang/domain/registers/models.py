@@ -9,8 +9,7 @@ from django.contrib.postgres.fields import ArrayField, DateTimeRangeField, Range
 from django.contrib.postgres.indexes import GinIndex
 from django.core.serializers.json import DjangoJSONEncoder
 from django.db import models
-from django.db.models import F, OuterRef, Q, Subquery
-from django.db.models.functions import Coalesce
+from django.db.models import F, Q
 
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.packfile.definitions import Wording
@@ -99,12 +98,6 @@ class EntryQuerySet(PlacedQuerySet):
         if on is None:
             return self.filter(removed_at=None)
         return self.filter(Q(removed_at=None) | Q(removed_at__gte=end_of_day(on)), opened_on__lte=on)
-
-    def at_step(self, on: date) -> Self:
-        """Annotate the last step taken by a day, and its day."""
-        taken = StepTaken.objects.standing(on).filter(entry=OuterRef("pk"), confirmed=True).order_by("-place")
-        found = self.annotate(step_then=Coalesce(Subquery(taken.values("step")[:1]), models.Value("")))
-        return found.annotate(step_then_on=Subquery(taken.values("on")[:1]))
 
 
 class Entry(BaseModel):
