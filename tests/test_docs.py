@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[1]
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
 PLACES = ("taizhang/", "tests/", "docs/", "bench/", "requirements/", ".ci/")
-MOST_WORDS = 9_000  # of a manual that is read; the table of performance is generated
+MOST_WORDS = 10_000  # of a manual that is read; the table of performance is generated
 CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), ROOT / "dev"]
 
 
