@@ -8,10 +8,11 @@ from django.db.models import Q
 from django.utils.translation import gettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
+from taizhang.domain.access.models import has_left
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.kernel.errors import Refused, _
-from taizhang.modules.experts.models import Consultation, ConsultationQuerySet, Stage
+from taizhang.modules.experts.models import Consultation, ConsultationQuerySet, Expert, Stage
 from taizhang.web.duties.labels import institution_choices
 from taizhang.web.ui.pages import PageRequest, within
 
@@ -21,7 +22,7 @@ VIEW, ASK, LEAD = Permission.EXPERTS_VIEW, Permission.EXPERTS_ASK, Permission.EX
 def find_visible_consultations(request: PageRequest) -> ConsultationQuerySet:
     """Find the consultations the reader may see."""
     reach = within(request, Consultation.objects.all(), VIEW).values("pk")
-    assigned = Q(expert__person=request.account.person_id)
+    assigned = _assigned(request)
     found: ConsultationQuerySet = Consultation.objects.filter(Q(pk__in=reach) | assigned).placed(request.on).known()
     return found
 
@@ -39,8 +40,13 @@ def find_own_consultation(request: PageRequest, key: UUID, permission: Permissio
 def find_assigned_consultation(request: PageRequest, key: UUID) -> Consultation:
     """Find a consultation that the reader answers, as its expert or as leader of the panel; else 404."""
     led = within(request, Consultation.objects.all(), LEAD).values("pk")
-    assigned = Q(expert__person=request.account.person_id)
+    assigned = _assigned(request)
     return _find_one(Consultation.objects.filter(Q(pk__in=led) | assigned), key)
+
+
+def _assigned(request: PageRequest) -> Q:
+    """Build the condition that the reader is the expert; leaving the district ends that."""
+    return Q(expert__in=Expert.objects.filter(~has_left(request.today), person=request.account.person_id))
 
 
 def _find_one(rows: ConsultationQuerySet, key: UUID) -> Consultation:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.models import has_left
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import Reading, Sample, SampleDraw
 from taizhang.domain.cases.peer_review import (
@@ -184,7 +185,7 @@ def declining(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 def _waiting(request: PageRequest) -> Any:
-    rows = Reading.objects.waiting().filter(person=request.account.person_id)
+    rows = Reading.objects.waiting().filter(~has_left(request.today), person=request.account.person_id)
     return rows.select_related("sample__activity", "sample__organization", "draw")
 
 

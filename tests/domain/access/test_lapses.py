@@ -106,7 +106,9 @@ def test_a_role_ends_with_a_post_that_came_later_or_was_a_mistake(cast):
 def test_a_secretary_who_is_elected_again_keeps_the_role(cast):
     release(cast.secretary)
     appoint(cast.secretary, cast.first)
-    assert (end_lapsed_grants(by=BY), held(cast.secretary)) == (0, (Role.SECRETARY,))
+    assert (end_lapsed_grants(by=BY), held(cast.secretary), told(cast)) == (0, (Role.SECRETARY,), [])
+    release(cast.secretary)
+    assert (held(cast.secretary), told(cast)) == ((), ["周建华"])
 
 
 @pytest.mark.parametrize("overnight", [False, True])

@@ -4,10 +4,11 @@ import pytest
 from django.urls import reverse
 
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.experts.models import Consultation, Diagnosis, Expert
 from tests.factories.experts import PROBLEM
-from tests.web.district import browser_of, gathering
+from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.django_db
 ANSWER = {"words": "时间定在工作日下午", "words_1": "把党日改到晚上，连试两个月", "due_1": "2018-07-31"}
@@ -65,6 +66,14 @@ def test_what_was_said_of_an_answer_goes_with_it(town, asked, expert):
     assert own.post(at("diagnosis", asked.pk), {"words": "地方太远"}).status_code == 303
     page = said(branch.get(at("consultation", asked.pk)))
     assert "地方太远" in page and "到会过了八成" not in page
+
+
+def test_an_expert_who_has_left_the_district_neither_reads_nor_answers(town, asked, expert):
+    by = actor(town.district_officer)
+    end_membership(person=expert.person, on=by.on, because="调往外区", by=by)
+    gone = browser_of(town.other_secretary)
+    assert gone.get(at("consultation", asked.pk)).status_code == 404
+    assert gone.post(at("diagnosis", asked.pk), ANSWER).status_code == 404
 
 
 def test_whoever_is_not_entrusted_neither_reads_nor_answers(town, asked):

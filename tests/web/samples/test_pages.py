@@ -7,6 +7,7 @@ import pytest
 
 from taizhang.domain.cases.models import Reading, SampleDraw
 from taizhang.domain.cases.peer_review import ReadingEntry, draw_samples, store_reading
+from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.drawing import Proof, verified
 from taizhang.kernel.drawing.proof import SCRIPT
@@ -62,6 +63,11 @@ def test_nobody_else_opens_answers_or_declines_it(signed_in, reading, part):
         assert browser.post(f"/samples/mine/{key}/", SAID).status_code == 404
         assert browser.post(f"/samples/mine/{key}/declining/", {"words": "忙"}).status_code == 404
     assert Reading.objects.waiting().get() == reading
+
+
+def test_a_peer_who_has_left_the_district_reads_no_more(signed_in, reading, cast):
+    end_membership(person=reading.person, on=date(2018, 5, 10), because="调往外区", by=actor(cast.district_officer))
+    assert "发言" not in signed_in("leader").get("/samples/mine/").content.decode()
 
 
 def test_only_the_district_draws(signed_in, cast):

@@ -36,6 +36,8 @@ def follow_ended_tenures(*, people: Collection[UUID], by: Actor) -> None:
 def end_lapsed_grants(*, by: Actor) -> int:
     """End all lapsed roles for good, also those whose post ended on a day entered beforehand; return how many."""
     grants = Grant.objects.filter(not_ended(by.on))
+    revived = Grant.objects.on(by.on).values("pk")  # after an undoing or a new term: the notice is no longer true
+    Notice.objects.filter(kind=Kind.GRANT_LAPSED.value, about_id__in=revived).delete()
     _report(grants, by)
     ended = close_lapsed_grants(grants, by)
     sign_out_departed(people={grant.person_id for grant in ended}, by=by)
