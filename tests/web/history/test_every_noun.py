@@ -37,7 +37,7 @@ TOLD_ELSEWHERE = {
     "an organisation or a person": ("instruction", "notice", "address", "addressee", "digest", "delivery", "attempt"),
     "an account": ("recovery",),
     "a record": ("step", "claim", "mention", "draft", "checkin"),
-    "a duty": ("closing", "explanation"),
+    "a duty": ("closing", "explanation", "dutysubmission"),
     "a pack or a period": ("programmeitem", "standard", "seal", "frozenfacts", "schemedraft", "effort"),
     "a form": ("question",),
     "a circular": ("recall",),
