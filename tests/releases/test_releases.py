@@ -24,7 +24,7 @@ from taizhang.domain.access.models import Account
 from tests import databases
 from tests.releases import reading
 
-RELEASES = ("904d05f", "2250b65d")
+RELEASES = ("904d05f", "2250b65d", "6fd8dcfd")
 HERE = Path(__file__).parent
 DAY = date(2018, 5, 31)  # on which the districts live
 pytestmark = pytest.mark.xdist_group("releases")  # one process restores each, once
