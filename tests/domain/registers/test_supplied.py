@@ -11,7 +11,7 @@ from taizhang.domain.registers.field_definitions import NUMBERS
 from taizhang.domain.registers.measures import calculate_measures, find_counted_entries
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
-from tests.factories.orgs import DAY, SEED, district
+from tests.factories.orgs import DAY, SEED, district, person
 from tests.factories.registers import entry, log_row, participation, register, step_taken
 
 pytestmark = pytest.mark.django_db
@@ -31,8 +31,8 @@ def test_only_a_payment_that_is_claimed_back_may_be_negative():
 
 
 def test_there_are_at_least_as_many_volunteers_as_members_among_them():
-    row = participation().row
-    colleague = participation().person
+    first = participation()
+    row, colleague = first.row, person(first.person.memberships.get().organization)
     values = {**row.values, "begins": "14:00", "ends": "15:00", "volunteers": 1}
     values = {code: value for code, value in values.items() if code != "hours"}
     values["members"] = [*values["members"], str(colleague.pk)]
