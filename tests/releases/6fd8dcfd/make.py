@@ -3,6 +3,7 @@
 The district of the version before, made again, then what is new since.
 """
 
+import re
 import sys
 from dataclasses import replace
 from datetime import date
@@ -97,10 +98,25 @@ def recoveries() -> None:
     request_recovery(account=account, loss=Loss.PASSWORD, by=by(of(Role.SYSTEM_ADMIN)))
 
 
+def point_at_kept_entry() -> None:
+    """Opening the pages added looks to the trail after the database was kept; name an entry that it has."""
+    expected = HERE / "expected.json"
+    expected.write_text(re.sub(r"/audit/\d+/", "/audit/1/", expected.read_text("utf-8")), "utf-8")
+
+
 if __name__ == "__main__":
     earlier.HERE = HERE
     earlier.five_months()
     steps = (earlier.accounts, earlier.records, earlier.offices, earlier.judged, earlier.messages, earlier.imports)
-    for step in (*steps, entries, earlier.own_data, confirmations, layout, recoveries, earlier.keep):
+    for step in (
+        *steps,
+        entries,
+        earlier.own_data,
+        confirmations,
+        layout,
+        recoveries,
+        earlier.keep,
+        point_at_kept_entry,
+    ):
         print(step.__name__, flush=True)
         step()
