@@ -14,6 +14,9 @@ MOST = {"logs": 20, "rates": 20, "checks": 40, "measures": 60}
 MOST_OPTIONS, MOST_TABLE_DAYS, MOST_RATES = 300, 60, 300
 OF_SEVERAL_KINDS = ("day", "days_since", "count")  # functions of fields as well as of steps or logs
 LARGEST_FORMULA = 500  # parts, written out
+# What workbooks and forms call their own columns and inputs, beside the fields of an entry and of a log's row.
+RESERVED = frozenset({"number", "organization", "faults", "id", "opened_on"})
+RESERVED_IN_LOGS = frozenset({"on", "pasted"})
 
 Fields = Mapping[str, FieldDefinition]
 Formulas = Iterator[tuple[Cursor, Formula | None]]
@@ -46,10 +49,12 @@ def check_limits(root: Cursor, definition: RegisterDefinition) -> None:
     """Note formulas that are too large, and names and labels that mean two things."""
     _check_sizes(_list_formulas(root, definition), definition.dependencies)
     _check_labels(root, definition.fields)
+    _check_reserved(root, definition.typed_fields, RESERVED)
     for code, log in definition.logs.items():
         cursor = root.at("logs").at(code)
         _check_sizes(_list_own_formulas(cursor, log.fields, log.checks), log.dependencies)
         _check_labels(cursor, log.fields)
+        _check_reserved(cursor, log.typed_fields, RESERVED_IN_LOGS)
     _check_codes(root, definition)
 
 
@@ -89,6 +94,14 @@ def _check_labels(cursor: Cursor, fields: Fields) -> None:
             rule, remedy = _("The field “{other}” has the label “{label}”, too."), _("Give each a label of its own.")
             label = cursor.at("fields").at(code).at("label")
             label.problem(rule, remedy, code="same_label", other=first[field.label.zh], label=field.label.zh)
+
+
+def _check_reserved(cursor: Cursor, fields: Fields, reserved: frozenset[str]) -> None:
+    """Note fields that would take the place of a column or an input that every register has."""
+    for code in sorted(reserved & fields.keys()):
+        rule = _("Forms and workbooks use the name “{name}” themselves.")
+        remedy = _("Give the field another name, such as “{name}_1”; its label can stay.")
+        cursor.at("fields").at(code).problem(rule, remedy, code="reserved_name", name=code)
 
 
 def _check_codes(root: Cursor, definition: RegisterDefinition) -> None:

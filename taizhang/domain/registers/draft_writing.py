@@ -9,6 +9,7 @@ import yaml
 
 from taizhang.domain.orgs.spelling import syllables
 from taizhang.domain.registers.codes import find_free_code
+from taizhang.domain.registers.definition_limits import RESERVED, RESERVED_IN_LOGS
 from taizhang.domain.registers.draft_columns import Column, ColumnKind
 from taizhang.domain.registers.draft_evidence import guess_kind
 from taizhang.domain.registers.draft_steps import find_deadline, name_step
@@ -99,7 +100,7 @@ def _make_codes(headings: Iterable[str]) -> list[str]:
         letters = "_".join(syllables(plain_heading(heading)))
         code = "".join(each for each in letters if each.isascii() and (each.isalnum() or each == "_"))[:LONGEST_CODE]
         code = code.strip("_").lower() if code[:1].isalpha() else f"field_{len(codes) + 1}"
-        codes.append(code if code not in codes else f"{code}_{len(codes) + 1}")
+        codes.append(code if code not in (*codes, *RESERVED, *RESERVED_IN_LOGS) else f"{code}_{len(codes) + 1}")
     return codes
 
 

@@ -167,3 +167,23 @@ def test_a_row_with_a_result_that_is_too_large_is_refused_with_its_field():
     )
     with pytest.raises(Refused, match="“面积” would be too large"):
         calculate_row(definition.logs["plots"], {"n": HUGE})
+
+
+@pytest.mark.parametrize(
+    ("lines", "code"),
+    [
+        *(
+            ("  X: {type: text, label: {zh: 甲}}\n", code)
+            for code in ("number", "organization", "faults", "id", "opened_on")
+        ),
+        *(
+            ("logs: {a: {label: {zh: 乙}, fields: {X: {type: text, label: {zh: 甲}}}}}\n", code)
+            for code in ("on", "pasted")
+        ),
+    ],
+)
+def test_a_name_that_forms_or_workbooks_use_is_refused_unless_it_is_stored(lines, code):
+    text = HEAD + lines.replace("X", code)
+    (problem,) = list_problems(text)
+    assert (problem[0], f"“{code}_1”" in problem[-1]) == (12, True)
+    assert parse_definition(text.encode(), "x", stored=True).code == "towers"

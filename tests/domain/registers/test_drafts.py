@@ -241,3 +241,18 @@ def test_two_lists_whose_names_begin_with_a_year_are_two_registers(cast):
         office = replace(PETITIONS, name=name)
         codes.add(converted(office).code)
     assert len(codes) == 2 and Register.objects.count() == 2
+
+
+@pytest.mark.django_db
+def test_a_draft_takes_no_name_that_forms_or_workbooks_use(tmp_path):
+    book, path = Workbook(), tmp_path / "清单.xlsx"
+    book.active.append(["名称", "ID", "Number", "Organization", "1月on", "2月on"])
+    book.active.append(["甲", "A7", "B9", "东片", 1, 2])
+    book.save(path)
+    definition = parse_definition(write_definition(draft_register(path, path.name, TODAY), "办法", TODAY).encode(), "x")
+    assert [*definition.fields, *definition.logs["monthly"].fields][1:] == [
+        "id_2",
+        "number_3",
+        "organization_4",
+        "on_1",
+    ]

@@ -7,11 +7,12 @@ import pytest
 from taizhang.domain.access.roles import Role
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.models import Certificate, LogRow
+from tests.domain.registers.imports.offering import WELLS
 from tests.domain.registers.offices import Offices, acting
 from tests.domain.registers.test_log_rows import TEXT
 from tests.domain.registers.test_presence import activity
 from tests.factories.access import account, grant
-from tests.factories.orgs import DAY
+from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register
 from tests.web.api.programs import new, program_of
 from tests.web.district import actor, browser_of
@@ -139,3 +140,12 @@ def test_the_page_of_a_centre_with_a_payment_that_waits_stays_within_its_queries
     reader.get(at("entry", centre.pk))
     with django_assert_max_num_queries(15):
         assert "新增待确认" in said(reader.get(at("entry", centre.pk)))
+
+
+def test_a_field_named_like_the_reason_of_a_correction_keeps_its_own_value(town):
+    wells = register(text=WELLS.replace("litres: {type: whole", "because: {type: text"))
+    rows = [LogInput(date(2018, 5, 1), {"because": "天旱"})]
+    (row,) = add_log_rows(entry=entry(wells, town.street, name="东井"), log="water", rows=rows, by=SEED)
+    sent = {"on": "2018-05-01", "row-because": "检修", "because": "填错了"}
+    assert browser_of(town.street_officer).post(at("row_correction", row.pk), sent).status_code == 303
+    assert LogRow.objects.standing().get().values == {"because": "检修"}
