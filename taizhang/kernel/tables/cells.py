@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any
@@ -58,6 +58,8 @@ class Sheet:
     merged: tuple[Merged, ...] = field(default=())
     hidden_columns: frozenset[int] = frozenset()  # from 0
     pictures: int = 0  # in and over its cells; they are not read
+    # Rows that are known to be entries, from 1, each with the columns whose words mean what they say.
+    verbatim: Mapping[int, frozenset[int]] = field(default_factory=dict)
 
 
 def cell_text(cell: Any) -> str:

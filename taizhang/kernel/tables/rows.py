@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
 from typing import Any
@@ -36,6 +36,7 @@ class Entry:
     section: str = ""  # the nearest line above that names an organisation, else the nearest line
     sections: tuple[str, ...] = ()  # all lines above it, from the top down
     merged: frozenset[str] = frozenset()  # items whose cell is merged with the one above
+    known: bool = False  # to be an entry, whatever it is called and adds up to
 
 
 @dataclass(slots=True)
@@ -86,10 +87,11 @@ class RowReader:
             begun = list(islice(self._visible(row), WIDE))
             if not begun:
                 continue
+            verbatim = self._sheet.verbatim.get(number, ())
             if number in self._sheet.hidden_rows:
                 self.hidden.append(number)
-            elif not (may_be_line(begun, row, self._first_titles) and self._note_line(number, row, count)):
-                values = self._cells(row)
+            elif verbatim or not (may_be_line(begun, row, self._first_titles) and self._note_line(number, row, count)):
+                values = self._cells(row, verbatim)
                 if any(key in values for key in needed) or not self._is_filler(values):
                     count += 1
                     yield self._entry(number, values)
@@ -105,7 +107,9 @@ class RowReader:
         merged: frozenset[str] = frozenset()
         if self._merged:
             merged = frozenset(key for key, places in self._columns if (number - 1, places[0]) in self._merged)
-        return Entry(number, values, self._sections.nearest, self._sections.above, merged)
+        return Entry(
+            number, values, self._sections.nearest, self._sections.above, merged, number in self._sheet.verbatim
+        )
 
     def _note_line(self, number: int, row: Sequence[Any], count: int) -> bool:
         """Note a row that is a section, a total or a remark, or repeats the headings; return whether it is one."""
@@ -148,13 +152,13 @@ class RowReader:
                     self._sheet.rows[row][area.left] = value
                     self._merged[row, area.left] = True
 
-    def _cells(self, row: Sequence[Any]) -> dict[str, Any]:
+    def _cells(self, row: Sequence[Any], verbatim: Collection[int] = ()) -> dict[str, Any]:
         """Return the cells with a value, by item; of several columns the first with one."""
         cells = {}
         for key, places in self._columns:
             for column in places:
                 cell = row[column] if column < len(row) else None
-                if isinstance(cell, str):
+                if isinstance(cell, str) and column not in verbatim:
                     cell = self._said(key, cell)
                 if cell is not None and cell != "":
                     cells[key] = cell

@@ -106,6 +106,9 @@ def find_end(sheet: Sheet, head: Head) -> int:
     written = {title for title in head.titles if title}
     gap = False
     for number in range(head.last + 1, len(sheet.rows)):
+        if number + 1 in sheet.verbatim:
+            gap = False
+            continue
         begun = [cell for _column, cell in islice(filled(sheet.rows[number]), 2)]
         if len(begun) < 2 or (gap and _is_title_line(sheet.rows[number])):
             gap = not begun or not names_organization(str(begun[0]))

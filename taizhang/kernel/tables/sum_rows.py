@@ -59,7 +59,8 @@ class SumRowFinder:
     def find(self) -> list[SumRow]:
         """Return the sums in their order; inner ones are found first, then those that stand for several of them."""
         found: dict[int, SumRow] = {}
-        left = [candidate for place in range(len(self._entries)) if (candidate := self._read(place))]
+        unknown = (place for place, entry in enumerate(self._entries) if not entry.known)
+        left = [candidate for place in unknown if (candidate := self._read(place))]
         for _level in range(LEVELS):
             sure = {place for place, row in found.items() if row.sure}
             left = [candidate for candidate in left if candidate.place not in sure]

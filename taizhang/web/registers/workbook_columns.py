@@ -12,7 +12,8 @@ from taizhang.domain.registers.calculation import EntryState, load_states, typed
 from taizhang.domain.registers.definitions import RegisterDefinition
 from taizhang.domain.registers.field_definitions import NUMBERS, FieldDefinition, FieldType
 from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, STEP, list_columns
-from taizhang.domain.registers.imports.months import MONTH, FileMonth, split_key
+from taizhang.domain.registers.imports.month_years import MonthColumns
+from taizhang.domain.registers.imports.months import MONTH, split_key
 from taizhang.domain.registers.models import Entry, Layout
 from taizhang.domain.registers.references import ZH, Names, name_organizations, write_names
 from taizhang.domain.registers.units import find_factor
@@ -66,7 +67,8 @@ def _name_unit(field: FieldDefinition | None, title: str, factor: Decimal = YUAN
 
 def build_columns(definition: RegisterDefinition, layout: Layout, on: date) -> list[WorkbookColumn]:
     """Return the columns of a layout; a heading that the register calculates is filled, too."""
-    said = FileMonth.find((*layout.above, layout.sheet), on)
+    months = MonthColumns({key: title for title, key, *_unit in layout.columns}, (*layout.above, layout.sheet), on)
+    said = months.settle(next(iter(months.list_first_years(filled=range(1, 13))), None))
     facts = {each.code: each for each in definition.fields.values() if not each.typed}
     headings = Headings(Item(code, each.label.zh, (each.label.en,)) for code, each in facts.items())
     above = find_unit_above(layout.above)

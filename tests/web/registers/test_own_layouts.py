@@ -1,14 +1,17 @@
 """An office's own list is shown as it reads aloud, and goes out again as it came in."""
 
+from datetime import date
 from io import BytesIO
+from itertools import cycle
 
 import pytest
 from openpyxl import load_workbook
 
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.drafts import draft_register
 from taizhang.web.imports.shown import read_stored, show_sums, show_tables
-from tests.domain.registers.imports.offering import WELLS, offer, take_in, workbook
-from tests.factories.orgs import DAY
+from tests.domain.registers.imports.offering import WELLS, entries, offer, take_in, workbook
+from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register
 from tests.web.district import browser_of
 
@@ -60,3 +63,64 @@ def test_a_draft_says_what_it_leaves_out_and_takes_floors_for_no_money(tmp_path)
     assert [each.kind for each in draft.columns] == ["text", "number", "monthly", "monthly"]
     left_out, hidden, other, total = draft.notes
     assert ("6" in left_out, "5" in hidden, "8" in other, "一月" in total) == (True, True, True, True)
+
+
+def test_months_over_the_turn_of_a_year_go_out_with_their_years(town, wells):
+    lines = [["2017年抽水台账"], ["机井名称", "12月", "1月"], ["东井", 5, 6]]
+    take_in(workbook(*lines), town.street, **{"first_year:2017": "2016"})
+    file = download(town.street_officer)
+    _title, years, _heads, row = load_workbook(BytesIO(file.getvalue())).active.values
+    assert (years[0], row) == ("2016—2017年", ("东井", 5, 6))
+    assert take_in(file, town.street).unchanged == 1
+
+
+@pytest.mark.parametrize("heads", [[], ["机井名称", "工程状态", "深度"]])
+def test_names_and_values_that_read_like_totals_notes_or_ditto_come_back_as_they_are(town, wells, heads):
+    if heads:
+        take_in(workbook(heads, ["老井", "在建", 3]), town.street)
+    names = [
+        "合计",
+        "备注：待核",
+        "填表人：测甲",
+        "填表人",
+        "示例",
+        "一、东片",
+        "其中：东井",
+        "平均",
+        "无",
+        "同上",
+        "东村",
+    ]
+    for name, state in zip(names, cycle(["外墙", "同上", "无", "/", None])):
+        entry(wells, town.street, name=name, state=state)
+    for name, depth in (("甲井", 1), ("乙井", 2), ("全区", 3)):
+        entry(wells, town.street, name=name, depth=depth)
+    run = take_in(download(town.street_officer), town.street)
+    assert (run.added, run.changed, run.unchanged) == (0, 0, len(names) + 3 + bool(heads))
+
+
+def test_a_total_and_a_ditto_that_somebody_adds_to_an_export_are_read_as_ever(town, wells):
+    take_in(workbook(["机井名称", "工程状态", "深度"], ["东井", "在建", 3], ["西井", "停工", 4]), town.street)
+    entry(wells, town.street, name="合计", state="同上", depth=1)
+    book, file = load_workbook(download(town.street_officer)), BytesIO()
+    book.active["B3"], book.active["C4"] = "同上", 2
+    book.active.append(["合计", None, 9])
+    book.save(file)
+    file.name = "机井台账.xlsx"
+    file.seek(0)
+    take_in(file, town.street)
+    assert [(name, each["state"], int(each["depth"])) for name, each in entries().items()] == [
+        ("东井", "在建", 3),
+        ("西井", "在建", 4),
+        ("合计", "同上", 2),
+    ]
+
+
+def test_an_option_called_none_and_a_ditto_in_a_month_come_back_as_they_are(town, settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path / "files"
+    text = WELLS.replace("litres: {type: whole", "litres: {type: text")
+    wells = register(text=text.replace("state: {type: text", "state: {type: choice, options: {none: {zh: 无}}"))
+    take_in(workbook(["机井名称", "工程状态", "5月"], ["东井", "", "正常"]), town.street)
+    row = LogInput(date(2018, 5, 1), {"litres": "同上"})
+    add_log_rows(entry=entry(wells, town.street, name="西井", state="none"), log="water", rows=[row], by=SEED)
+    assert take_in(download(town.street_officer), town.street).unchanged == 2

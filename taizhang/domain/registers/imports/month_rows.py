@@ -35,7 +35,8 @@ class MonthRows:
         self._columns: dict[int, dict[tuple[str, date], dict[str, str]]] = {}
         passed_over = list[str]()
         for table in reading.tables:
-            months = group_by_month(table.head.columns, reading.month) if reading.month else {}
+            said = reading.months.get(id(table))
+            months = group_by_month(table.head.columns, said) if said else {}
             self._columns[id(table)] = {period: keys for period, keys in months.items() if period[1] <= today}
             ahead = [key for period, keys in months.items() if period[1] > today for key in keys.values()]
             passed_over += [table.head.title(key) for key in ahead if any(key in row.cells for row in reading.rows)]

@@ -1,8 +1,8 @@
 """Recognise columns that fill a monthly log: 5月, 5月完成投资 or 2018-05, and 完成投资 in the file of a month."""
 
+import dataclasses
 import re
-from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
 
 from taizhang.domain.registers.definitions import LogDefinition, RegisterDefinition
@@ -15,12 +15,13 @@ YEAR_SAID = re.compile(r"(?<!\d)(20\d\d)(?=年|[-./]\d)")
 MONTH_SAID = re.compile(r"(?<![\d\-—~至.])(\d{1,2})月(?!底前)|(?<!\d)20\d\d[-./](\d{1,2})(?!\d)")
 
 
-@dataclass(frozen=True, slots=True)
+@dataclasses.dataclass(frozen=True, slots=True)
 class FileMonth:
     """The month and year that the title or the name of a file says; without a year, that of today."""
 
     year: int
     month: int | None
+    years: Mapping[int, int] = dataclasses.field(default_factory=dict)  # by month, where the columns show another
 
     @classmethod
     def find(cls, texts: Iterable[str], today: date) -> "FileMonth":
@@ -32,9 +33,9 @@ class FileMonth:
 
     def find_first_day(self, key: str) -> date | None:
         """Return the first day of the month that a column is about."""
-        year, _dash, month = key.rpartition(":")[2].rpartition("-")
-        number = int(month) if month else self.month
-        return date(int(year) if year else self.year, number, 1) if number else None
+        year, month = split_month(key)
+        number = month or self.month
+        return date(year or self.years.get(number, self.year), number, 1) if number else None
 
 
 def list_monthly_logs(definition: RegisterDefinition) -> Iterator[LogDefinition]:
@@ -77,6 +78,12 @@ def group_by_month(keys: Iterable[str], said: FileMonth) -> dict[tuple[str, date
             log, field = split_key(key)
             found.setdefault((log, first), {})[field] = key
     return found
+
+
+def split_month(key: str) -> tuple[int | None, int | None]:
+    """Return the year and the month of a monthly column, as far as its heading names them."""
+    year, _dash, month = key.rpartition(":")[2].rpartition("-")
+    return int(year) if year else None, int(month) if month else None
 
 
 def split_key(key: str) -> tuple[str, str]:

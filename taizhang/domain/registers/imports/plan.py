@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
@@ -21,6 +21,7 @@ from taizhang.domain.registers.imports.dated_steps import DatedSteps
 from taizhang.domain.registers.imports.interpretation import Interpreter
 from taizhang.domain.registers.imports.matching import Matter, StoredEntries, match_entries, normalize_key
 from taizhang.domain.registers.imports.month_rows import MonthRows
+from taizhang.domain.registers.imports.month_years import name_years
 from taizhang.domain.registers.imports.notes import describe_cells
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow, Look
 from taizhang.domain.registers.imports.sheets import choose_sheet
@@ -73,6 +74,8 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
     said = (note for table in reading.tables for note in describe_cells(table, by_column=plan.by_column))
     reading.notes = tuple(dict.fromkeys([*reading.notes, *said]))
     reading.look = Look.of(reading.tables[0], rows.units.list_factors(reading.tables[0]), plan.by_column)
+    if month := reading.months.get(id(reading.tables[0])):
+        reading.look = replace(reading.look, above=name_years(reading.look.above, month))
     return plan
 
 

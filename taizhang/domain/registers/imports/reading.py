@@ -25,15 +25,18 @@ from taizhang.domain.registers.imports.columns import (
     number_headings,
 )
 from taizhang.domain.registers.imports.doubtful_rows import settle_doubtful_rows
+from taizhang.domain.registers.imports.month_years import settle_months
 from taizhang.domain.registers.imports.months import (
     MONTH,
     FileMonth,
     list_current_columns,
     list_month_columns,
 )
+from taizhang.domain.registers.imports.own_rows import OwnRows
 from taizhang.domain.registers.models import Layout, Register
 from taizhang.domain.registers.versions import find_register
 from taizhang.kernel.errors import Refused, _
+from taizhang.kernel.origins import read_origin
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.kernel.tables.heads import find_head_by_shape
@@ -83,6 +86,7 @@ class EntryReading:
     answers: Answers = field(default_factory=dict)
     last: LastColumns = field(default_factory=lambda: LastColumns({}))
     month: FileMonth | None = None
+    months: dict[int, FileMonth] = field(default_factory=dict)  # of each table, by its identity
     tables: Sequence[Table] = ()
     rows: list[EntryRow] = field(default_factory=list)
     faults: list[Fault] = field(default_factory=list)
@@ -130,6 +134,8 @@ def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) ->
     register = find_register(answers["register"], today)
     definition, sheets = register.definition, read_sheets(path)
     number_headings(sheets, definition)
+    if read_origin(path) is not None:
+        OwnRows(definition, answers.get(ORGANIZATION, ""), today).mark(sheets)
     titles, last = _read_titles(sheets), _find_last_columns(register, answers)
     answers = {**last.choose(titles, definition), **answers}
     reading = EntryReading(register, answers, last, layout=sha256("\n".join(titles).encode()).hexdigest())
@@ -141,6 +147,7 @@ def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) ->
         return reading
     for table in reading.tables:
         reading.ask(settle_doubtful_rows(table, definition, answers))
+    _settle_months(reading, today)
     reading.notes, reading.look = describe_reading(reading.tables, sheets), Look.of(reading.tables[0])
     for table in reading.tables:
         _read_rows(reading, table, definition)
@@ -167,13 +174,27 @@ def _find_tables(
     """
     columns = [*list_columns(definition, answers), *list_month_columns(definition, today)]
     tables = find_entry_tables(sheets, definition, columns)
-    texts = [text for table in tables for text in (*table.above, table.sheet.name)]
-    said = FileMonth.find([*texts, answers.get("file", "")], today)
+    said = FileMonth.find(_list_titles(tables, answers), today)
     current = tuple(list_current_columns(definition)) if said.month else ()
     known = Headings(current)
     if any(match[0] in known.items for table in tables for title in table.unread if (match := known.find(title))):
         tables = find_entry_tables(sheets, definition, (*columns, *current))
     return tables, said
+
+
+def _list_titles(tables: Iterable[Table], answers: Answers) -> list[str]:
+    """Return the lines above some tables and the names of their sheets, each once, and last that of the file."""
+    texts = (text for table in tables for text in (*table.above, table.sheet.name))
+    return [*dict.fromkeys(texts), answers.get("file", "")]
+
+
+def _settle_months(reading: EntryReading, today: date) -> None:
+    """Find the months that each table with monthly columns is about; its own titles count before the first table's."""
+    for table in reading.tables:
+        if any(key.startswith(MONTH) for key in table.head.columns):
+            titles = _list_titles((table, reading.tables[0]), reading.answers)
+            reading.months[id(table)], questions = settle_months(table, titles, today, reading.answers)
+            reading.ask(questions)
 
 
 def _read_rows(reading: EntryReading, table: Table, definition: RegisterDefinition) -> None:

@@ -162,9 +162,9 @@ class _TableView:
 
     def _fills_month(self, key: str, change: EntryChange) -> bool:
         """Return whether a cell adds or corrects the row of a month."""
-        if not key.startswith(MONTH) or self._plan.reading.month is None:
+        if not key.startswith(MONTH):
             return False
-        first = self._plan.reading.month.find_first_day(key)
+        first = self._plan.reading.months[id(self._table)].find_first_day(key)
         return any(row.on == first for row in change.rows.get(split_key(key)[0], ()))
 
     def _show_gone(self, entry: Entry) -> PreviewRow:

@@ -56,3 +56,56 @@ def test_a_wrong_month_is_named_with_its_heading(cast):
 def test_the_file_of_another_year_says_so_in_its_title(cast):
     take_in(workbook(["2017年抽水台账"], ["机井名称", "11月"], ["东井", 5]), cast.street)
     assert LogRow.objects.get().on == date(2017, 11, 1)
+
+
+def months() -> list[str]:
+    """The months of the rows of the log, in the order of their values."""
+    found = sorted(LogRow.objects.all(), key=lambda row: int(row.values["litres"]))
+    return [f"{row.on:%y-%m}" for row in found]
+
+
+@pytest.mark.parametrize(
+    ("above", "heads", "meant"),
+    [
+        ("抽水台账", "11月 12月 1月", "17-11 17-12 18-01"),
+        ("2018年抽水台账", "10月 11月 12月 1月 2月 3月", "17-10 17-11 17-12 18-01 18-02 18-03"),
+        ("2018年抽水台账", "2月 1月 12月", "18-02 18-01 17-12"),
+        ("2016—2017年度抽水台账", "12月 1月", "16-12 17-01"),
+        ("抽水台账（截至2017年1月）", "11月 12月 1月", "16-11 16-12 17-01"),
+        ("2017年抽水台账", "2017年12月 1月 2月", "17-12 18-01 18-02"),
+        ("2017年抽水台账", "12月 1月（2017年）", "16-12 17-01"),
+        ("2017年抽水台账", "5月 4月 3月", "17-05 17-04 17-03"),
+        ("2017年抽水台账", "3月 1月 2月", "17-03 17-01 17-02"),
+        ("2017年抽水台账", "1月 12月", "17-01 17-12"),
+        ("2018年抽水台账", "2017年5月 4月 5月", "17-05 18-04 18-05"),
+    ],
+)
+def test_order_titles_and_today_say_in_which_year_a_month_lies(cast, above, heads, meant):
+    columns = heads.split()
+    take_in(workbook([above], ["机井名称", *columns], ["东井", *range(1, len(columns) + 1)]), cast.street)
+    assert months() == meant.split()
+
+
+def test_years_may_stand_above_their_months(cast):
+    lines = [["机井名称", "2016年", "", "2017年"], ["", "11月", "12月", "1月"], ["东井", 1, 2, 3]]
+    take_in(workbook(*lines, merged=["A1:A2", "B1:C1"]), cast.street)
+    assert months() == ["16-11", "16-12", "17-01"]
+
+
+def test_months_that_are_still_empty_may_lie_ahead(cast):
+    take_in(workbook(["机井名称", "4月", "8月", "12月", "3月"], ["东井", 1]), cast.street)
+    assert months() == ["18-04"]
+
+
+def test_a_year_that_may_be_the_first_or_the_second_is_asked(cast):
+    lines = [["2017年抽水台账"], ["机井名称", "11月", "12月", "1月"], ["东井", 1, 2, 3]]
+    (question,) = offer(workbook(*lines), cast.street).questions
+    assert question["options"] == [["2017", "2017–2018"], ["2016", "2016–2017"]]
+    take_in(workbook(*lines), cast.street, **{question["key"]: "2016"})
+    assert months() == ["16-11", "16-12", "17-01"]
+
+
+def test_each_sheet_is_about_its_own_month(cast):
+    heads = ["机井名称", "本月抽水量"]
+    take_in(workbook(**{"4月": [heads, ["东井", 1]], "5月": [heads, ["西井", 2]]}), cast.street)
+    assert months() == ["18-04", "18-05"]
