@@ -115,6 +115,7 @@ Workbooks that are read:
   source: dimastbk/python-calamine, issue 105; XlsxWriter, Working with Formulas
   code:
     - taizhang/kernel/tables/workbooks.py
+    - taizhang/kernel/tables/cell_values.py
     - taizhang/kernel/tables/markup.py
   tests:
     - test_hidden_rows_and_failed_formulas_are_known

@@ -83,11 +83,12 @@ def verify_audit(timestamp: int) -> None:
     verified = verify_audit_trail()
     if not verified.ok:
         raise RuntimeError(f"The audit trail does not hold: {verified.broken}")
-    differing = 0
-    for differing, discrepancy in enumerate(find_discrepancies(), start=1):  # noqa: B007  # counted for the sentence below
+    differing = set()
+    for discrepancy in find_discrepancies():
+        differing.add(discrepancy.key)
         log.error("%s", discrepancy)
     if differing:
-        raise RuntimeError(f"{differing} stored rows differ from what was recorded; taizhang verify names them")
+        raise RuntimeError(f"{len(differing)} stored rows differ from what was recorded; taizhang verify names them")
 
 
 @app.periodic(cron="5 1-8 * * *")

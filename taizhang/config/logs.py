@@ -36,7 +36,8 @@ class RequestFilter(logging.Filter):
             return status is None or status >= HTTPStatus.INTERNAL_SERVER_ERROR
         message = hide_secrets(record.getMessage())
         if status in REFUSALS and (username := getattr(getattr(request, "user", None), "username", "")):
-            message += f" (account {username!r})"
+            named = f" (account {username!r})"
+            message = message.removesuffix(named) + named  # Django adds the filter again at each setup
         record.msg, record.args = message, ()
         return True
 

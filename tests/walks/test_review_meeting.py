@@ -8,7 +8,9 @@ import pytest
 from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.models import ReviewMeeting, ReviewReport, VoteCount
+from tests.domain.registers.offices import colleague
 from tests.web.axe import too_small, violations
 from tests.web.district import enter
 
@@ -35,6 +37,7 @@ def press(screen: Page, name: str) -> None:
 
 def test_called_reported_voted_and_counted(district, live: str, screen: Page, look):
     cache.clear()
+    second = colleague(district, "wu", Role.OFFICE, district.street)
     _call(district, live, screen)
     meeting = live + f"/review-meetings/{ReviewMeeting.objects.get().pk}/"
     _report(district, live, screen, look)
@@ -43,6 +46,7 @@ def test_called_reported_voted_and_counted(district, live: str, screen: Page, lo
     screen.goto(live + f"/review-meetings/reports/{ReviewReport.objects.get().pk}/")
     screen.get_by_label("肯定成绩、指出不足、提出要求").fill("组织生活按月开展；积极分子培养要抓紧。")
     press(screen, "保存点评")
+    enter(screen, live, second)  # who printed the codes neither opens nor closes
     screen.goto(meeting)
     press(screen, "开始测评")
     for code, grade in zip(slips, ("好", "好", "较好"), strict=True):
@@ -50,7 +54,7 @@ def test_called_reported_voted_and_counted(district, live: str, screen: Page, lo
     screen.goto(live + f"/panel/#{slips[0]}")
     press(screen, "打开测评表")
     expect(screen.get_by_text("每码只能投一次")).to_be_visible()
-    enter(screen, live, district.street_officer)
+    enter(screen, live, second)
     screen.goto(meeting + "screen/")
     expect(screen.locator(".tz-ballots b")).to_have_text("3")
     look("review-hall")

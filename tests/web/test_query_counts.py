@@ -55,7 +55,7 @@ def pages(cast: Cast) -> dict[str, Account]:
         if one.fixed or (one.pattern.startswith("organizations/<") and one.pattern.count("<") == 1):
             address = "/" + one.pattern.replace("<str:code>", "410103010").replace("<code>", "410103010")
             found[address + ASKED.get(one.pattern, "")] = who(cast, one.gate.permission)
-    return found
+    return found | {"/recoveries/": cast.security_admin}  # either of two administrators, so its gate names neither
 
 
 def asked(client: Client, address: str, ends: frozenset[int]) -> int:

@@ -152,6 +152,9 @@ def preview(
     except Refused:
         storage.forget(run)
         raise
+    except OSError as error:  # reading a workbook needs room for a copy
+        storage.forget(run)
+        raise storage.not_stored_error(error) from error
     run.save()
     _cancel_earlier(run, corrected)
     return result

@@ -49,7 +49,7 @@ def keep(file: IO[bytes]) -> str:
         finally:
             draft.unlink(missing_ok=True)
     except OSError as error:
-        raise _not_stored_error(error) from error
+        raise not_stored_error(error) from error
     return digest
 
 
@@ -85,7 +85,7 @@ def remember(run: ImportRun, preview: dict[str, Any]) -> None:
         path.touch(mode=0o600)
         path.write_text(json.dumps(preview, ensure_ascii=False, default=str), encoding="utf-8")
     except OSError as error:
-        raise _not_stored_error(error) from error
+        raise not_stored_error(error) from error
 
 
 def remembered(run: ImportRun) -> dict[str, Any]:
@@ -97,7 +97,8 @@ def remembered(run: ImportRun) -> dict[str, Any]:
     return preview
 
 
-def _not_stored_error(error: OSError) -> Refused:
+def not_stored_error(error: OSError) -> Refused:
+    """Return the refusal of a file for which there is no room."""
     if error.errno in DISK_FULL_ERRORS:
         return Refused(
             _("The server's disk is full, so the file cannot be saved."),
