@@ -11,6 +11,7 @@ from django.db import transaction
 from bench.figures import Figure
 from bench.rosters import TITLES, actor, district, roster
 from bench.rounds import interleaved, middle, spread
+from taizhang.config.processes import relax_garbage_collection
 from taizhang.domain.orgs.actions.people import PersonEntry, build_person
 from taizhang.domain.orgs.fields import ETHNICITY_CODES
 from taizhang.domain.orgs.imports import runs
@@ -25,6 +26,7 @@ PATIENCE = 40  # seconds a round of the rival may take; what it managed by then 
 
 def run() -> list[Figure]:
     """Import other people each round, ours and the rival in turn."""
+    relax_garbage_collection()  # as the command does; the rival gains by it too
     branches = district()
     ours = [roster(branches, PEOPLE, number) for number in range(ROUNDS)]
     theirs = [roster(branches, PEOPLE, ROUNDS + number) for number in range(ROUNDS)]

@@ -36,8 +36,10 @@ def run_import(kind: str, options: Namespace) -> int:
     """Import a file, or say what it would do; return 1 when a row or the file is refused, or a question is open."""
     from django.utils.translation import gettext
 
+    from taizhang.config.processes import relax_garbage_collection
     from taizhang.kernel.errors import Refused
 
+    relax_garbage_collection()
     try:
         answer = _import_file(kind, options)
     except Refused as refusal:

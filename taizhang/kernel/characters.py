@@ -57,8 +57,10 @@ def strip_zero_width(text: str) -> str:
 
 def refuse_hidden_characters(text: str, field: str | Word = "") -> None:
     """Refuse a text that reads differently than it is, or has a control character; name them by number."""
+    if not _COMMANDS.search(text):
+        return
     found = dict.fromkeys(f"U+{ord(each):04X}" for each in _COMMANDS.findall(text))
-    if found and field:
+    if field:
         raise Refused(
             _("“{field}” contains invisible characters that change how it reads: {found}."),
             _("Type it by hand instead of pasting it."),
@@ -66,13 +68,12 @@ def refuse_hidden_characters(text: str, field: str | Word = "") -> None:
             field=field,
             found=list(found),
         )
-    if found:
-        raise Refused(
-            _("The text contains invisible characters that change how it reads: {found}."),
-            _("Type it by hand instead of pasting it."),
-            code="characters.unseen",
-            found=list(found),
-        )
+    raise Refused(
+        _("The text contains invisible characters that change how it reads: {found}."),
+        _("Type it by hand instead of pasting it."),
+        code="characters.unseen",
+        found=list(found),
+    )
 
 
 _AROUND_DIGITS = re.compile(r"[\s'\"‘’“”`.,·_()/-]+")

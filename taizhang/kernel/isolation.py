@@ -35,15 +35,26 @@ class ReaderExhausted(ReaderFailed):
     """The file asked for too much memory or time."""
 
 
-def read_isolated(reader: Callable[[IO[bytes]], Result], file: IO[bytes]) -> Result:
-    """Return what a module's function makes of a file on disk, or raise its refusal. Keep that module's imports few."""
+def read_isolated(
+    reader: Callable[[IO[bytes]], Result], file: IO[bytes], meanwhile: Callable[[], object] | None = None
+) -> Result:
+    """Return what a module's function makes of a file on disk, or raise its refusal. Keep that module's imports few.
+
+    This process can do something `meanwhile`; if that fails, the other is ended.
+    """
     file.seek(0)
     command = [sys.executable, "-P", "-m", __name__, reader.__module__, reader.__name__]
-    process = subprocess.run(command, stdin=file, capture_output=True, check=False)
+    with subprocess.Popen(command, stdin=file, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+        try:
+            if meanwhile:
+                meanwhile()
+            output, errors = process.communicate()
+        finally:
+            process.kill()
     if process.returncode:
         failure = ReaderExhausted if process.returncode in ENDS_BY_LIMIT else ReaderFailed
-        raise failure(process.stderr.decode(errors="replace"))
-    result: Result | Refused = pickle.loads(process.stdout)  # noqa: S301  # written by `_main`
+        raise failure(errors.decode(errors="replace"))
+    result: Result | Refused = pickle.loads(output)  # noqa: S301  # written by `_main`
     if isinstance(result, Refused):
         raise result
     return result
@@ -55,8 +66,10 @@ def _main(module: str, name: str) -> None:
     _limit(resource.RLIMIT_DATA, min(MOST_MEMORY, LEAST_MEMORY + MEMORY_RATIO * os.fstat(file.fileno()).st_size))
     _limit(resource.RLIMIT_CPU, MOST_SECONDS)
     _limit(resource.RLIMIT_CORE, 0)
+    pickler = pickle.Pickler(sys.stdout.buffer)
+    pickler.fast = True  # cells hold no circles, and remembering each takes longer than writing it
     try:
-        pickle.dump(reader(file), sys.stdout.buffer)
+        pickler.dump(reader(file))
     except Refused as refusal:
         pickle.dump(refusal, sys.stdout.buffer)
     except MemoryError:

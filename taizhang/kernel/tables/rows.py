@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
+from string import digits
 from typing import Any
 
 from taizhang.kernel.tables.cells import NO_VALUE, CellError, Sheet, filled
@@ -158,7 +159,7 @@ class RowReader:
         for key, places in self._columns:
             for column in places:
                 cell = row[column] if column < len(row) else None
-                if isinstance(cell, str) and column not in verbatim:
+                if cell and isinstance(cell, str) and column not in verbatim:
                     cell = self._said(key, cell)
                 if cell is not None and cell != "":
                     cells[key] = cell
@@ -167,7 +168,7 @@ class RowReader:
 
     def _said(self, key: str, text: str) -> Any:
         """Return a text as it came; None for “nothing”, unless it is an answer, and the cell above for “as above”."""
-        if len(text) > LONGEST_WORD or (text[:1] not in self._unsaid and text[:1].isalnum() and text.isalnum()):
+        if len(text) > LONGEST_WORD or (text[0] not in self._unsaid and (text[0] in digits or text.isalnum())):
             return text
         word = plain_word(text)
         if word in self._ditto:

@@ -41,10 +41,9 @@ def open_workbook(path: Path) -> Iterator[Archive]:
 
 def read_workbook(path: Path) -> list[Sheet]:
     """Read the sheets of an .xlsx workbook; refuse one with macros."""
-    with open_workbook(path) as archive:
-        marks = read_marks(archive)
-        with archive.repack() as file:
-            sheets = read_guarded(read_values, file)
+    marks: list[SheetMarks] = []
+    with open_workbook(path) as archive, archive.repack() as file:
+        sheets = read_guarded(read_values, file, meanwhile=lambda: marks.extend(read_marks(archive)))
     for sheet, mark in zip(sheets, marks, strict=False):
         _apply_marks(mark, sheet)
         if sum(len(each.rows) * len(each.rows[0]) for each in sheets if each.rows) > MOST_CELLS:
@@ -52,10 +51,12 @@ def read_workbook(path: Path) -> list[Sheet]:
     return sheets
 
 
-def read_guarded(reader: Callable[[IO[bytes]], list[Sheet]], file: IO[bytes]) -> list[Sheet]:
+def read_guarded(
+    reader: Callable[[IO[bytes]], list[Sheet]], file: IO[bytes], meanwhile: Callable[[], object] | None = None
+) -> list[Sheet]:
     """Let a library read the sheets in a process of its own; refuse a workbook that it fails at."""
     try:
-        return read_isolated(reader, file)
+        return read_isolated(reader, file, meanwhile)
     except ReaderExhausted as error:
         raise too_large_unpacked() from error
     except ReaderFailed as error:
