@@ -366,7 +366,7 @@ def _district(rosters: Sequence[BranchRoster], root: DemoOrganization) -> Iterat
     organizing = next(roster for roster in rosters if roster.body.code == "410103U06-02")
     secretariat = next(roster for roster in rosters if roster.body.code == "410103U02-01")
     yield Officer(organizing.people[5], Role.DISTRICT_OFFICE, root, Reach.SUBTREE, shown=True)
-    yield Officer(organizing.people[6], Role.DISTRICT_OFFICE, root, Reach.SUBTREE)
+    yield Officer(organizing.people[6], Role.DISTRICT_OFFICE, root, Reach.SUBTREE, shown=True)  # confirms for the first
     yield Officer(secretariat.people[LEADER], Role.LEADER, root, Reach.SUBTREE, shown=True)
     for place, role in ADMINISTRATORS:
         yield Officer(secretariat.people[place], role, root, Reach.SUBTREE, shown=True)

@@ -24,7 +24,7 @@ from taizhang.web.ui.pages import PageRequest, page, render_page
 
 LOOPBACK = {"127.0.0.1", "::1"}
 PROXY_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_REAL_IP")
-MOST_DEMO_PEOPLE = 12  # demo people on the sign-in page
+MOST_DEMO_PEOPLE = 13  # demo people on the sign-in page
 
 
 class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
