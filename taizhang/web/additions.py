@@ -5,8 +5,10 @@ finished lines, or lookups. The lookups of all modules are read in one statement
 however many modules there are.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, fields
+from datetime import date
+from enum import Enum, auto
 from functools import cache
 from typing import Any, Generic, TypeVar
 
@@ -26,6 +28,14 @@ Row = TypeVar("Row")
 Subject = TypeVar("Subject")
 
 
+class Section(Enum):
+    """Where a home page shows a line."""
+
+    WAITING = auto()  # the inbox
+    AHEAD = auto()  # the card of next month
+    SHORTCUT = auto()  # a link below the title
+
+
 @dataclass(frozen=True, slots=True)
 class ToDo:
     """One thing to do or to open: a sentence, a note below it, and its page."""
@@ -34,7 +44,12 @@ class ToDo:
     note: str
     url: str
     icon: str
-    action: str = ""  # the text of a button to `url`
+    action: str = ""  # the text of its button
+    action_url: str = ""  # where the button leads, if not to `url`
+    post: Mapping[str, str] | None = None  # hidden fields, with which the button posts a form
+    due_on: date | None = None
+    urgent: bool = False  # somebody is held up by it
+    section: Section = Section.WAITING
 
 
 @dataclass(frozen=True, slots=True)
