@@ -2,15 +2,9 @@
 
 import os
 import signal
-import socket
 import subprocess
-import sys
-import tempfile
-import time
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
-from dataclasses import dataclass
-from http.client import HTTPConnection, HTTPResponse
+from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 
 import psutil
@@ -19,46 +13,10 @@ import pytest
 
 from taizhang.config.postgres_server import PostgresServer
 from taizhang.config.setup_code import derive_setup_code
+from tests.servers import ENOUGH, Served, empty_folder, free_ports, start_taizhang, wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("served")]  # one process starts them, once
 BY_TLS = {"X-Forwarded-Proto": "https"}
-ENOUGH = 240  # seconds on a busy machine; it takes some ten
-
-
-@dataclass(frozen=True, slots=True)
-class Served:
-    """A serving process on a port of its own."""
-
-    process: "subprocess.Popen[str]"
-    port: int
-
-    def ask(self, address: str, **headers: str) -> HTTPResponse:
-        connection = HTTPConnection("127.0.0.1", self.port, timeout=60)
-        connection.request("GET", address, headers=headers)
-        return connection.getresponse()
-
-    def status(self) -> int:
-        """What the health check says; 0 while nobody listens."""
-        try:
-            return self.ask("/healthz").status
-        except OSError:
-            return 0
-
-    def wait_for(self, status: int) -> None:
-        deadline = time.monotonic() + ENOUGH
-        while (found := self.status()) != status:
-            assert self.process.poll() is None, self.process.communicate()
-            assert time.monotonic() < deadline, found
-            time.sleep(0.2)
-
-
-@contextmanager
-def empty_folder() -> Iterator[Path]:
-    """An empty data folder with a short path that an unprivileged database can reach too."""
-    with tempfile.TemporaryDirectory(prefix="tz-", ignore_cleanup_errors=True) as folder:
-        Path(folder).chmod(0o755)
-        yield Path(folder)
-        PostgresServer(Path(folder)).halt()
 
 
 @pytest.fixture(scope="module")
@@ -88,27 +46,10 @@ def served(home: Path) -> Iterator[list[Served]]:
 
 
 def start(home: Path, port: int) -> Served:
-    environment = {**os.environ, "TAIZHANG_HOME": str(home), "TAIZHANG_HTTPS": "1"}
-    environment.pop("DJANGO_SETTINGS_MODULE", None)
-    command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--port", str(port)]
-    process = subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE, text=True)
-    return Served(process, port)
-
-
-def wait_until(condition: Callable[[], object]) -> None:
-    deadline = time.monotonic() + ENOUGH
-    while not condition():
-        assert time.monotonic() < deadline
-        time.sleep(0.2)
-
-
-def free_ports(count: int) -> list[int]:
-    """Ports that nobody listens on."""
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _port in range(count)]
-    ports = [each.getsockname()[1] for each in sockets]
-    for each in sockets:
-        each.close()
-    return ports
+    words = ("serve", "--empty", "--port", str(port))
+    return Served(
+        start_taizhang(home, *words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, TAIZHANG_HTTPS="1"), port
+    )
 
 
 def test_two_first_starts_at_once_both_serve(served: list[Served]) -> None:

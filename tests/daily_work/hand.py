@@ -1,0 +1,101 @@
+"""A hand that does a task in a browser and counts what that takes.
+
+    def test_the_meeting_that_is_due_is_recorded(hand):
+        hand.become("liuzhen")
+        hand.tap("记录")
+        hand.tap("提交审核")
+        hand.expect_text("已交淮河路街道审核")
+        hand.took_at_most(clicks=2)
+
+A click counts one; a choice in a list counts two, and so does a file; a typed day has eight characters; the way to the
+next field is free, as with Tab. What is done with `hand.page` itself is not counted: use it only to find and to look.
+"""
+
+import re
+
+from playwright.sync_api import Browser, Locator, Page, expect
+
+PASSWORD = "Taizhang-2018"
+DESK = {"width": 1280, "height": 800}
+PATIENCE = 60_000  # milliseconds, for a busy machine
+DAY = re.compile(r"\d{4}-\d\d-\d\d")
+COOKIES: dict[str, list] = {}  # of those who have signed in: a password is slow to check on purpose
+
+
+class Hand:
+    """The hand of one person after another, on one page."""
+
+    page: Page
+
+    def __init__(self, browser: Browser, address: str) -> None:
+        self.address, self.errors = address, []
+        self.clicks = self.characters = 0
+        context = browser.new_context(viewport=DESK, locale="zh-CN", timezone_id="Asia/Shanghai")
+        context.set_default_timeout(PATIENCE)
+        self.page = context.new_page()
+        self.page.on("pageerror", lambda error: self.errors.append(str(error)))
+
+    def become(self, username: str) -> None:
+        """Go on as somebody, on their home page; the count goes on too."""
+        context = self.page.context
+        context.clear_cookies()
+        if username in COOKIES:
+            context.add_cookies(COOKIES[username])
+            self.page.goto(f"{self.address}/")
+            return
+        self.page.goto(f"{self.address}/accounts/login/")
+        self.page.fill("input[name=login]", username)
+        self.page.fill("input[name=password]", PASSWORD)
+        self.page.press("input[name=password]", "Enter")
+        self.page.wait_for_url(lambda url: "/login/" not in url)
+        COOKIES[username] = context.cookies()
+
+    def leave(self) -> None:
+        self.page.context.close()
+
+    def start_counting(self) -> None:
+        """What was done so far only prepared the task."""
+        self.clicks = self.characters = 0
+
+    def find(self, name: str | re.Pattern[str], within: str = "main") -> Locator:
+        """The links and buttons of that name."""
+        part = self.page.locator(within)
+        return part.get_by_role("link", name=name, exact=True).or_(part.get_by_role("button", name=name, exact=True))
+
+    def tap(self, target: Locator | str | re.Pattern[str]) -> None:
+        """Click a place, or the first link or button of that name."""
+        (target if isinstance(target, Locator) else self.find(target)).first.click()
+        self.clicks += 1
+
+    def open_from_menu(self, entry: str) -> None:
+        """Open a page from the menu, by way of the part that holds it if that is folded."""
+        menu = self.page.locator(".tz-nav")
+        link = self.page.get_by_role("link", name=entry, exact=True, include_hidden=True)
+        if not menu.locator(link).filter(visible=True).count():
+            self.tap(menu.locator("details", has=link).locator("summary"))
+        self.tap(menu.locator(link).filter(visible=True))
+
+    def write(self, target: Locator | str, text: str) -> None:
+        """Fill a field in, or the one whose label begins so."""
+        field = target if isinstance(target, Locator) else self.page.get_by_label(re.compile(rf"^\s*{target}"))
+        field.first.fill(text)
+        self.characters += 8 if DAY.fullmatch(text) else len(text)
+
+    def choose(self, target: Locator | str, option: str | int) -> None:
+        """Choose from a list, by the words of an option or by its place."""
+        field = target if isinstance(target, Locator) else self.page.get_by_label(target, exact=True)
+        field.first.select_option(**{"index" if isinstance(option, int) else "label": option})
+        self.clicks += 2
+
+    def attach(self, field: Locator, name: str, content: bytes) -> None:
+        field.first.set_input_files({"name": name, "mimeType": "", "buffer": content})
+        self.clicks += 2
+
+    def expect_text(self, text: str | re.Pattern[str]) -> None:
+        expect(self.page.locator("main")).to_contain_text(text, timeout=PATIENCE)
+
+    def took_at_most(self, *, clicks: int, characters: int = 0) -> None:
+        taken = f"{self.clicks} clicks, {self.characters} characters"
+        print(taken)
+        assert self.clicks <= clicks, taken
+        assert self.characters <= characters, taken

@@ -1,0 +1,77 @@
+"""`taizhang serve` as a process of its own, on loopback."""
+
+import os
+import socket
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass
+from http.client import HTTPConnection, HTTPResponse
+from pathlib import Path
+
+from taizhang.config.postgres_server import PostgresServer
+
+ENOUGH = 240  # seconds on a busy machine; it takes some ten
+
+
+@dataclass(frozen=True, slots=True)
+class Served:
+    """A serving process on a port of its own."""
+
+    process: "subprocess.Popen[str]"
+    port: int
+
+    def ask(self, address: str, **headers: str) -> HTTPResponse:
+        connection = HTTPConnection("127.0.0.1", self.port, timeout=60)
+        connection.request("GET", address, headers=headers)
+        return connection.getresponse()
+
+    def status(self) -> int:
+        """What the health check says; 0 while nobody listens."""
+        try:
+            return self.ask("/healthz").status
+        except OSError:
+            return 0
+
+    def wait_for(self, status: int) -> None:
+        deadline = time.monotonic() + ENOUGH
+        while (found := self.status()) != status:
+            assert self.process.poll() is None, self.process.communicate()
+            assert time.monotonic() < deadline, found
+            time.sleep(0.2)
+
+
+@contextmanager
+def empty_folder() -> Iterator[Path]:
+    """An empty data folder with a short path that an unprivileged database can reach too."""
+    with tempfile.TemporaryDirectory(prefix="tz-", ignore_cleanup_errors=True) as folder:
+        Path(folder).chmod(0o755)
+        yield Path(folder)
+        PostgresServer(Path(folder)).halt()
+
+
+def start_taizhang(home: Path, *words: str, stdout=None, stderr=None, **variables: str) -> "subprocess.Popen[str]":
+    """A command of the program on a data folder, with the real settings."""
+    environment = {**os.environ, "TAIZHANG_HOME": str(home), **variables}
+    environment.pop("DJANGO_SETTINGS_MODULE", None)
+    command = [sys.executable, "-m", "taizhang.config.cli", *words]
+    return subprocess.Popen(command, env=environment, stdout=stdout, stderr=stderr, text=True)
+
+
+def wait_until(condition: Callable[[], object]) -> None:
+    deadline = time.monotonic() + ENOUGH
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.2)
+
+
+def free_ports(count: int) -> list[int]:
+    """Ports that nobody listens on."""
+    sockets = [socket.create_server(("127.0.0.1", 0)) for _port in range(count)]
+    ports = [each.getsockname()[1] for each in sockets]
+    for each in sockets:
+        each.close()
+    return ports
