@@ -100,6 +100,7 @@ def test_the_list_is_filtered_without_a_reload_and_the_address_says_so(live: str
     sign_in(page, live, "audit_admin")
     page.goto(f"{live}/audit/")
     page.evaluate("window.same = true")
+    page.click(".tz-filter-more summary")
     page.select_option("[name=verb]", "accounts.open")
     expect(page.locator("#list tbody tr")).to_have_count(4)
     assert "verb=accounts.open" in page.url

@@ -30,6 +30,7 @@ STATE_AFTER: Mapping[CaseMove, CaseState] = {
     CaseMove.ANSWERED: CaseState.ANSWERED,
     CaseMove.CLOSED: CaseState.CLOSED,
 }
+IS_OPEN = Q(last__in=[move for move, state in STATE_AFTER.items() if state is CaseState.OPEN])  # after standing()
 DECISIVE_MOVES = tuple(move.value for move in STATE_AFTER)
 ENDING_MOVES = (CaseMove.ANSWERED, CaseMove.CLOSED)
 

@@ -4,7 +4,7 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
-from django.db.models import Count, QuerySet
+from django.db.models import Count, Q, QuerySet
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -31,8 +31,11 @@ TALKS = Listing(
             ),
         ),
         order=("sort_key", "id"),
+        phone=("last_talk_on", "organization"),
     ),
     "appraisal/talks.html",
+    chips=("state",),
+    urgent=(Q(has_talked=False),),
 )
 ROUNDS = Listing(
     _("Scores of members"),
@@ -51,6 +54,7 @@ ROUNDS = Listing(
             ),
         ),
         order=("-period", "-id"),
+        phone=("period", "mean"),
     ),
     "appraisal/rounds.html",
 )
@@ -96,6 +100,7 @@ def build_appraisal_listing() -> Listing:
                 ),
             ),
             order=("-year", "-id"),
+            phone=("year", "taking_part"),
         ),
         "appraisal/list.html",
         summary=_count_grades,
@@ -116,8 +121,11 @@ def build_grade_listing() -> Listing:
                 Column("grade", _("The meeting's grade"), describe_grade),
             ),
             order=("-year", "number", "id"),
+            phone=("year", "self_grade"),
+            state="grade",
         ),
         "appraisal/grades.html",
+        chips=("grade",),
     )
 
 

@@ -35,8 +35,10 @@ TABLE = Table(
         Column("remark", _("Good to know"), width="wide"),
     ),
     order=("place_in_year", "id"),
+    phone=("years", "held_on"),
+    state="day",
 )
-LISTING = Listing(_("Political birthdays"), TABLE, "birthdays/members.html")
+LISTING = Listing(_("Political birthdays"), TABLE, "birthdays/members.html", chips=("held",))
 
 
 @dataclass(frozen=True)
@@ -50,7 +52,7 @@ class BirthdayFilter(Filter):
         type="search",
     )
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
-    month: str = condition(_("Month"), applied_by_view, default="", options=list(CHOICES.items()))
+    month: str = condition(_("Month"), applied_by_view, default="", options=list(CHOICES.items()), front=True)
     held: str = condition(
         _("State"), lambda rows, held: rows.filter(held_on__isnull=held == "no"), default="", options=list(HELD.items())
     )

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, OuterRef, QuerySet
+from django.db.models import Count, OuterRef, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.staffing import count_columns
@@ -32,8 +32,11 @@ MEETINGS = Listing(
             Column("open", _("Not done yet"), align="end"),
         ),
         order=("-day", "-id"),
+        phone=("name", "day"),
+        state="open",
     ),
     "committees/meetings.html",
+    chips=("held",),
 )
 RESOLUTIONS = Listing(
     _("Decisions of committees"),
@@ -46,8 +49,10 @@ RESOLUTIONS = Listing(
             Column("state", _("State"), "detail.when"),
         ),
         order=("-due_on", "-id"),
+        phone=("owner", "due_on"),
     ),
     "committees/resolutions.html",
+    chips=("state",),
 )
 
 
@@ -91,6 +96,12 @@ def keep_in_state(resolutions: QuerySet[Any], state: str, on: date) -> QuerySet[
     duties = Duty.objects.filter(resolution__isnull=False)
     kept = {"open": duties.unfinished, "overdue": duties.overdue, "done": duties.met}.get(state)
     return resolutions.filter(duty__in=kept(on)) if kept else resolutions
+
+
+def match_urgent(on: date) -> tuple[Q, Q]:
+    """Match the decisions that are overdue on a day, and those not done."""
+    is_open = Q(duty__in=Duty.objects.filter(resolution__isnull=False).unfinished(on))
+    return is_open & Q(duty__grace_until__lt=on), is_open
 
 
 def name_meetings(on: date, meetings: Sequence[Any]) -> None:

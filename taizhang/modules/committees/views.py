@@ -70,9 +70,12 @@ def meeting_list(request: PageRequest) -> HttpResponseBase:
 def resolution_list(request: PageRequest) -> HttpResponseBase:
     """List what the meetings within reach decided, and how it stands."""
     chosen = lists.ResolutionFilter.from_query(request.GET)
-    rows = lists.keep_in_state(find_visible_resolutions(request), chosen.state, request.on)
-    rows = rows.annotate(due_on=F("duty__due_on"))
-    listing = _load_with(lists.RESOLUTIONS, partial(lists.describe_resolutions, request.on))
+    rows = find_visible_resolutions(request).annotate(due_on=F("duty__due_on"))
+    listing = replace(
+        _load_with(lists.RESOLUTIONS, partial(lists.describe_resolutions, request.on)),
+        select=lambda rows, asked: lists.keep_in_state(rows, asked.state, request.on),
+        urgent=lists.match_urgent(request.on),
+    )
     return render_list(request, listing, chosen, rows, context=day_context(request))
 
 

@@ -11,6 +11,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.search import matches_words
 from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.terms import is_due
+from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
@@ -37,8 +38,14 @@ TERM_LISTING = Listing(
             ),
         ),
         order=("term_order", "id"),
+        phone=("term_ends_on", "election_on"),
+        state="stage",
     ),
     "elections/terms.html",
+    chips=(
+        Chip(STATE_LABELS["overdue"], "state", "overdue", alarm=True),
+        *(Chip(STATE_LABELS[state], "state", state) for state in ("unprepared", "under_way", "submitted")),
+    ),
 )
 
 

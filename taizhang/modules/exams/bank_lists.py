@@ -29,6 +29,7 @@ BANK_LISTING = Listing(
             Column("unchecked", _("Of them not checked"), align="end"),
         ),
         order=("name", "id"),
+        phone=("usable", "unchecked"),
     ),
     "exams/banks.html",
 )
@@ -44,6 +45,7 @@ PAPER_LISTING = Listing(
             Column("created_at", _("Made on"), by=("created_at",)),
         ),
         order=("-created_at", "-id"),
+        phone=("question_count", "bank"),
     ),
     "exams/papers.html",
 )
@@ -103,7 +105,13 @@ def build_question_listing(name: str, on: date) -> Listing:
         Column("valid_until", _("Valid until"), shown=ASKED),
         Column("state", STATE, lambda row: str(STATE_LABELS[find_state(row, on)])),
     )
-    return Listing(name, Table(columns, order=("number", "id"), head="text"), "exams/bank.html")
+    return Listing(
+        name,
+        Table(columns, order=("number", "id"), head="text", phone=("kind", "answer")),
+        "exams/bank.html",
+        chips=("state",),
+        select=lambda rows, asked: asked.select(rows, on),
+    )
 
 
 def build_exchange_table(rows: Sequence[Question]) -> Table:

@@ -2,12 +2,14 @@
 
 from dataclasses import dataclass
 
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.modules.experts.lookups import (
     STAGE_LABELS,
 )
-from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.modules.experts.models import Stage
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
 
@@ -23,8 +25,12 @@ CONSULTATION_LISTING = Listing(
             Column("stage", _("Progress"), lambda row: str(STAGE_LABELS[row.stage])),
         ),
         order=("-asked_on", "-id"),
+        phone=("organization", "asked_on"),
+        state="stage",
     ),
     "experts/consultations.html",
+    chips=("stage",),
+    urgent=(Q(stage=Stage.ASKED),),
 )
 
 
@@ -32,6 +38,7 @@ CONSULTATION_LISTING = Listing(
 class ConsultationFilter(Filter):
     """A filter of consultations by organisation, subject and state."""
 
+    q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
     institution: str = condition(
         _("Institutions concerned"),

@@ -67,6 +67,8 @@ COURSE_TABLE = Table(
         Column("places", _("Number of places"), align="end"),
     ),
     order=("-first_on", "-id"),
+    phone=("first_on", "venue"),
+    state="taken",
 )
 INVITATION_TABLE = Table(
     (
@@ -76,6 +78,8 @@ INVITATION_TABLE = Table(
         Column("attended", _("Sessions attended"), align="end"),
     ),
     order=("answer", "turn", "id"),
+    phone=("organization", "attended"),
+    state="answer",
 )
 
 

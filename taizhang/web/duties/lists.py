@@ -8,13 +8,13 @@ from typing import Any
 
 from django.db.models import Case, Count, Q, Value, When
 from django.http import HttpResponseBase
-from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties import measures
-from taizhang.domain.duties.explanations import explained, handed_in, unanswered
+from taizhang.domain.duties.explanations import accounted_for, explained, handed_in, unanswered
 from taizhang.domain.duties.models import Duty, DutyQuerySet, met, waived
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
@@ -23,16 +23,17 @@ from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, duty_name, institution_choices
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.ui.formats import format_period as written
-from taizhang.web.ui.lists.filters import Filter, condition
+from taizhang.web.ui.lists.chips import build_chips
+from taizhang.web.ui.lists.filters import Filter, condition, search_organizations
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
 from taizhang.web.ui.lists.tables import Count as RowCount
-from taizhang.web.ui.lists.views import FILE_FORMATS, Bar, Listing, Summary, render_list
+from taizhang.web.ui.lists.views import FILE_FORMATS, Listing, render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, page, within
 
 VIEW_DUTIES = Permission.DUTIES_VIEW
 LATER = "later"  # duties that are due later in the period
 DECIDED = "decided"  # duties that follow from decisions and from steps of registers
-SHOWN = ("done", "submitted", "open", "overdue", "explained", "noted")  # in the chart
+SHOWN = ("overdue", "open", "submitted", "explained", "noted", "done")  # as chips
 
 
 def _leave_to_view(rows: Any, _value: Any) -> Any:
@@ -44,6 +45,7 @@ def _leave_to_view(rows: Any, _value: Any) -> Any:
 class DutyFilter(Filter):
     """Which duties: of whom, of which institution, due when, standing how."""
 
+    q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     organization: str = condition(_("Organisation"), _leave_to_view, default="", type="hidden")
     institution: str = condition(_("Institution"), "institution", default="")
     state: str = condition(
@@ -56,7 +58,7 @@ class DutyFilter(Filter):
             ("waived", STATE_LABELS["waived"]),
         ],
     )
-    period: Period | None = condition(_("Period"), _leave_to_view, default=None)
+    period: Period | None = condition(_("Period"), _leave_to_view, default=None, front=True)
     on: str = condition(_("As of"), _leave_to_view, default="", type="hidden")
     also: str = condition("", _leave_to_view, default="", type="carried")  # DECIDED or LATER: with these too
 
@@ -90,17 +92,27 @@ def _build_state_conditions(on: date) -> dict[str, Q]:
     }
 
 
+@lru_cache(maxsize=8)
+def match_urgent(on: date) -> tuple[Q, ...]:
+    """Match the duties that are overdue, then those still to do, then those that wait for an office."""
+    unfinished = ~met(on) & ~waived(on)
+    to_do = unfinished & ~accounted_for(on)
+    return Q(grace_until__lt=on) & to_do, to_do, unfinished
+
+
 @page(VIEW_DUTIES)
 def duties(request: PageRequest) -> HttpResponseBase:
     """List the duties of an organisation and of those below it that are due in a period."""
     chosen = DutyFilter.from_query(request.GET)
     place, rules = find_chosen_organization(request, VIEW_DUTIES), find_pack(request.on)
     table = _table(rules, request)
-    listing = Listing(str(_("Duties")), table, "duties/list.html")
+    listing = Listing(
+        str(_("Duties")), table, "duties/list.html", urgent=() if chosen.state else match_urgent(request.on)
+    )
     if request.GET.get("format") not in FILE_FORMATS:
         totals = count_states(request, chosen, place)
-        summary = _summarize_states(totals, chosen)
-        listing = replace(listing, summary=lambda _rows: summary, count=_count_chosen(totals, chosen.state))
+        chips = build_chips("state", [(code, STATE_LABELS[code]) for code in SHOWN], alarm=("overdue",), counts=totals)
+        listing = replace(listing, chips=chips, count=_count_chosen(totals, chosen.state))
     options = {
         "institution": institution_choices(rules),
         "period": _periods(request.on.year),
@@ -147,17 +159,10 @@ def _select_state(on: date) -> Case:
 
 
 def _count_chosen(totals: dict[str, int], state: str) -> RowCount | None:
-    """Return the number of rows from the chart; None if they have to be counted."""
+    """Return the number of rows from the chips; None if they have to be counted."""
     if state and state not in SHOWN:
         return None
     return RowCount(totals[state] if state else sum(totals.values()))
-
-
-def _summarize_states(totals: dict[str, int], chosen: DutyFilter) -> Summary:
-    """Draw a bar for each state, which opens its rows."""
-    shown = [code for code in SHOWN if totals[code] or code not in ("explained", "noted")]  # which are rare
-    bars = [Bar(str(STATE_LABELS[code]), totals[code], chosen.query_string(state=code)) for code in shown]
-    return Summary(gettext("Completion status"), bars)
 
 
 def _write_period(duty: Duty) -> str:
@@ -188,6 +193,7 @@ def _table(rules: Any, request: PageRequest) -> Table:
             ),
         ),
         order=("due_on", "institution", "id"),
+        phone=("name", "due_on"),
     )
 
 

@@ -48,6 +48,7 @@ def build_row_listing() -> Listing:
                 Column("day", _("Day"), row_day),
             ),
             order=("id",),
+            phone=("organization", "day"),
         ),
         "figures/rows.html",
     )

@@ -28,8 +28,10 @@ KEYS = Listing(
             Column("state", _("State"), lambda key: key_state(key, clock.today())[0]),
         ),
         order=("account__person__sort_key", "id"),
+        phone=("name", "expires_on"),
     ),
     "keys/everyones.html",
+    chips=("state",),
 )
 
 

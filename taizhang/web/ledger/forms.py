@@ -133,7 +133,7 @@ class LedgerFilter(Filter):
     """Which duties, of whom, due when, in which state; `by` says how the totals are grouped."""
 
     q: str = condition(_("Words"), applied_by_view, default="", type="search")
-    organization: str = condition(_("Organisation"), applied_by_view, default="")
+    organization: str = condition(_("Organisation"), applied_by_view, default="", front=True)
     institution: str = condition(_("Institution"), _institution, default="")
     state: str = condition(_("State"), applied_by_view, default="", options=_states)
     since: date | None = condition(_("Due from"), applied_by_view, default=None, type="date")

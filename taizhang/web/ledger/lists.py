@@ -36,6 +36,7 @@ def build_person_table() -> Table:
             Column("state", _("State"), lambda row: labels.state(row.activity.submission.state)["word"]),
         ),
         order=("-activity__held_on", "-id"),
+        phone=("held_on", "presence"),
     )
 
 
@@ -57,5 +58,6 @@ def table(book: Ledger) -> Table:
             Column("held_on", _("Held on"), by=("held_on",)),
             Column("learnt_at", _("Learnt of"), by=("learnt_at",)),
         ),
-        order=("-due_on", "-institution", "-id"),  # as the index lies: the first page is read off it
+        order=("-due_on", "-institution", "-id"),
+        phone=("institution", "occurrence"),
     )

@@ -6,6 +6,7 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -18,6 +19,7 @@ from taizhang.domain.points.balances import find_entries, person_balance
 from taizhang.domain.records.models import STANDING_STATES, Attendance
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
+from taizhang.web.duties.lists import match_urgent
 from taizhang.web.ledger.forms import (
     STATES,
     LedgerFilter,
@@ -28,6 +30,7 @@ from taizhang.web.ledger.forms import (
 from taizhang.web.ledger.ledger import COUNTED, Ledger, Total, build_total_lines, filter_options, sum_totals
 from taizhang.web.ledger.lists import build_person_table, table
 from taizhang.web.records import labels
+from taizhang.web.ui.lists.chips import Chip, build_chips
 from taizhang.web.ui.lists.paging import cap_rows, slice_rows
 from taizhang.web.ui.lists.tables import Count
 from taizhang.web.ui.lists.views import Listing, render_list
@@ -35,6 +38,8 @@ from taizhang.web.ui.pages import PageRequest, page, render_page, within
 from taizhang.web.ui.templating import change_query
 
 VIEW = Permission.RECORDS_VIEW
+CHIP_STATES = ("overdue", "unfinished", "met_late", "on_time", "waived")
+MIXED_STATES = ("", "owed", "unfinished")  # in which some rows are more urgent than others
 LATEST = 200  # entries of points shown with the gatherings
 
 
@@ -47,10 +52,12 @@ def ledger(request: PageRequest) -> HttpResponseBase:
     listing = Listing(_("Ledger"), table(book), "ledger/ledger.html", file=file)
     context: dict[str, Any] = {"book": book, "standing": describe_state, "record_of": find_record_id, "STATES": STATES}
     context["may_enter_paper"] = policy.may(request.account, Permission.PAPER_ENTER, on=request.today)
+    context["booklet"] = _find_booklet(request, book)
     if not request.GET.get("format"):
         all_of_it = sum_totals(book.totals)
         context |= {"totals": build_total_lines(book), "whole": all_of_it}
-        listing = replace(listing, count=_count(book, all_of_it))
+        urgent = match_urgent(book.on) if book.filter.state in MIXED_STATES else ()
+        listing = replace(listing, count=_count(book, all_of_it), chips=_build_chips(all_of_it), urgent=urgent)
     return render_list(request, listing, book.filter, book.rows, options=filter_options(book), context=context)
 
 
@@ -116,15 +123,35 @@ def person_ledger(request: PageRequest, key: UUID) -> HttpResponseBase:
     return _ledger(request, member.person, own=False)
 
 
-def _count(book: Ledger, total: Total) -> Count | None:
-    """Return the number of rows from the totals above the table; None if they have to be counted."""
-    counts = {
+def _count_states(total: Total) -> dict[str, int]:
+    """Return the number of rows in each state that follows from the totals above the table."""
+    derived = {
         "": total.owed + total.waived,
         "unfinished": total.owed - total.met,
         "met_late": total.met - total.on_time,
     }
-    number = counts.get(book.filter.state, total[book.filter.state] if book.filter.state in COUNTED else None)
+    return {state: total[state] for state in COUNTED} | derived
+
+
+def _count(book: Ledger, total: Total) -> Count | None:
+    """Return the number of rows; None if they have to be counted."""
+    number = _count_states(total).get(book.filter.state)
     return None if number is None else Count(number)
+
+
+def _build_chips(total: Total) -> tuple[Chip, ...]:
+    options = [(state, STATES[state].word) for state in CHIP_STATES]
+    return build_chips("state", options, alarm=("overdue",), counts=_count_states(total))
+
+
+def _find_booklet(request: PageRequest, book: Ledger) -> str:
+    """Return the address of the organisation's year as one file; it names people, so not everybody may have it."""
+    if book.place is None or not policy.scope(request.account, Permission.PEOPLE_VIEW, on=request.today).covers(
+        book.path
+    ):
+        return ""
+    address = reverse("reports:of_organization", args=(book.place.organization.code, "year-book", "pdf"))
+    return f"{address}?year={book.until.year}"
 
 
 def _ledger(request: PageRequest, person: Person, *, own: bool) -> HttpResponseBase:
@@ -143,6 +170,7 @@ def _ledger(request: PageRequest, person: Person, *, own: bool) -> HttpResponseB
         gettext("My ledger") if own else f"{person.name} · {gettext('Ledger')}",
         build_person_table(),
         "ledger/person.html",
+        chips=("presence",),
     )
     rows = attendances.select_related("activity", "activity__submission")
     return render_list(request, listing, chosen, rows, context=context)

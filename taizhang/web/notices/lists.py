@@ -26,8 +26,10 @@ INBOX_LISTING = Listing(
             Column("at", _("When"), by=("at",)),
         ),
         order=("-at", "-id"),
+        phone=("kind", "at"),
     ),
     "notices/inbox.html",
+    chips=("unread",),
 )
 CIRCULAR_LISTING = Listing(
     _("Circulars"),
@@ -41,8 +43,10 @@ CIRCULAR_LISTING = Listing(
             Column("sent_at", _("Sent"), by=("sent_at",)),
         ),
         order=("-sent_at", "-id"),
+        phone=("issuer", "sent_at"),
     ),
     "notices/circulars.html",
+    chips=("state",),
 )
 
 

@@ -5,13 +5,15 @@ from dataclasses import dataclass
 from functools import cache
 from typing import Any
 
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.oddities.models import Says
 from taizhang.kernel.periods import Period
 from taizhang.web.oddities.labels import KIND_LABELS, STATE_LABELS, describe_anomaly
-from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
 
@@ -20,6 +22,7 @@ from taizhang.web.ui.lists.views import Listing
 class AnomalyFilter(Filter):
     """A filter of anomalies by organisation, period, kind and state."""
 
+    q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
     period: Period | None = condition(
         _("Period"),
@@ -54,6 +57,9 @@ def build_anomaly_listing() -> Listing:
             ),
             order=("-happened_on", "-id"),
             load=_load_descriptions,
+            phone=("kind", "happened_on"),
         ),
         "oddities/list.html",
+        chips=("state",),
+        urgent=(Q(state=Says.UNCLEAR), Q(state=Says.OPEN)),
     )

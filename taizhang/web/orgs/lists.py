@@ -121,8 +121,10 @@ def build_table(figures: OrganizationFigures, closed: bool = False, ranked: bool
     ]
     if closed:
         shown.append(Column("ends_on", _("Last day"), by=("ends_on",)))
-        return Table(tuple(shown), order=("path", "id"))
-    return Table((*shown, *_figures(figures, ranked)), order=("path", "id"))
+        return Table(tuple(shown), order=("path", "id"), phone=("kind", "ends_on"))
+    return Table(
+        (*shown, *_figures(figures, ranked)), order=("path", "id"), phone=("members", "completion"), state="light"
+    )
 
 
 def _figures(figures: OrganizationFigures, ranked: bool) -> tuple[Column, ...]:

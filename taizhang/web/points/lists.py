@@ -88,6 +88,8 @@ def entry_table(book: Book, institutions: dict[str, str]) -> Table:
         ),
         order=("-happened_on", "-id"),
         head="source",
+        phone=("happened_on", "state"),
+        state="amount",
     )
 
 
@@ -179,6 +181,8 @@ def balance_table(counted: BalanceCache) -> Table:
         ),
         order=("path", "id"),
         load=lambda rows: counted.load(row.organization_id for row in rows),
+        phone=("awards", "deductions"),
+        state="total",
     )
 
 

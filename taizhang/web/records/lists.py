@@ -22,14 +22,21 @@ from taizhang.domain.records.measures import list_red_themes
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision
 from taizhang.kernel.period_kind import Kind as Every
 from taizhang.kernel.periods import Period
+from taizhang.kernel.workflow import State
 from taizhang.web.records import labels
 from taizhang.web.records.labels import name_themes
 from taizhang.web.ui.formats import format_period as written
+from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
 from taizhang.web.ui.lists.views import Bar, Listing, Summary, render_list
 from taizhang.web.ui.pages import PageRequest, page, within
 
+STATE_CHIPS = build_chips(
+    "state",
+    [(code, labels.STATES[code][0]) for code in (State.RETURNED, State.SUBMITTED, State.APPROVED)],
+    alarm=(State.RETURNED,),
+)
 TABLE = Table(
     (
         Column("title", _("Title"), by=("title",), width="wide"),
@@ -46,6 +53,7 @@ TABLE = Table(
     order=("-held_on", "-id"),
     load=name_themes,
     loading=frozenset({"theme"}),
+    phone=("org_name", "held_on"),
 )
 MONTHS = 12  # in the chart
 VIEW = Permission.RECORDS_VIEW
@@ -107,7 +115,12 @@ def records(request: PageRequest) -> HttpResponseBase:
     pack = find_pack(request.today)
     kinds = [(rule.code, in_words(rule.short)) for rule in pack.institutions] if pack else []
     listing = Listing(
-        _("Records"), TABLE, "records/list.html", summary=lambda found: _by_month(found, chosen), cached=True
+        _("Records"),
+        TABLE,
+        "records/list.html",
+        summary=lambda found: _by_month(found, chosen),
+        cached=True,
+        chips=STATE_CHIPS,
     )
     options = {"institution": kinds, "period": [(str(chosen.period), written(chosen.period))]}
     options["organization"] = [(chosen.organization, place.short_name)] if place else []

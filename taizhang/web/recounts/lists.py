@@ -8,7 +8,7 @@ from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.inspections.models import RecountQuerySet
 from taizhang.kernel.periods import Period
-from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
 
@@ -31,8 +31,11 @@ RECOUNT_LISTING = Listing(
             Column("person", pgettext_lazy("recount", "By"), "person.name", shown="asked"),
         ),
         order=("-visited_on", "-id"),
+        phone=("visited_on", "reported"),
+        state="found",
     ),
     "recounts/list.html",
+    chips=("like",),
 )
 
 
@@ -46,6 +49,7 @@ def _filter_by_match(rows: RecountQuerySet, which: str) -> RecountQuerySet:
 class RecountFilter(Filter):
     """Which recounts: of whom, on visits of which period, alike or not, drawn or chosen."""
 
+    q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
     period: Period | None = condition(
         _("Period"), lambda rows, value: rows.in_period(value), default=None, type="hidden"

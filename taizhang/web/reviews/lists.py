@@ -22,7 +22,7 @@ from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.reviews.actions.transitions import find_misaddressed
 from taizhang.kernel.workflow import State
 from taizhang.web.ui import clock
-from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
 from taizhang.web.ui.lists.views import Listing
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, within
@@ -50,13 +50,15 @@ def _build_table() -> Table:
             Column("submitted_by", _("Handed in by"), "submission.submitted_by_name", shown=ASKED),
         ),
         order=("submission__submitted_at", "id"),
+        phone=("org_name", "held_on"),
+        state="waits",
     )
 
 
 @cache
 def build_listing() -> Listing:
     """Build the list of what waits for review."""
-    return Listing(_("Reviews"), _build_table(), "reviews/queue.html")
+    return Listing(_("Reviews"), _build_table(), "reviews/queue.html", chips=("late",))
 
 
 def _days() -> Options:
@@ -67,6 +69,7 @@ def _days() -> Options:
 class QueueFilter(Filter):
     """Which of what waits."""
 
+    q: str = condition(_("Name or pinyin"), search_organizations, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="")
     institution: str = condition(_("Institution"), lambda rows, code: rows.of_institution(code), default="")
     days: int = condition(_("Days waiting"), applied_by_view, default=0, options=_days)

@@ -49,8 +49,10 @@ ROUND_LISTING = Listing(
             Column("visits", _("Visits"), "visited", align="end", heading=pgettext_lazy("workbook", "Visits")),
         ),
         order=("-first_on", "-id"),
+        phone=("office", "last_on"),
     ),
     "rounds/rounds.html",
+    chips=("stage",),
 )
 DRAW_LISTING = Listing(
     pgettext_lazy("visit", "Draws"),
@@ -69,6 +71,7 @@ DRAW_LISTING = Listing(
             Column("state", _("State"), lambda draw: str(labels.STATES[labels.state_of(draw, clock.now())])),
         ),
         order=("-committed_at", "-id"),
+        phone=("office", "committed_at"),
     ),
     "rounds/draws.html",
 )

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any
 
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -38,8 +39,11 @@ OBJECTION_LISTING = Listing(
             Column("by", pgettext_lazy("objection", "Raised by"), "by_name", shown=ASKED),
         ),
         order=("-at", "-id"),
+        phone=("period", "text"),
     ),
     "scores/objections.html",
+    chips=("state",),
+    urgent=(Q(**STATES["waits"]),),
 )
 
 
@@ -106,4 +110,6 @@ def build_mark_table(names: dict[str, str]) -> Table:
             Column("taken_back_because", _("Reason for withdrawal"), shown=ASKED),
         ),
         order=("-at", "-id"),
+        phone=("measure", "period"),
+        state="numerator",
     )

@@ -130,6 +130,7 @@ def _table(request: PageRequest) -> Table:
             Column("joined_on", _("Joined on"), "joined", by=("joined_on",)),
         ),
         order=("sort_key", "id"),
+        phone=("age", "joined_on"),
     )
 
 

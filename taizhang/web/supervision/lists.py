@@ -1,13 +1,12 @@
 """Lists of who supervises whom, of groups and of versions."""
 
 from collections.abc import Callable, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date
-from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Q, QuerySet
 from django.http import HttpResponseBase
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
@@ -23,7 +22,7 @@ from taizhang.web.supervision.lookups import (
 )
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import FILE, Column, Table
-from taizhang.web.ui.lists.views import Bar, Listing, Summary, render_list
+from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page
 
 GROUP_COUNT_STATES = {
@@ -41,6 +40,7 @@ GROUP_LISTING = Listing(
             Column("starts_on", _("Start date"), by=("starts_on",)),
         ),
         order=("starts_on", "id"),
+        phone=("phone", "count"),
     ),
     "supervision/groups.html",
 )
@@ -92,9 +92,7 @@ def render_supervised(
     """List whom the charges of a day cover, or those of a version."""
     asked = SupervisionFilter.from_query(request.GET)
     rows = find_supervised(request, asked, charges, on)
-    any_state = replace(asked, state="")
-    summary = partial(_summarize_states, any_state.apply(rows), any_state)
-    listing = Listing(_("Supervision assignments"), build_table(charges), template, summary=summary)
+    listing = Listing(_("Supervision assignments"), build_table(charges), template, chips=("state",))
     context = {
         "rule": find_supervision_rule(on),
         "may_set": may_set_supervision(request),
@@ -120,7 +118,7 @@ def build_table(charges: ChargeQuerySet) -> Table:
         Column("groups", _("Supervision group"), lambda row: _join_groups(row, "name")),
         Column("phone", _("Group telephone"), lambda row: _join_groups(row, "phone")),
     )
-    return Table(columns, ("path", "id"), load=load)
+    return Table(columns, ("path", "id"), load=load, phone=("groups", "phone"))
 
 
 def list_group_choices(on: date) -> list[tuple[str, str]]:
@@ -155,19 +153,9 @@ def build_version_table(state: Callable[[Coverage], tuple[str, str]]) -> Table:
             Column("published_at", _("Published"), by=("published_at",)),
         ),
         order=("-starts_on", "-id"),
+        phone=("basis", "count"),
     )
 
 
 def _join_groups(row: Any, field: str) -> str:
     return gettext(", ").join(filter(None, (getattr(one.group, field) for one in row.held)))
-
-
-def _summarize_states(supervised: QuerySet[Any], asked: SupervisionFilter, _rows: object) -> Summary:
-    """Count how many have no group, one, or more, whatever state the table shows."""
-    states = {code: Count("pk", filter=meant) for code, (_words, meant) in GROUP_COUNT_STATES.items()}
-    counts = supervised.order_by().aggregate(**states)
-    bars = [
-        Bar(str(GROUP_COUNT_STATES[code][0]), counts[code], asked.query_string(state=code))
-        for code in GROUP_COUNT_STATES
-    ]
-    return Summary(gettext("Number of groups per unit"), bars)

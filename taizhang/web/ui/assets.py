@@ -30,7 +30,7 @@ STYLE_SHEETS = (
         "table",
         "cards",
     ),
-    *("form", "control", "filter", "list", "trail", "note", "history", "badge", "person"),
+    *("form", "control", "filter", "list", "rows", "trail", "note", "history", "badge", "person"),
     *("roll", "quorum", "facts", "job", "help", "guide", "tour", "chart", "account"),
     *(
         "me",

@@ -1,14 +1,19 @@
 """Write days, moments, periods, numbers and names for people."""
 
 import re
+from collections.abc import Iterable
+from contextlib import suppress
+from dataclasses import dataclass
 from datetime import date, datetime
-from decimal import Decimal
+from decimal import ROUND_HALF_UP, Decimal
 from functools import lru_cache
+from statistics import median_low
 from typing import Any
 
 from django.conf import settings
 from django.utils import formats, timezone
-from django.utils.translation import get_language, gettext, pgettext
+from django.utils.translation import get_language, gettext, pgettext, pgettext_lazy
+from django_stubs_ext import StrPromise
 
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
@@ -17,6 +22,10 @@ from taizhang.web.ui import clock
 
 NOTHING = "—"
 MINUS = "\u2212"
+CENT = Decimal("0.01")
+MYRIADS = {10**4: pgettext_lazy("amount", "ten thousand"), 10**8: pgettext_lazy("amount", "hundred million")}
+MILLIONS = {10**6: pgettext_lazy("amount", "million"), 10**9: pgettext_lazy("amount", "billion")}
+_ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}(-[0-9]{2})?")
 _SHORT = re.compile(
     r".{1,6}|[0-9]{4}\D([0-9]{1,2}\D([0-9]{1,2}\D?)?)?( \w{3})?|[0-9]{4}-[0-9]{4}|[0-9]{4}\D{2}[0-9]\D{2}"
 )
@@ -24,19 +33,47 @@ _TAG = re.compile(r"<[^>]*>")
 _WIDE = re.compile(r"[\u2e80-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")
 
 
+@dataclass(frozen=True, slots=True)
+class Scale:
+    """The size in which large amounts are written, and its word."""
+
+    size: int = 1
+    word: StrPromise | str = ""
+
+    def round(self, value: Any) -> Decimal:
+        """Return an amount in this size, to two decimals; a plain amount stays exact."""
+        amount = Decimal(str(value))
+        if self.size == 1:
+            return amount
+        return (amount / self.size / CENT).to_integral_value(ROUND_HALF_UP) * CENT
+
+    def format(self, value: Any) -> str:
+        """Format an amount in this size, without its word; one that is too small for it is never zero."""
+        if value is None or value == "":
+            return NOTHING
+        rounded = self.round(value)
+        return format_number(rounded or Decimal(f"{Decimal(str(value)) / self.size:.1g}"))
+
+    def name(self, unit: StrPromise | str = "") -> str:
+        """Return the word of the size joined to a unit: "million yuan"."""
+        if self.word and unit:
+            return pgettext("amount", "{scale} {unit}").format(scale=self.word, unit=unit)
+        return str(self.word or unit)
+
+
 def translate_label(value: Any) -> str:
     """Translate a label: lazy strings and marked message ids alike; any other text stays as it is."""
     return gettext(str(value)) if value else ""
 
 
-def format_day(value: date | KnownDay | None, style: str = "full") -> str:
+def format_day(value: date | KnownDay | str | None, style: str = "full") -> str:
     """Format a day: "full", "short" without the current year, "week" with its name, "iso" for inputs."""
     if isinstance(value, KnownDay):
         return formats.date_format(value.day, "YEAR_MONTH_FORMAT") if value.month_only else format_day(value.day, style)
     if value is None or value == "":
         return NOTHING if style != "iso" else ""
     if not isinstance(value, date):
-        return str(value)
+        return _format_written_day(str(value), style)
     if isinstance(value, datetime):
         value = timezone.localtime(value).date() if timezone.is_aware(value) else value.date()
     if style == "iso":
@@ -44,6 +81,15 @@ def format_day(value: date | KnownDay | None, style: str = "full") -> str:
     if style == "short" and value.year != clock.today().year:
         style = "full"
     return _write_day(value, style, get_language())
+
+
+def _format_written_day(text: str, style: str) -> str:
+    """Format a day or a month that is stored as "2018-05-01" or "2018-05"; any other text stays."""
+    if style != "iso" and (written := _ISO_DAY.fullmatch(text)):
+        with suppress(ValueError):
+            day = date.fromisoformat(text if written[1] else f"{text}-01")
+            return format_day(day, style) if written[1] else formats.date_format(day, "YEAR_MONTH_FORMAT")
+    return text
 
 
 @lru_cache(maxsize=4096)
@@ -90,6 +136,25 @@ def format_number(value: Any, places: int | None = None, sign: bool = False) -> 
     if amount < 0:
         return MINUS + text
     return f"+{text}" if sign and amount > 0 else text
+
+
+def choose_scale(values: Iterable[Any]) -> Scale:
+    """Choose one size for several amounts: the largest that the middle one reaches. Chinese counts in myriads."""
+    amounts = [abs(Decimal(str(value))) for value in values if value]
+    middle = median_low(amounts) if amounts else 0
+    scale = Scale()
+    for size, word in (MYRIADS if (get_language() or settings.LANGUAGE_CODE).startswith("zh") else MILLIONS).items():
+        if scale.round(middle) * scale.size >= size:
+            scale = Scale(size, word)
+    return scale
+
+
+def format_amount(value: Any, unit: StrPromise | str = "") -> str:
+    """Format an amount as people say it: "69 billion yuan"; a small one stays exact."""
+    if value is None or value == "":
+        return NOTHING
+    scale = choose_scale([value])
+    return f"{scale.format(value)} {scale.name(unit)}".strip()
 
 
 def format_percent(value: Any, places: int = 1) -> str:

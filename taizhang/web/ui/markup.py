@@ -11,11 +11,12 @@ from django.urls import get_script_prefix, reverse
 from django.utils.translation import get_language, gettext, pgettext
 from markupsafe import Markup, escape
 
-from taizhang.web.ui.formats import NOTHING, is_unbreakable, translate_label
+from taizhang.web.ui.formats import NOTHING, Scale, format_amount, format_number, is_unbreakable, translate_label
 
 SPRITE = "vendor/icons.svg"
 SILENT_ICON = Markup('<svg class="tz-icon" aria-hidden="true"><use href="{}#{}"></use></svg>')
 LABELLED_ICON = Markup('<svg class="tz-icon" role="img" aria-label="{}"><use href="{}#{}"></use></svg>')
+ROUNDED = Markup('<data value="{}" title="{}">{}</data>')
 CACHED_TEXTS, CACHED_FRAGMENTS = 8192, 512
 
 
@@ -45,6 +46,20 @@ def cell(column: Any, value: Any, head: bool = False) -> Markup:
     return Markup(f"{start}{NOTHING if value is None else escape(value)}{end}")  # noqa: S704  # all is escaped
 
 
+def amount(value: Any, unit: Any = "") -> Markup:
+    """Draw an amount as people say it, with the exact value as its title."""
+    if value is None or value == "":
+        return escape(NOTHING)
+    return _with_exact_value(value, unit, format_amount(value, unit))
+
+
+def scaled_amount(value: Any, scale: Scale, unit: str) -> Markup:
+    """Draw an amount of a column whose head names the scale; one that is too small for it has its own unit."""
+    if value and not scale.round(value):
+        return amount(value, unit)
+    return _with_exact_value(value, unit, scale.format(value))
+
+
 def once(macro: Callable[..., Markup], *args: Hashable) -> Markup:
     """Call a macro once in each language for the same arguments; it must be imported without context."""
     return _fragment(macro, args, get_language())
@@ -69,6 +84,10 @@ def forget_markup(**_signal: Any) -> None:
     """Forget what was built with other settings."""
     for function in (asset, _fixed_url, _icon, _fragment):
         function.cache_clear()
+
+
+def _with_exact_value(value: Any, unit: Any, text: str) -> Markup:
+    return ROUNDED.format(value, f"{format_number(value)} {unit}".strip(), text)
 
 
 @lru_cache(maxsize=CACHED_TEXTS)

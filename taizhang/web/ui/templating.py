@@ -28,11 +28,15 @@ from taizhang.web.ui.formats import (
     mask,
     translate_label,
 )
+from taizhang.web.ui.lists.filter_bar import arrange_filter
+from taizhang.web.ui.lists.layout import Layout
+from taizhang.web.ui.lists.names import name_organization
 
 MOST = 200  # options that a user can scan; more organisations are typed, with suggestions
 SHORT = {"zh-hans": "简", "zh-hant": "繁", "en": "EN"}  # each in its own language, for those who cannot read the page
 TAGS = {"zh-hans": "zh-Hans", "zh-hant": "zh-Hant"}
 FILTERS: dict[str, Callable[..., Any]] = {
+    "amount": markup.amount,
     "day": format_day,
     "initials": initials,
     "mask": mask,
@@ -73,6 +77,7 @@ def environment(**options: Any) -> Environment:
     # Jinja's own ask for the context, which it copies for each call within a loop or a block.
     env.globals.update(_=markup.translate, gettext=markup.translate, pgettext=markup.translate_in_context)
     env.globals.update(
+        arrange_filter=arrange_filter,
         asset=markup.asset,
         debug=settings.DEBUG,
         district=DistrictWord(),
@@ -84,13 +89,14 @@ def environment(**options: Any) -> Environment:
         languages=languages,
         modules=script_addresses,
         once=markup.once,
+        organization_name=organization_name,
         query=query,
         static=markup.asset,
         styles=STYLES if settings.DEBUG else (COMBINED_SHEET,),
         url=markup.url,
     )
     env.filters.update(FILTERS)
-    env.tests["many"] = has_many_options
+    env.tests.update(many=has_many_options, laid_out=lambda rows: isinstance(rows, Layout))
     return env
 
 
@@ -103,6 +109,12 @@ def language_tag(code: str = "") -> str:
     """Return the BCP 47 tag of a language, by default the user's, for `lang` in a page."""
     code = code or get_language() or settings.LANGUAGE_CODE
     return TAGS.get(code, code)
+
+
+@pass_context
+def organization_name(context: Context, row: Any) -> str:
+    """Return the shortest name of a placed row's organisation that is unique for the reader."""
+    return name_organization(context["request"], row)
 
 
 @pass_context

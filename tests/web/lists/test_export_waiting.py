@@ -26,7 +26,7 @@ def test_the_answer_carries_the_sign_of_the_page_that_waits_and_no_other(cast):
 
 def test_the_button_says_how_many_rows_will_come(cast):
     page = browser_of(cast.street_officer).get("/people/").content.decode()
-    rows = re.search(r'tz-tools-count">共 (\d+) 行<', page)[1]
+    rows = re.search(r'tz-tools-count">共(\d+)条<', page)[1]
     assert f"导出{rows}行" in page
     assert "data-export-waiting hidden" in page
 

@@ -93,7 +93,7 @@ def test_the_page_the_paper_and_the_workbook_hold_the_same_rows_and_columns(sign
     assert re.findall(r'<th scope=row[^>]*><a href="[^"]+">([^<]+)</a>', shown) == names
     assert re.findall(r"<th scope=row[^>]*>([^<]+)</th>", paper) == names
     assert paper.count('<th scope="col"') == 3
-    assert f"共 {len(names)} 行" in shown
+    assert f"共{len(names)}条" in shown
 
 
 def test_paper_says_its_conditions_its_day_and_who_printed_it(signed_in, cast):
@@ -153,11 +153,11 @@ def test_columns_ticked_one_by_one_are_read_like_a_list(signed_in):
     assert sheet(client, f"{PLACES}?columns=code&columns=kind&format=xlsx")[0] == ("名称", "代码", "组织类型")
 
 
-def test_the_chart_counts_the_rows_of_the_filter_and_opens_them(signed_in):
+def test_the_chips_count_the_rows_of_the_filter_and_open_them(signed_in):
     client = signed_in("district_officer")
     shown = page(client, DUTIES + "?organization=410103010")
-    bars = re.findall(r'class="tz-summary-bar" href="([^"]+)".*?<b>(\d+)</b>', shown, re.S)
-    assert len(bars) == 4
+    bars = re.findall(r'class="tz-count-chip[^"]*" href="([^"]+)".*?<b>(\d+)</b>', shown, re.S)
+    assert len(bars) == 2  # all, and the one state that has rows
     for address, count in bars:
         rows = sheet(client, DUTIES + address.replace("&amp;", "&") + "&format=xlsx")
         assert len(rows) - 1 == int(count)

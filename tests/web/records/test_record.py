@@ -12,7 +12,6 @@ from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity, Evidence
-from taizhang.web.ui.lists.paging import SIZE
 from tests.web.district import actor, browser_of, gathering
 from tests.web.records.test_form import NEW, typed
 
@@ -130,7 +129,7 @@ def test_the_list_costs_the_same_at_ten_times_the_rows(signed_in, cast, django_a
     for day in range(1, 31):
         gathering(cast, title=f"四月第{day}次", held_on=date(2018, 4, day))
     with django_assert_max_num_queries(15):
-        assert client.get("/records/").content.decode().count("四月第") == SIZE - 3
+        assert client.get("/records/").content.decode().count("四月第") == 30
 
 
 def picture() -> SimpleUploadedFile:

@@ -11,7 +11,6 @@ from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
-from taizhang.web.ui.lists.paging import SIZE
 from tests.web.district import actor, browser_of, gathering
 
 
@@ -200,7 +199,7 @@ def test_the_queue_and_a_record_cost_a_fixed_number_of_queries(signed_in, cast, 
     for day in range(1, 31):
         gathering(cast, title=f"四月第{day}次", held_on=date(2018, 4, day))
     with django_assert_max_num_queries(15):
-        assert client.get("/reviews/").content.decode().count("四月第") == SIZE - 3
+        assert client.get("/reviews/").content.decode().count("四月第") == 30
     keys = list(Submission.objects.values_list("pk", flat=True))
     with django_assert_max_num_queries(15):
         client.get("/reviews/approvals/", {"id": keys})

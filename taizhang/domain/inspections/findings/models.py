@@ -1,6 +1,8 @@
 """Rows of findings, of how they are put right, and of the letters about them."""
 
 from datetime import date
+from functools import reduce
+from operator import or_
 from typing import Any, Self, TypeAlias
 from uuid import UUID
 
@@ -52,6 +54,7 @@ OPEN_STATES = (
     FindingState.UNDER_WAY,
     FindingState.RETURNED,
 )  # with the organisation, not with the office
+IS_OPEN = reduce(or_, (_STATES[state] for state in OPEN_STATES))
 
 
 class CameToLight(models.TextChoices):

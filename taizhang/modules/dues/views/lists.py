@@ -40,6 +40,7 @@ COLLECTION_LISTING = Listing(
             STATE,
         ),
         order=("-paid_on", "-id"),
+        phone=("amount", "people"),
     ),
     "dues/list.html",
 )
@@ -55,6 +56,7 @@ PAYMENT_LISTING = Listing(
             STATE,
         ),
         order=("-paid_on", "-id"),
+        phone=("month", "amount"),
     ),
     "dues/list.html",
 )
@@ -82,6 +84,7 @@ REMITTANCE_LISTING = Listing(
             STATE,
         ),
         order=("-sent_on", "-id"),
+        phone=("amount", "receiver"),
     ),
     "dues/list.html",
 )
@@ -97,6 +100,7 @@ RELIEF_LISTING = Listing(
             STATE,
         ),
         order=("-first_month", "-id"),
+        phone=("months", "amount"),
     ),
     "dues/list.html",
 )

@@ -1,5 +1,6 @@
 """Show whose term ends when, an election, its papers and its documents."""
 
+from dataclasses import replace
 from itertools import chain
 from typing import Any
 from uuid import UUID
@@ -36,7 +37,7 @@ def term_list(request: PageRequest) -> HttpResponseBase:
     """List whose term ends when, the earliest first."""
     chosen, places = TermFilter.from_query(request.GET), with_terms(within(request, Placement.objects.all()))
     last = Election.objects.filter(organization=OuterRef("organization"), confirmed_on__isnull=False)
-    rows = chosen.select(places, request.on).annotate(last_election_id=Subquery(last.values("pk")[:1]))
+    rows = places.annotate(last_election_id=Subquery(last.values("pk")[:1]))
     context = {
         "numbers": places.aggregate(
             due=Count("pk", filter=is_due(request.on)), overdue=Count("pk", filter=Q(term_ends_on__lt=request.on))
@@ -45,7 +46,8 @@ def term_list(request: PageRequest) -> HttpResponseBase:
         "opening_url": build_opening_url,
         "on": request.on,
     }
-    return render_list(request, TERM_LISTING, chosen, rows, context=context)
+    listing = replace(TERM_LISTING, select=lambda rows, asked: asked.select(rows, request.on))
+    return render_list(request, listing, chosen, rows, context=context)
 
 
 @page(VIEW)

@@ -69,15 +69,14 @@ def bank_template(request: PageRequest) -> HttpResponseBase:
 def bank_page(request: PageRequest, key: UUID) -> HttpResponseBase:
     """List the questions of a bank; its workbook is one that can be imported again."""
     bank, chosen = find_bank(request, key), QuestionFilter.from_query(request.GET)
-    rows = chosen.select(bank.questions.all(), request.today)
+    rows, listing = bank.questions.all(), build_question_listing(bank.name, request.today)
     if request.GET.get("format") == "xlsx":
-        questions = list(Selection.of(request.GET).narrow(chosen.apply(rows)))
+        questions = list(Selection.of(request.GET).narrow(listing.narrow(rows, chosen)))
         response = workbook_response(build_exchange_table(questions), questions, bank.name)
         return mark_download(response, request.GET.get("mark", ""))
     chapters = bank.questions.exclude(chapter="").order_by("chapter").values_list("chapter", "chapter").distinct()
     doubtful = bank.questions.usable(request.today).filter(model_written=True, checked_by_name="").count()
     context = {"bank": bank, "doubtful": doubtful, "chosen": chosen, "is_empty": not bank.questions.exists()}
-    listing = build_question_listing(bank.name, request.today)
     return render_list(request, listing, chosen, rows, options={"chapter": list(chapters)}, context=context)
 
 

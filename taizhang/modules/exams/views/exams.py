@@ -76,8 +76,11 @@ EXAM_LISTING = Listing(
             Column("basis", _("Taking part"), "obligation"),
         ),
         order=("-starts_on", "-id"),
+        phone=("organization", "ends_on"),
+        state="purpose",
     ),
     "exams/exams.html",
+    chips=("purpose",),
 )
 
 

@@ -51,6 +51,7 @@ ROLL_TABLE = Table(
         Column("state", _("Taking part"), lambda membership: str(STATE_LABELS[membership.state])),
     ),
     order=("org_path", "person__sort_key", "id"),
+    phone=("organization",),
 )
 
 
@@ -93,7 +94,7 @@ def find_visible_roll(request: PageRequest, exam: Exam, chosen: RollFilter) -> Q
 def roll_page(request: PageRequest, key: UUID) -> HttpResponseBase:
     """List who has sat an exam and who has not; never with marks."""
     exam, chosen = find_exam(request, key), RollFilter.from_query(request.GET)
-    listing = Listing(exam.title, ROLL_TABLE, "exams/roll.html")
+    listing = Listing(exam.title, ROLL_TABLE, "exams/roll.html", chips=("state",))
     context = {"exam": exam, "may_enter": policy.may(request.account, HOLD, on=request.today)}
     roll = find_visible_roll(request, exam, chosen)
     return render_list(request, listing, chosen, roll, options={"organization": []}, context=context)

@@ -68,7 +68,7 @@ def course_page(request: PageRequest, key: UUID) -> HttpResponseBase:
         "may_offer": is_open and may_at(request, OFFER, course.org_path),
         "may_invite": is_open and policy.may(request.account, INVITE, on=request.today),
     }
-    listing = Listing(str(course), INVITATION_TABLE, "learning/course.html")
+    listing = Listing(str(course), INVITATION_TABLE, "learning/course.html", chips=("answer",))
     rows = find_invitations(request, course)
     return render_list(request, listing, InvitationFilter.from_query(request.GET), rows, context=context)
 

@@ -52,9 +52,11 @@ def survey_list(request: PageRequest) -> HttpResponseBase:
             Column("satisfaction", _("Satisfaction"), lambda row: format_share(row.satisfaction), align="end"),
         ),
         order=("-last_day", "-id"),
+        phone=("audience", "last_day"),
+        state="stage",
     )
     context = {"may_hold": policy.may(request.account, HOLD, on=request.today)}
-    listing = Listing(_("Surveys"), table, "surveys/list.html")
+    listing = Listing(_("Surveys"), table, "surveys/list.html", chips=("stage",))
     return render_list(request, listing, SurveyFilter.from_query(request.GET), find_surveys(request), context=context)
 
 
@@ -70,6 +72,7 @@ def case_list(request: PageRequest, key: UUID) -> HttpResponseBase:
             Column("satisfied", _("Judgement of the person who asked"), _describe_judgement),
         ),
         order=("-year", "-serial", "id"),
+        phone=("due_on", "satisfied"),
     )
     cases = find_cases(survey)
     readable = within(request, Case.objects.filter(survey_case__survey=survey), Permission.CASES_ANSWER)

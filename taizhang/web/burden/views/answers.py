@@ -7,7 +7,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
@@ -202,7 +202,13 @@ def answer_list(request: PageRequest, key: UUID) -> HttpResponseBase:
     sending = find_sending(request, key)
     questions = list(Question.objects.filter(form=sending.form_id))
     rows = within(request, Answer.objects.filter(sending=sending)).select_related("organization")
-    listing = Listing(sending.form.title, _build_answer_table(questions), "forms/answers.html")
+    listing = Listing(
+        sending.form.title,
+        _build_answer_table(questions),
+        "forms/answers.html",
+        chips=("state",),
+        urgent=(Q(submitted_at=None),),
+    )
     context = {
         "sending": sending,
         "form": sending.form,
@@ -224,6 +230,7 @@ def _build_answer_table(questions: list[Question]) -> Table:
             *(_build_column(question) for question in questions),
         ),
         order=("org_path", "id"),
+        phone=("submitted_at",),
     )
 
 

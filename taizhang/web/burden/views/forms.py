@@ -1,6 +1,8 @@
 """Pages of the register of forms: design, registration and sending."""
 
 from dataclasses import dataclass
+from datetime import date
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -96,6 +98,8 @@ def _build_form_table(request: PageRequest) -> Table:
             Column("stage", _("State"), stage),
         ),
         order=("-expires_on", "title", "id"),
+        phone=("owner", "expires_on"),
+        state="stage",
     )
 
 
@@ -107,8 +111,6 @@ def form_list(request: PageRequest) -> HttpResponseBase:
         typed=Count("questions", filter=Q(questions__source="")),
         filled=Count("questions", filter=~Q(questions__source="")),
     )
-    if filters.stage:
-        rows = rows.filter(pk__in=CollectionForm.objects.at_stage(filters.stage, request.on))
     account, today = request.account, request.today
     fills = policy.may(account, FILL, on=today)
     context = {
@@ -119,12 +121,22 @@ def form_list(request: PageRequest) -> HttpResponseBase:
     }
     return render_list(
         request,
-        Listing(pgettext_lazy("form", "Forms"), _build_form_table(request), "forms/list.html"),
+        Listing(
+            pgettext_lazy("form", "Forms"),
+            _build_form_table(request),
+            "forms/list.html",
+            chips=("stage",),
+            select=partial(_keep_at_stage, request.on),
+        ),
         filters,
         rows,
         options={"issuer": _list_issuers(request), "sent": list_months(request.today)},
         context=context,
     )
+
+
+def _keep_at_stage(on: date, rows: QuerySet[Any], asked: FormFilter) -> QuerySet[Any]:
+    return rows.filter(pk__in=CollectionForm.objects.at_stage(asked.stage, on)) if asked.stage else rows
 
 
 def _list_issuers(request: PageRequest) -> list[tuple[str, str]]:

@@ -67,7 +67,7 @@ class MeterFilter(Filter):
         _("Name or pinyin"), lambda rows, text: rows.filter(matches_words(text)), default="", type="search"
     )
     kind: Kind | None = condition(_("Kind"), "kind", default=None, options=Kind.choices)
-    month: Period | None = condition(_("Month"), applied_by_view, default=None)
+    month: Period | None = condition(_("Month"), applied_by_view, default=None, front=True)
 
 
 @dataclass(frozen=True)
@@ -75,7 +75,7 @@ class IssuerFilter(Filter):
     """Offices by name, in a month."""
 
     q: str = condition(pgettext_lazy("form", "Issued by"), "name__icontains", default="", type="search")
-    month: Period | None = condition(_("Month"), applied_by_view, default=None)
+    month: Period | None = condition(_("Month"), applied_by_view, default=None, front=True)
 
 
 def group_by_band(
@@ -206,6 +206,8 @@ def _build_meter_table(burdens: dict[Any, MonthlyBurden]) -> Table:
             Column("circulars", _("Circulars"), of("circulars"), align="end"),
         ),
         order=("path", "id"),
+        phone=("forms", "circulars"),
+        state="minutes",
     )
 
 
@@ -236,4 +238,6 @@ def _build_issuer_table(found: Mapping[UUID, IssuedBurden]) -> Table:
             Column("all", _("Total minutes"), spent("seconds"), align="end"),
         ),
         order=("code", "id"),
+        phone=("forms", "circulars"),
+        state="all",
     )

@@ -17,7 +17,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.actions.cases import answer_case, close_case, forward_case, reveal_value, undo_answer
 from taizhang.domain.cases.kinds import CaseKind, CaseState
-from taizhang.domain.cases.models import STATE_LABELS, TERMS, Case
+from taizhang.domain.cases.models import IS_OPEN, STATE_LABELS, TERMS, Case
 from taizhang.domain.cases.queries import find_offices
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
@@ -89,7 +89,9 @@ def case_list(request: PageRequest) -> HttpResponseBase:
     context = {"badge_of": find_badge, "on": request.today}
     filters = CaseFilter.from_query(request.GET)
     options = {"office": organization_options(reach, filters.office)}
-    listing = Listing(_("Cases"), _build_case_table(request.today), "cases/list.html")
+    listing = Listing(
+        _("Cases"), _build_case_table(request.today), "cases/list.html", chips=("overdue", "state"), urgent=(IS_OPEN,)
+    )
     return render_list(request, listing, filters, rows,
                   options=options, context=context)  # fmt: skip
 
@@ -178,7 +180,13 @@ def forwarded_cases(request: PageRequest) -> HttpResponseBase:
     offices = policy.reached(request.account, ANSWER, on=request.today)
     is_within_reach = Exists(offices.filter(organization_id=OuterRef("office_id")))
     rows = Case.objects.standing().handed_on_by(offices).filter(~is_within_reach).placed(request.today)
-    listing = Listing(_("Cases passed on"), _build_forwarded_table(request.today), "cases/handed_on.html")
+    listing = Listing(
+        _("Cases passed on"),
+        _build_forwarded_table(request.today),
+        "cases/handed_on.html",
+        chips=("state",),
+        urgent=(IS_OPEN,),
+    )
     context = {"badge_of": find_badge, "on": request.today}
     return render_list(request, listing, ForwardedFilter.from_query(request.GET), rows, context=context)
 
@@ -207,6 +215,7 @@ def _build_case_table(on: date) -> Table:
             Column("helped", _("Did it help?"), _describe_rating),
         ),
         order=("due_on", "year", "serial", "id"),
+        phone=("subject", "due_on"),
     )
 
 
@@ -233,4 +242,5 @@ def _build_forwarded_table(on: date) -> Table:
             Column("state", _("State"), build_state_label(on)),
         ),
         order=("-year", "-serial", "id"),
+        phone=("office", "due_on"),
     )

@@ -163,6 +163,7 @@ def my_cases(request: PageRequest) -> HttpResponseBase:
             Column("state", _("State"), build_state_label(request.today)),
         ),
         order=("-year", "-serial", "id"),
+        phone=("subject", "due_on"),
     )
     listing = Listing(_("My cases"), table, "cases/mine.html")
     rows = Case.objects.filed_by(request.account.person_id).standing()

@@ -93,7 +93,7 @@ def _table(on: date) -> Table:
         Column("published_by_name", _("Published by")),
         Column("published_at", _("Published"), by=("published_at",)),
     )
-    return Table(columns, ("-valid_from", "-id"), load=load)
+    return Table(columns, ("-valid_from", "-id"), load=load, phone=("version", "valid"))
 
 
 @page(VIEW)

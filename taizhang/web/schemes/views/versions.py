@@ -133,7 +133,7 @@ def _scheme_table(on: date) -> Table:
         Column("published_by_name", _("Published by")),
         Column("published_at", _("Published"), by=("published_at",)),
     )
-    return Table(columns, ("-valid_from", "code", "-version"), load=load)
+    return Table(columns, ("-valid_from", "code", "-version"), load=load, phone=("version", "valid_from"))
 
 
 @page(VIEW)

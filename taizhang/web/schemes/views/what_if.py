@@ -42,7 +42,7 @@ class WhatIfFilter(Filter):
     q: str = condition(
         _("Name or pinyin"), lambda rows, text: rows.filter(matches_words(text)), default="", type="search"
     )
-    period: Period | None = condition(_("Period"), applied_by_view, default=None)
+    period: Period | None = condition(_("Period"), applied_by_view, default=None, front=True)
     change: str = condition(
         pgettext_lazy("scheme", "Change"),
         applied_by_view,
@@ -167,6 +167,8 @@ def _what_if_table(found: WhatIf) -> Table:
         ),
         order=("path", "id"),
         load=load,
+        phone=("before", "after"),
+        state="grade_after",
     )
 
 

@@ -71,7 +71,7 @@ class AssessmentFilter(Filter):
 def assessment_list(request: PageRequest) -> HttpResponseBase:
     """List the assessments that judge in the user's scope, latest period first."""
     chosen = AssessmentFilter.from_query(request.GET)
-    listing = Listing(_("Assessments"), _assessment_table(), "scores/assessments.html")
+    listing = Listing(_("Assessments"), _assessment_table(), "scores/assessments.html", chips=("stage",))
     rows = visible_assessments(request).placed(request.on)
     may_close = policy.may(request.account, Permission.SCORES_CLOSE, on=request.today)
     options = {"period": [(chosen.period, written(chosen.period))]}
@@ -198,6 +198,8 @@ def _assessment_table() -> Table:
             Column("locked_at", _("Locked on"), shown=ASKED, heading=pgettext_lazy("workbook", "Locked on")),
         ),
         order=("-period", "-closed_at", "id"),
+        phone=("organization", "objections_until"),
+        state="stage",
     )
 
 

@@ -174,7 +174,7 @@ def _result_table(uses: UsesByResult, ranked: bool) -> Table:
             Column("stage", pgettext_lazy("assessment", "Stage"), stage, shown=ASKED),
         ),
         order=("-assessment__period", "path", "id"),
-        load=uses.load,
+        load=uses.load, phone=("period", "mark"), state="grade",
     )  # fmt: skip
 
 

@@ -238,7 +238,7 @@ class SubtreeFilter(Filter):
     """Below whom, in which period, named how."""
 
     q: str = condition(_("Name"), lambda rows, text: rows.filter(matches_words(text)), default="", type="search")
-    period: Period | None = condition(_("Period"), applied_by_view, default=None)
+    period: Period | None = condition(_("Period"), applied_by_view, default=None, front=True)
     scheme: str = condition(pgettext_lazy("assessment", "Scheme"), applied_by_view, default="", type="carried")
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
     on: str = condition(_("As of"), applied_by_view, default="", type="hidden")
@@ -296,6 +296,7 @@ def _table(summary: ScoreSummary | None, scheme: Scheme | None) -> Table:
             *(Column(code, name, share(code), align="end", kind="percent") for code, name in institutions),
         ),
         order=("path", "id"),
+        phone=("marked", "mean"),
     )
 
 

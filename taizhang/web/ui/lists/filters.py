@@ -15,6 +15,7 @@ from django.db.models import Q, QuerySet
 from django.http import QueryDict
 from django_stubs_ext import StrPromise
 
+from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 
@@ -36,6 +37,7 @@ class Condition:
     apply: Callable[[Any, Any], Any] | str
     type: str = "select"  # as kit/filter.html draws it; "carried" is no condition to the reader
     options: Callable[[], Options] | Options = ()
+    front: bool = False  # drawn beside the search, not folded away
 
 
 def condition(
@@ -45,15 +47,21 @@ def condition(
     default: T,
     type: str = "select",
     options: Callable[[], Options] | Options = (),
+    front: bool = False,
 ) -> T:
     """Declare a field of a Filter; while it equals its default it is not applied."""
-    declared = {"condition": Condition(label, apply, type, options)}
+    declared = {"condition": Condition(label, apply, type, options, front)}
     return field(default=default, metadata=declared)
 
 
 def applied_by_view(rows: Rows, _value: Any) -> Rows:
     """Keep the rows: the view applies this condition, as it depends on the day or the user."""
     return rows
+
+
+def search_organizations(rows: Rows, words: str) -> Rows:
+    """Keep the placed rows whose organisation has these words in its name, pinyin or code."""
+    return rows.filter(matches_words(words, "org_place__search"))
 
 
 def match_number(said: str) -> Q | None:
@@ -94,9 +102,9 @@ class Filter:
         for filter_field in declared:
             value = changes.get(filter_field.name, getattr(self, filter_field.name))
             if value is not None and value != filter_field.default:
-                query[filter_field.name] = _written(value)
+                query[filter_field.name] = write_value(value)
         for name in changes.keys() - {one.name for one in declared}:
-            query[name] = _written(changes[name])
+            query[name] = write_value(changes[name])
         return "?" + urlencode(query, doseq=True)
 
     @classmethod
@@ -113,12 +121,21 @@ class Filter:
         found = [one for one in self.fields(**options) if one["value"] != "" and one["type"] != "carried"]
         return [(str(one["label"]), "" if one["type"] == "checkbox" else _chosen(one)) for one in found]
 
+    def choices_of(self, name: str) -> list[tuple[Any, Any]]:
+        """Return the values that a condition offers by itself, with their labels; a box to tick offers True."""
+        declared: Condition = next(field for field in fields(self) if field.name == name).metadata["condition"]
+        if declared.type == "checkbox":
+            return [(True, declared.label)]
+        hint = _read_hints(type(self))[name]  # type: ignore[arg-type]  # a class is hashable
+        options = declared.options() if callable(declared.options) else declared.options
+        return [(_read(hint, write_value(code)), label) for code, label in options]
+
     def _drawn(self, filter_field: Field[Any], options: Options | None) -> dict[str, Any]:
         declared: Condition = filter_field.metadata["condition"]
         chosen = options if options is not None else declared.options
         choices = chosen() if callable(chosen) else chosen
         value = getattr(self, filter_field.name)
-        shown = "" if value == filter_field.default else (_written(value) or [""])[0]
+        shown = "" if value == filter_field.default else (write_value(value) or [""])[0]
         if declared.type == "select" and not any(code == "" for code, _label in choices):
             choices = [("", "—"), *choices]  # a field with a meaning when nothing is chosen labels it itself
         return {
@@ -127,6 +144,7 @@ class Filter:
             "type": declared.type,
             "value": shown,
             "options": list(choices),
+            "front": declared.front,
         }
 
 
@@ -192,9 +210,10 @@ def _number(text: str) -> int:
     return number
 
 
-def _written(value: Any) -> list[str]:
+def write_value(value: Any) -> list[str]:
+    """Return a value as it stands in an address."""
     if isinstance(value, tuple):
-        return [text for one in value for text in _written(one)]
+        return [text for one in value for text in write_value(one)]
     if isinstance(value, bool):
         return ["1"] if value else ["0"]
     if isinstance(value, Enum):

@@ -3,6 +3,7 @@
 import base64
 import binascii
 import json
+import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime
@@ -19,7 +20,8 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.templating import change_query
 
 M = TypeVar("M", bound=Model)
-SIZE = 30  # rows a page: two screens on a desktop
+SIZE = 60  # rows a page: all members of a branch
+CURSOR = re.compile(r"(.+)\.([0-9]{1,9})")  # the sort key of a row, and its number in the list
 
 
 @dataclass(frozen=True, slots=True)
@@ -29,6 +31,7 @@ class Slice(Generic[M]):
     rows: list[M]
     after: str  # of the next page
     before: str  # of the previous page
+    first: int | None = 1  # the number of the first row, as far as the cursor knows
 
     def __len__(self) -> int:
         return len(self.rows)
@@ -42,16 +45,19 @@ def slice_rows(rows: QuerySet[M], order: Sequence[str], query: Mapping[str, str]
     after, before = query.get("after", ""), query.get("before", "")
     backwards = bool(before) and not after
     ordering = [_turned(name) for name in order] if backwards else list(order)
-    cursor = before if backwards else after
+    cursor, number = _split(before if backwards else after)
     remaining = _beyond(rows, ordering, _opened(cursor, len(order))) if cursor else rows
     found = list(remaining.order_by(*ordering)[: size + 1])
     has_more, page = len(found) > size, found[:size]
     if backwards:
         page.reverse()
+    has_previous = has_more if backwards else bool(cursor)
+    first = (number and max(2, number - len(page) if backwards else number + 1)) if has_previous else 1
     return Slice(
         page,
-        after=_cursor(page[-1], order) if page and (has_more or backwards) else "",
-        before=_cursor(page[0], order) if page and (has_more if backwards else bool(cursor)) else "",
+        after=_cursor(page[-1], order, first and first + len(page) - 1) if page and (has_more or backwards) else "",
+        before=_cursor(page[0], order, first) if page and has_previous else "",
+        first=first,
     )
 
 
@@ -113,11 +119,17 @@ def _nullable(model: type[Model], path: str) -> bool:
     return nullable
 
 
-def _cursor(row: Any, order: Sequence[str]) -> str:
-    """Encode the sort key of a row as text for a URL."""
+def _cursor(row: Any, order: Sequence[str], number: int | None) -> str:
+    """Encode the sort key of a row, and its number in the list, as text for a URL."""
     values = [reduce(getattr, name.removeprefix("-").split("__"), row) for name in order]
     raw = json.dumps(values, default=_plain, ensure_ascii=False, separators=(",", ":"))
-    return base64.urlsafe_b64encode(raw.encode()).decode().rstrip("=")
+    return base64.urlsafe_b64encode(raw.encode()).decode().rstrip("=") + (f".{number}" if number else "")
+
+
+def _split(cursor: str) -> tuple[str, int | None]:
+    """Return the sort key of a cursor, and the number of its row if it has one."""
+    parts = CURSOR.fullmatch(cursor)
+    return (parts[1], int(parts[2]) or None) if parts else (cursor, None)
 
 
 def _opened(cursor: str, count: int) -> list[Any]:

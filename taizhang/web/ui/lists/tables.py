@@ -6,7 +6,7 @@ from functools import reduce
 from itertools import islice
 from typing import Any, TypeVar
 
-from django.db.models import QuerySet
+from django.db.models import IntegerField, QuerySet, Subquery
 from django.utils.translation import gettext
 from django_stubs_ext import StrPromise
 
@@ -28,7 +28,8 @@ class Column:
     fields come first, whichever way the column is sorted. A workbook writes the value by its type; `kind` "text"
     always writes text, "percent" a share as a percentage. Without a choice of columns, those `shown` always are
     shown, those of the file in a workbook only; the others on request. `heading` is the name in a workbook, where
-    programs look for another name than the page shows.
+    programs look for another name than the page shows. With a `unit` the page shows amounts in one size, such as
+    millions, and names it in the head.
     """
 
     key: str
@@ -41,6 +42,7 @@ class Column:
     shown: str = ALWAYS
     within: tuple[str, ...] = ()
     heading: StrPromise | str = ""
+    unit: StrPromise | str = ""
 
     @property
     def sort(self) -> str:
@@ -71,7 +73,8 @@ class Table:
 
     `head` is the key of the column that names a row, the first when empty: it is always shown. `load` is given some
     hundred rows at a time before they are shown or written, to load for all of them what columns need; if `loading`
-    names those columns, only when one of them is shown.
+    names those columns, only when one of them is shown. On a phone a row has two lines: its name and the column
+    `state`, then the two columns of `phone`; without these it is a card of all columns.
     """
 
     columns: tuple[Column, ...]
@@ -79,6 +82,8 @@ class Table:
     head: str = ""
     load: Callable[[Sequence[Any]], None] | None = None
     loading: frozenset[str] = frozenset()
+    phone: tuple[str, ...] | None = None
+    state: str = "state"
 
     @property
     def naming(self) -> str:
@@ -169,6 +174,21 @@ class Count:
 
     def __str__(self) -> str:
         return format_number(self.number) + ("+" if self.more else "")
+
+
+class _RowCount(Subquery):
+    template = "(SELECT count(*) FROM (%(subquery)s) counted)"
+    empty_result_set_value = 0
+
+
+def count_together(selections: Sequence[tuple[QuerySet[Any], int]]) -> list[Count]:
+    """Count several selections of one model in one query, each up to its limit."""
+    if len(selections) < 2:
+        return [count_rows(rows, most) for rows, most in selections]
+    counts = [_RowCount(rows.order_by().values("pk")[: most + 1], IntegerField()) for rows, most in selections]
+    any_row = selections[0][0].model._base_manager.order_by().values_list(*counts)[:1]
+    numbers = next(iter(any_row), [0] * len(counts))
+    return [Count(min(number, most), number > most) for number, (_rows, most) in zip(numbers, selections, strict=True)]
 
 
 def count_rows(rows: QuerySet[Any], most: int = MOST) -> Count:

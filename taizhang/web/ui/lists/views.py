@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Case, Q, QuerySet, When
 from django.http import HttpResponseBase, HttpResponseRedirect, QueryDict
 from django.utils.translation import gettext
 from django_stubs_ext import StrPromise
@@ -16,16 +16,20 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.kernel.origins import Origin
+from taizhang.web.ui.lists.chips import Chip, ChipLink, expand_chips, link_chips, select_by_chips
 from taizhang.web.ui.lists.export_names import find_export_names
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
 from taizhang.web.ui.lists.filters import Filter, Options, Selection
-from taizhang.web.ui.lists.paging import SIZE, page_links, slice_rows
-from taizhang.web.ui.lists.tables import Column, Count, Table, count_rows
+from taizhang.web.ui.lists.layout import Layout
+from taizhang.web.ui.lists.names import with_distinct_names
+from taizhang.web.ui.lists.paging import SIZE, Slice, page_links, slice_rows
+from taizhang.web.ui.lists.tables import MOST, Column, Count, Table, count_together
 from taizhang.web.ui.pages import PageRequest, cached_for_user, render_page
 from taizhang.web.ui.templating import change_query
 
 PASSING = ("after", "before", "format", "all", "id")  # of an address, what is no condition
 FILE_FORMATS = ("xlsx", "print")  # of ?format=; they show no chart
+MOST_IN_CHIP = 9_999
 
 
 @dataclass(frozen=True, slots=True)
@@ -132,6 +136,8 @@ class Listing:
     The template draws the filter with target="#list" and the rows in an element of that id, which htmx swaps.
     `summary` counts the rows of the filter for the chart above them; `file` names the workbook otherwise; `count` is
     how many rows there are, where the page knows already; `taken_by` is the kind of import that takes it back.
+    `chips` are counted by the filter, and by `select`, which applies what it leaves to the view. On the page, rows
+    that meet a condition of `urgent` come first, in that order, until the reader sorts.
     """
 
     name: StrPromise | str
@@ -144,6 +150,13 @@ class Listing:
     taken_by: str = ""
     note: str = ""  # stands under the name on paper
     cached: bool = False  # count and summary; for rows that follow from the address and change by actions only
+    chips: Sequence[Chip | str] = ()
+    urgent: Sequence[Q] = ()
+    select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
+
+    def narrow(self, rows: QuerySet[Any], asked: Filter) -> QuerySet[Any]:
+        """Return the rows that a filter leaves."""
+        return asked.apply(self.select(rows, asked) if self.select else rows)
 
 
 @dataclass(frozen=True, slots=True)
@@ -158,6 +171,9 @@ class ListTools:
     xlsx: str
     paper: str
     summary: Summary | None = None
+    chips: Sequence[Chip] = ()
+    chip_links: Sequence[ChipLink] = ()
+    first: int | None = 1  # the number of the page's first row
 
 
 def render_list(
@@ -176,11 +192,12 @@ def render_list(
     redirects to the user's default filter.
     """
     order = listing.table.ordering(asked.sort)
-    found = asked.apply(rows)
+    found = listing.narrow(rows, asked)
     output_format = request.GET.get("format", "")
     if output_format == "xlsx":
         return _workbook(request, listing, asked, found.order_by(*order))
-    table, choices = listing.table.chosen(asked.columns), _named(asked, options or {}, request.on)
+    table = with_distinct_names(request, listing.table.chosen(asked.columns))
+    choices = _named(asked, options or {}, request.on)
     if output_format == "print":
         return print_response(
             request, table, found.order_by(*order), str(listing.name), asked.conditions(**choices), listing.note
@@ -188,17 +205,26 @@ def render_list(
     saved_filters = find_saved_filters(request)
     if saved_filters.first is not None:
         return HttpResponseRedirect(saved_filters.first)
-    part = slice_rows(found, order, request.GET, listing.size)
+    part = slice_rows(*_put_first(found, order, () if asked.sort else listing.urgent), request.GET, listing.size)
+    lines = Layout(table, part.rows, asked.sort, is_fixed=bool(asked.columns))
     page_context = {
         "title": str(listing.name),
-        "columns": table.columns,
-        "lines": list(table.lines(part.rows)),
+        "columns": lines.columns,
+        "lines": lines,
         "sort": asked.sort,
         "filters": asked.fields(**choices),
         **page_links(request.GET, part),
-        "tools": _tools(request, listing, table, found, saved_filters),
+        "tools": _tools(request, listing, asked, rows, part, saved_filters),
     }
     return render_page(request, listing.template, {**page_context, **(context or {})})
+
+
+def _put_first(rows: QuerySet[Any], order: Sequence[str], urgent: Sequence[Q]) -> tuple[QuerySet[Any], Sequence[str]]:
+    """Return the rows and the order with which the urgent ones come first."""
+    if not urgent:
+        return rows, order
+    urgency = Case(*(When(condition, then=rank) for rank, condition in enumerate(urgent)), default=len(urgent))
+    return rows.annotate(urgency=urgency), ("urgency", *order)
 
 
 def _named(asked: Filter, options: Mapping[str, Options], on: date) -> dict[str, Options]:
@@ -223,25 +249,48 @@ def _workbook(request: PageRequest, listing: Listing, asked: Filter, rows: Query
 def _tools(
     request: PageRequest,
     listing: Listing,
-    table: Table,
-    found: QuerySet[Any],
+    asked: Filter,
+    rows: QuerySet[Any],
+    part: Slice[Any],
     saved_filters: SavedFilters,
 ) -> ListTools:
-    def summarize() -> tuple[Count, Summary | None]:
-        return listing.count or count_rows(found), listing.summary(found) if listing.summary else None
+    chips = expand_chips(listing.chips, asked)
+    selections = select_by_chips(chips, asked)
 
-    selection = "list", request.path, saved_filters.query
-    count, summary = cached_for_user(request, selection, summarize) if listing.cached else summarize()
+    def summarize() -> tuple[list[Count], Summary | None]:
+        summary = listing.summary(listing.narrow(rows, asked)) if listing.summary else None
+        return _count(listing, asked, rows, selections), summary
+
+    key = "list", request.path, saved_filters.query
+    (count, *chip_counts), summary = cached_for_user(request, key, summarize) if listing.cached else summarize()
+    is_last = part.before and not part.after and not count.more  # so its rows are numbered anew from the end
     return ListTools(
         count=count,
         columns=listing.table.columns,
-        chosen=tuple(column.key for column in table.columns),
-        naming=table.naming,
+        chosen=tuple(column.key for column in listing.table.chosen(asked.columns).columns),
+        naming=listing.table.naming,
         kept=saved_filters,
         xlsx=_link(request, format="xlsx"),
         paper=_link(request, format="print"),
         summary=summary,
+        chips=chips,
+        chip_links=link_chips(selections, chip_counts, asked, request.GET),
+        first=max(1, count.number - len(part) + 1) if is_last else part.first,
     )
+
+
+def _count(
+    listing: Listing, asked: Filter, rows: QuerySet[Any], selections: Sequence[tuple[Chip, Filter]]
+) -> list[Count]:
+    """Count the rows of the list, then those of each chip; in one query, and in none if all is known."""
+    counts = {selection: Count(chip.count) for chip, selection in selections if chip.count is not None}
+    if listing.count is not None:
+        counts[asked] = listing.count
+    wanted = [asked, *(selection for _chip, selection in selections)]
+    unknown = [selection for selection in dict.fromkeys(wanted) if selection not in counts]
+    limits = [(listing.narrow(rows, selection), MOST if selection == asked else MOST_IN_CHIP) for selection in unknown]
+    counts.update(zip(unknown, count_together(limits), strict=True))
+    return [counts[selection] for selection in wanted]
 
 
 def _link(request: PageRequest, **changes: str) -> str:

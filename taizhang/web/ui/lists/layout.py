@@ -1,0 +1,164 @@
+"""Draw the rows of one page: values as people write them, two lines on a phone, and no column that never differs."""
+
+import re
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime
+from decimal import Decimal
+from typing import Any, NamedTuple
+
+from django.utils.translation import gettext
+from markupsafe import Markup, escape
+
+from taizhang.kernel.tables.values import KnownDay
+from taizhang.web.ui import markup
+from taizhang.web.ui.formats import (
+    NOTHING,
+    Scale,
+    choose_scale,
+    format_day,
+    format_moment,
+    format_number,
+    format_percent,
+    is_unbreakable,
+    translate_label,
+)
+from taizhang.web.ui.lists.tables import Column, Line, Table
+
+FEWEST_ALIKE = 3  # rows; that two agree is chance
+NUMBERS = (int, float, Decimal)
+DAYS = (date, KnownDay)
+
+
+class FoldedRows(NamedTuple):
+    """The columns and rows that remain, and what all rows have in common: label and content."""
+
+    columns: list[Any]
+    rows: list[Markup]
+    common: list[tuple[str, Markup]]
+
+
+@dataclass(slots=True)
+class _Cells:
+    """The tags of a column's cells, built once, and what was drawn between them."""
+
+    start: str  # up to the end of the classes
+    rest: str
+    end: str
+    scale: Scale | None
+    contents: dict[str, str] = field(default_factory=dict)  # by cell
+
+
+class Layout(list[Line]):
+    """The lines of a page, which kit/list.html draws and kit/table.html folds.
+
+    `is_fixed`: the reader has chosen the columns, so all are shown, on phones too.
+    """
+
+    def __init__(self, table: Table, rows: Iterable[Any], sort: str = "", *, is_fixed: bool = False) -> None:
+        super().__init__(table.lines(rows))
+        if not is_fixed:
+            table = _choose_head(table, self)
+        self._table, self._sorted_by, self._is_fixed = table, sort.removeprefix("-"), is_fixed
+        self._scales = {
+            column.key: choose_scale(value for line in self if isinstance(value := line[column.key], NUMBERS))
+            for column in table.columns
+            if column.unit
+        }
+        self._cells: dict[str, _Cells] = {}
+        self._days: dict[Any, str] = {}
+
+    @property
+    def columns(self) -> tuple[Column, ...]:
+        """The columns; those of amounts with their unit in the head."""
+        return tuple(
+            replace(column, label=_add_unit(column, self._scales[column.key])) if column.unit else column
+            for column in self._table.columns
+        )
+
+    @property
+    def is_brief(self) -> bool:
+        """Whether a row takes two lines on a phone."""
+        return self._table.phone is not None and not self._is_fixed
+
+    def draw(self, columns: Iterable[Column], line: Line, shown: Mapping[str, Any]) -> Markup:
+        """Draw the cells of a row; `shown` is what stands in place of a value, by column key."""
+        drawn = []
+        for column in columns:
+            cells = self._cells.get(column.key) or self._prepare(column)
+            value = shown[column.key] if column.key in shown else self._write(column, line[column.key], cells.scale)
+            content = NOTHING if value is None or value == "" else str(escape(value))
+            marks = " tz-empty-cell" if content == NOTHING else " tz-unbroken" if is_unbreakable(value) else ""
+            cell = f"{cells.start}{marks}{cells.rest}{content}{cells.end}"
+            cells.contents[cell] = content
+            drawn.append(cell)
+        return Markup("".join(drawn))  # noqa: S704  # all is escaped
+
+    def fold(self, columns: Sequence[Any], rows: Sequence[Markup]) -> FoldedRows:
+        """Take the columns whose cells are all alike out of the drawn rows."""
+        kept, common, texts = [], [], [str(row) for row in rows]
+        for column in columns:
+            if not isinstance(column, Column) or not self._is_uniform(column):  # a template may add its own
+                kept.append(column)
+                continue
+            ((cell, content),) = self._cells[column.key].contents.items()
+            texts = [text.replace(cell, "", 1) for text in texts]
+            if content != NOTHING:
+                common.append((str(column.label), Markup(content)))  # noqa: S704  # escaped by draw
+        return FoldedRows(kept, [Markup(text) for text in texts], common)  # noqa: S704  # they were markup
+
+    def _is_uniform(self, column: Column) -> bool:
+        if self._is_fixed or len(self) < FEWEST_ALIKE or column.key in (self._table.naming, self._sorted_by):
+            return False
+        return column.key in self._cells and len(self._cells[column.key].contents) == 1
+
+    def _prepare(self, column: Column) -> _Cells:
+        is_head = column.key == self._table.naming
+        classes = [f"tz-{column.align}", *(["tz-amount"] if column.kind == "money" else [])]
+        classes += [] if is_head else self._list_phone_classes(column)
+        self._cells[column.key] = _Cells(
+            start=f'<{"th scope=row" if is_head else "td"} class="{escape(" ".join(classes))}',
+            rest=f'" data-label="{escape(translate_label(column.label))}">',
+            end="</th>" if is_head else "</td>",
+            scale=self._scales.get(column.key),
+        )
+        return self._cells[column.key]
+
+    def _list_phone_classes(self, column: Column) -> list[str]:
+        """Return the classes that place a cell on a phone; a day or a number does not say by itself what it is."""
+        if column.key == self._table.state:
+            role = "tz-state-cell"
+        elif column.key in (self._table.phone or ()):
+            role = "tz-brief-cell"
+        else:
+            return []
+        is_bare = column.align == "end" or any(isinstance(line.values.get(column.key), NUMBERS + DAYS) for line in self)
+        return [role, "tz-labelled"] if is_bare else [role]
+
+    def _write(self, column: Column, value: Any, scale: Scale | None) -> Any:
+        if isinstance(value, datetime):
+            return format_moment(value, "short")
+        if isinstance(value, DAYS):
+            return self._days.get(value) or self._days.setdefault(value, format_day(value, "short"))
+        if isinstance(value, bool) or not isinstance(value, NUMBERS):
+            return value
+        if scale is not None:
+            return markup.scaled_amount(value, scale, str(column.unit))
+        if column.kind == "percent":
+            return format_percent(value)
+        return format_number(value, 2 if column.kind == "money" else None) if column.align == "end" else value
+
+
+def _choose_head(table: Table, lines: Sequence[Line]) -> Table:
+    """Name the rows by the first column of the quiet line if their names are all alike, as in one branch's ledger."""
+    if not table.phone or len(lines) < FEWEST_ALIKE or len({str(line[table.naming]) for line in lines}) > 1:
+        return table
+    head, *others = table.phone
+    return replace(table, head=head, phone=(table.naming, *others)) if head in lines[0].values else table
+
+
+def _add_unit(column: Column, scale: Scale) -> str:
+    """Return the label with the unit of the page, in place of the plain unit in brackets that it may end in."""
+    unit = str(column.unit)
+    label = re.sub(rf"\s*[(\uff08]{re.escape(unit)}[)\uff09]$", "", str(column.label))
+    return gettext("{label} ({unit})").format(label=label, unit=scale.name(unit))

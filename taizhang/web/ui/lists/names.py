@@ -1,0 +1,53 @@
+"""Call organisations by the shortest name that is unique for the reader."""
+
+from dataclasses import replace
+from datetime import date
+from typing import TYPE_CHECKING, Any
+
+from taizhang.core.cache import cached_by_table
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Reach
+from taizhang.domain.orgs.kinds import TREE_TABLES
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.distinct_names import NamedPlace, choose_distinct_names
+from taizhang.web.ui.lists.tables import Table
+
+if TYPE_CHECKING:
+    from taizhang.web.ui.pages import PageRequest
+
+SHORT_NAME = "org_short"  # as placed() annotates it
+
+
+def find_distinct_names(request: "PageRequest") -> dict[str, str]:
+    """Return, by path, the names of the reader's organisations whose short names would not tell them apart."""
+    parts = {held.part for held in policy.held(request.account, request.today)}
+    if len(parts) <= 1 and all(part.reach is Reach.OWN for part in parts):
+        return {}
+    return _choose_names(policy.Scope(tuple(sorted(parts, key=lambda part: (part.path, part.reach)))), request.on)
+
+
+def name_organization(request: "PageRequest", row: Any) -> str:
+    """Return the name of a placed row's organisation."""
+    short_name: str = row.org_short
+    return find_distinct_names(request).get(row.org_path, short_name)
+
+
+def with_distinct_names(request: "PageRequest", table: Table) -> Table:
+    """Return the table with these names in place of the short names."""
+    keys = {column.key for column in table.columns if (column.value or column.key) == SHORT_NAME}
+    names = find_distinct_names(request) if keys else {}
+    if not names:
+        return table
+    columns = (
+        replace(column, value=lambda row: names.get(row.org_path, row.org_short)) if column.key in keys else column
+        for column in table.columns
+    )
+    return replace(table, columns=tuple(columns))
+
+
+@cached_by_table(*TREE_TABLES)
+def _choose_names(scope: policy.Scope, on: date) -> dict[str, str]:
+    """Choose among former places too, as rows of the past stand there; the last name of a place counts."""
+    places = Placement.objects.filter(scope.condition(), starts_on__lte=on).order_by("starts_on")
+    rows = places.values_list("organization_id", "path", "short_name", "name")
+    return choose_distinct_names(NamedPlace(*row) for row in rows)

@@ -1,0 +1,97 @@
+"""The rows of a page: how values are written, which columns leave it, and what stands where on a phone."""
+
+import re
+from datetime import date
+from decimal import Decimal
+from types import SimpleNamespace
+
+import pytest
+from django.utils import translation
+from markupsafe import Markup
+
+from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.filter_bar import arrange_filter
+from taizhang.web.ui.lists.layout import Layout
+from taizhang.web.ui.lists.tables import Column, Table
+
+TABLE = Table(
+    (
+        Column("name", "项目"),
+        Column("place", "地点"),
+        Column("sum", "总投资（元）", align="end", unit="元"),
+        Column("share", "进度", align="end", kind="percent"),
+        Column("day", "期限", by=("day",)),
+        Column("state", "状态"),
+    ),
+    order=("name",),
+    phone=("place", "day"),
+)
+PROJECTS = {"港口": 69 * 10**9, "<i>公园": 21 * 10**7, "围墙": 999}
+
+
+@pytest.fixture(autouse=True)
+def _chinese():
+    with translation.override("zh-hans"):
+        yield
+
+
+def projects(**values) -> list[SimpleNamespace]:
+    alike = {"place": "二七区", "share": Decimal("0.74"), "day": date(2001, 5, 1), "state": ""}
+    return [SimpleNamespace(**{"name": name, "sum": amount, **alike, **values}) for name, amount in PROJECTS.items()]
+
+
+def draw(layout: Layout, shown=lambda line: {}):
+    return layout.fold(layout.columns, [layout.draw(layout.columns, line, shown(line)) for line in layout])
+
+
+def texts(row: str) -> list[str]:
+    return re.findall(r">([^<]+)<", row)
+
+
+def test_what_all_rows_say_is_said_once_and_amounts_have_one_unit():
+    columns, rows, common = draw(Layout(TABLE, projects()))
+    assert [column.label for column in columns] == ["项目", "总投资（亿元）"]
+    assert [texts(row) for row in rows] == [["港口", "690"], ["&lt;i&gt;公园", "2.1"], ["围墙", "999 元"]]
+    assert 'title="210,000,000 元"' in rows[1]
+    assert common == [("地点", "二七区"), ("进度", "74%"), ("期限", "2001年5月1日")]
+
+
+def test_a_column_stays_if_its_links_differ_or_the_reader_asked_for_it():
+    def link(line):
+        return {"place": Markup('<a href="{}">{}</a>').format(line["name"], line["place"])}
+
+    def keys(layout, *shown):
+        return [column.key for column in draw(layout, *shown).columns]
+
+    assert keys(Layout(TABLE, projects()), link) == ["name", "place", "sum"]
+    assert keys(Layout(TABLE, projects(), "-day")) == ["name", "sum", "day"]
+    assert len(keys(Layout(TABLE, projects(), is_fixed=True))) == len(keys(Layout(TABLE, projects()[:2]))) == 6
+
+
+def test_rows_of_one_name_are_named_by_what_tells_them_apart():
+    rows = projects(name="一支部")
+    for row, place in zip(rows, "甲乙丙", strict=True):
+        row.place = place
+    folded = draw(Layout(TABLE, rows))
+    assert [re.search(r"<th [^>]*>(.*?)</th>", row)[1] for row in folded.rows] == ["甲", "乙", "丙"]
+    assert folded.common[0] == ("项目", "一支部")
+
+
+def test_a_phone_shows_the_state_and_two_columns_and_says_what_a_day_is():
+    row = draw(Layout(TABLE, projects(state="晚了")[:1])).rows[0]
+    marked = re.findall(r'tz-(state|brief)-cell( tz-labelled)?[^"]*" data-label="(\w+)"', row)
+    assert marked == [("brief", "", "地点"), ("brief", " tz-labelled", "期限"), ("state", "", "状态")]
+
+
+def test_the_search_stands_in_front_and_what_can_choose_nothing_is_not_drawn():
+    def field(name, kind="select", options="", value=""):
+        return {"name": name, "type": kind, "value": value, "options": [(code, code) for code in ("", *options)]}
+
+    def names(fields):
+        return " ".join(field["name"] for field in fields)
+
+    fields = [field("kind", options="ab"), field("q", "search"), field("step"), field("street", options="a")]
+    fields += [field("state", options="x", value="x"), field("since", "date")]
+    bar = arrange_filter(fields, [Chip("X", "state", "x")])
+    assert (names(bar.front), names(bar.folded), names(bar.hidden), bar.is_open) == ("q", "kind since", "state", False)
+    assert arrange_filter([*fields, field("until", "date", value="2018-05-01")]).is_open
