@@ -26,6 +26,41 @@ WORKSHOP = [
     "cl" + "aude",
     "chat" + "gpt",
 ]
+# What offices do not say, with what they say.
+UNUSUAL = {
+    "工作簿": "Excel 表格",
+    "入账": "审核通过, 生效",
+    "结账日": "补录截止日",
+    "证明编码": "证明编号",
+    "台账定义": "台账设置",
+    "计入指标": "统计项目",
+    "下一期限": "下一步期限",
+    "添加明细": "the name of the log",
+    "读取说明": "请注意",
+    "立为问题": "登记问题",
+    "送交验收": "申请销号",
+    "送验": "申请销号",
+    "开立": "开通",
+    "席位": "评议人",
+    "处方": "建议",
+    "诊断": "会诊意见",
+    "制度事项": "组织生活, 任务",
+    "免予完成": "免办",
+    "未能唯一确定": "请选一位",
+    "我可及": "我能看到",
+    "尚未知": "还没有数据",
+    "现算": "随时统计",
+    "遮盖": "完整号码",
+    "隐藏信息": "完整号码",
+    "隐去": "完整号码",
+    "打码": "完整号码",
+    "规则包": "制度标准",
+    "组织树": "组织架构",
+    "分母": "应办总数",
+    "随附": "自带",
+    "必填项": "请填写",
+}
+FRACTION = "分子"  # a sentence about both parts of a fraction needs their names
 TEXTS = {".py", ".md", ".html", ".css", ".js", ".toml", ".yaml", ".yml", ".po", ".txt", ".cfg", ""}
 APART = {
     ".git",
@@ -64,6 +99,16 @@ def test_translations_keep_the_placeholders():
 
 def placeholders(text: str) -> set[str]:
     return {name for pair in PLACEHOLDER.findall(text) for name in pair if name}
+
+
+def test_pages_help_and_shipped_files_use_the_words_of_offices():
+    with CATALOGUE.open("rb") as file:  # headings of exports keep their words, for programs
+        lines = [str(entry.string) for entry in read_po(file) if entry.context != "workbook"]
+    for path in (*PACKAGE.glob("web/help/**/*.yaml"), *PACKAGE.glob("packs/**/*.yaml")):
+        lines += path.read_text("utf-8").splitlines()
+    unusual = re.compile("|".join(UNUSUAL))
+    hits = [(hit[0], UNUSUAL[hit[0]], line) for line in lines if (hit := unusual.search(line)) and FRACTION not in line]
+    assert hits == []
 
 
 def test_every_verb_of_the_audit_trail_has_words():

@@ -476,13 +476,13 @@ rectification:
   letters:
     - name: {zh: 督办通知书, en: Notice of supervision}
       rule:
-        zh: 整改期限已过、仍未送交验收的，发督办通知书。
+        zh: 整改期限已过、仍未申请销号的，发督办通知书。
         en: The last day has passed and nothing was handed in for acceptance.
       days: 15
       text: |-
-        {seen_on}检查发现你单位存在以下问题：{words}（问题编号{number}）。该问题应于{due_on}前整改到位，至今未送交验收。现予督办，要求如下：
+        {seen_on}检查发现你单位存在以下问题：{words}（问题编号{number}）。该问题应于{due_on}前整改到位，至今未申请销号。现予督办，要求如下：
         {demand}
-        请于{last_on}前完成，并在台账系统中送交验收。以系统中的记录为准，不另报材料。有困难的请直接提出，我办派人帮助解决。
+        请于{last_on}前完成，并在台账系统中申请销号。以系统中的记录为准，不另报材料。有困难的请直接提出，我办派人帮助解决。
     - name: {zh: 阶段督查指导书, en: Letter of guidance}
       rule:
         zh: 督办期限已过、仍未整改的，派人到场指导，发阶段督查指导书。
@@ -491,7 +491,7 @@ rectification:
       text: |-
         {before}要求的期限已过，问题编号{number}（{words}）仍未整改到位。经到场了解情况、共同研究，提出以下指导意见：
         {demand}
-        请于{last_on}前完成，并在台账系统中送交验收。指导人员继续跟进，直至问题解决。
+        请于{last_on}前完成，并在台账系统中申请销号。指导人员继续跟进，直至问题解决。
     - name: {zh: 提醒书, en: Letter of reminder}
       rule:
         zh: 指导后到期仍未整改的，发提醒书。
@@ -500,7 +500,7 @@ rectification:
       text: |-
         {before}要求的期限已过，问题编号{number}（{words}）仍未整改到位。现提醒你单位主要负责人亲自过问，并做到：
         {demand}
-        请于{last_on}前完成，并在台账系统中送交验收。
+        请于{last_on}前完成，并在台账系统中申请销号。
     - name: {zh: 告诫书, en: Letter of warning}
       rule:
         zh: 提醒后到期仍未整改的，发告诫书。
@@ -509,7 +509,7 @@ rectification:
       text: |-
         {before}要求的期限已过，问题编号{number}（{words}）仍未整改到位。现予告诫，要求如下：
         {demand}
-        请于{last_on}前完成，并在台账系统中送交验收。逾期仍未整改的，将按规定提请问责。
+        请于{last_on}前完成，并在台账系统中申请销号。逾期仍未整改的，将按规定提请问责。
     - name: {zh: 问责书, en: Letter of accountability}
       rule:
         zh: 告诫后到期仍未整改的，发问责书，由有管理权限的党组织按规定处理。

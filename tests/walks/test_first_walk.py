@@ -56,7 +56,7 @@ def record(screen: Page, hand: Hand) -> None:
     hand.tap(seats.nth(1).locator("> label"))
     hand.tap(seats.nth(1).get_by_text("缺席"))
     expect(follows).to_contain_text("应到 9 人，实到 7 人")
-    for name in ("主题党日（党员活动日）", "党课", "支部党员大会"):
+    for name in ("主题党日", "党课", "党员大会"):
         expect(follows).to_contain_text(name)
     expect(screen.get_by_label("活动名称")).to_have_value("主题党日、党课、党员大会")
 
@@ -87,7 +87,7 @@ def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, sc
 
     screen.goto(address)
     expect(screen.locator(".tz-states")).to_contain_text("审核通过")
-    expect(screen.locator("main")).to_contain_text("已随审核通过入账")
+    expect(screen.locator("main")).to_contain_text("已随审核通过生效")
     photograph("6-posted")
     for username in ("zhou", "zhao", "sun"):
         enter(screen, live, username)

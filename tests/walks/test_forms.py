@@ -18,7 +18,7 @@ def test_a_form_is_designed_registered_sent_filled_and_withdrawn(district, live:
     screen.locator("[name=question-0-label]").fill("活动室面积")
     screen.locator("[name=question-1-label]").fill("党员总数")
     screen.get_by_role("button", name="保存设计").click()
-    expect(screen.get_by_text("其中1个字段由系统自动带出").first).to_be_visible()
+    expect(screen.get_by_text("其中1个栏目由系统自动带出").first).to_be_visible()
     screen.get_by_role("button", name="登记", exact=True).click()
     screen.get_by_role("link", name="下发", exact=True).click()
     screen.locator("[name=due_on]").fill("2018-05-30")

@@ -80,7 +80,7 @@ def test_a_project_passes_its_gates_and_its_light_changes(district, live, screen
     screen.goto(f"{live}/registers/entries/{project.pk}/")
     expect(screen.locator("main")).to_contain_text("红")
     photograph("project-red")
-    screen.get_by_text("添加明细").first.click()
+    screen.get_by_text("再填一行").first.click()
     screen.locator("[name=progress-pasted]").fill("2018-05-01\t100\t98")
     press(screen, "保存")
     expect(screen.locator("main")).to_contain_text("绿")

@@ -95,11 +95,11 @@ def _report(district, live: str, screen: Page, look) -> None:
 
 def _slips(screen: Page, meeting: str, look) -> list[str]:
     screen.goto(meeting)
-    screen.get_by_role("link", name="添加席位").click()
-    screen.get_by_label("席位给谁").fill("两代表一委员")
-    screen.get_by_label("席位数").fill("3")
+    screen.get_by_role("link", name="添加评议人").click()
+    screen.get_by_label("评议人的身份").fill("两代表一委员")
+    screen.get_by_label("人数").fill("3")
     press(screen, "添加")
-    expect(screen.get_by_text("已添加3个席位。")).to_be_visible()
+    expect(screen.get_by_text("已添加3位评议人。")).to_be_visible()
     look("review-preparing")
     press(screen, "生成并打印评议码")
     expect(screen.get_by_text("系统不保存")).to_be_visible()

@@ -97,7 +97,7 @@ def test_the_register_cannot_be_asked_who_is_in_it(system, digits):
     said = {"name": "李明", "digits": digits, "username": "liming"}
     known = system.post(reverse("access_account_new"), said).content.decode()
     unknown = system.post(reverse("access_account_new"), {**said, "name": "无此人"}).content.decode()
-    told = "未能唯一确定人员"
+    told = "或者有几位同名的人"
     assert told in known and told in unknown
     assert not Account.objects.filter(username="liming").exists()
 

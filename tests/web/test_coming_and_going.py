@@ -104,7 +104,7 @@ def test_all_means_those_whom_the_page_showed(town):
 def test_a_secretary_appointed_earlier_gets_account_and_role_from_two_administrators(town):
     person = town.joint.posts.get().person
     assert buttons(town.security_admin, "授予角色") == {}
-    press(town.system_admin, "开立", person.name)
+    press(town.system_admin, "开通", person.name)
     assert held(person) == ()
     press(town.security_admin, "授予角色", person.name)
     assert held(person) == (Role.SECRETARY,)

@@ -10,7 +10,7 @@ longest: 1500
 title: "{{office.short}}{{period.name}}观摩情况"
 text: |
   一、本季度情况
-  {{period.name}}，各级党组织开展活动{{gatherings.held}}场，到会{{gatherings.present}}人次；到期制度事项{{duties.owed}}项，已完成{{duties.met}}项。
+  {{period.name}}，各级党组织开展活动{{gatherings.held}}场，到会{{gatherings.present}}人次；应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次。
   二、看到的做法
   {{latest.organization}}：{{latest.title}}（{{latest.day}}）。
   三、各单位进展

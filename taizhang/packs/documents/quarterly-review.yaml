@@ -10,7 +10,7 @@ longest: 2000
 title: "{{office.short}}{{period.name}}基层党建集中点评"
 text: |
   一、总体情况
-  {{period.name}}到期制度事项{{duties.owed}}项，已完成{{duties.met}}项，完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，逾期未完成{{duties.overdue}}项，免予完成{{duties.waived}}项。
+  {{period.name}}应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，逾期未完成{{duties.overdue}}次，免办{{duties.waived}}次。
   {{charts.completion}}
   二、各项制度
   【表：按制度统计】

@@ -10,7 +10,7 @@ longest: 1500
 title: "{{office.short}}{{period.name}}党建工作例会点评单"
 text: |
   一、上月情况
-  {{period.name}}应完成制度事项{{duties.owed}}项，已完成{{duties.met}}项，完成率{{duties.rate}}，逾期未完成{{duties.overdue}}项。
+  {{period.name}}应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，逾期未完成{{duties.overdue}}次。
   二、各单位情况
   按隶属次序排列，先问需要什么帮助，再谈进度。
   【表：各单位情况】

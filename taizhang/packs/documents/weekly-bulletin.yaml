@@ -10,7 +10,7 @@ longest: 1200
 title: "{{office.short}}{{period.name}}基层党建工作动态"
 text: |
   一、本周进展
-  本周开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次。本周到期的制度事项{{duties.owed}}项，已完成{{duties.met}}项，逾期未完成{{duties.overdue}}项。
+  本周开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次。本周应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，逾期未完成{{duties.overdue}}次。
   【表：本周到期事项】
   二、近期活动
   {{latest.day}}，{{latest.organization}}：{{latest.title}}。

@@ -1,7 +1,7 @@
 # 一本账: everything an organisation did in a year as one file, instead of a folder for each institution.
 document: year-book
 name: {zh: 全年一本账, en: The whole year as one file}
-about: {zh: 一个组织一年的制度事项、活动和积分，一份文件全有。, en: "Duties, gatherings and points of a year in one file."}
+about: {zh: 一个组织一年的组织生活、活动和积分，一份文件全有。, en: "Duties, gatherings and points of a year in one file."}
 of: organization
 period: year
 form: bulletin
@@ -9,8 +9,8 @@ mark: 组织生活一本账
 title: "{{office.short}}{{period.name}}组织生活一本账"
 text: |
   一、基本情况
-  截至{{period.known}}，共有党员{{membership.all}}名。本年到期制度事项{{duties.owed}}项，已完成{{duties.met}}项，完成率{{duties.rate}}，逾期未完成{{duties.overdue}}项。本年积分{{account.points}}分。
-  二、制度事项
+  截至{{period.known}}，共有党员{{membership.all}}名。本年应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，逾期未完成{{duties.overdue}}次。本年积分{{account.points}}分。
+  二、组织生活
   【表：按制度统计】
   三、组织生活记录
   【表：组织生活记录】

@@ -3,7 +3,7 @@ register: investment-projects
 version: 2
 title: {zh: 重大产业项目, en: Investment projects}
 basis: {document: 二七区2018年项目建设全力攻坚年方案, clause: 第二部分}
-source: {zh: "报道：重大产业项目。时限和亮灯标准是建议值。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. Days and limits of the lights are proposals. The document is named for the demo; put your own."}
+source: {zh: "报道：重大产业项目。时限和灯色标准是建议值。依据的文件名是演示用的，使用前请换成本地文件。", en: "The article of 2018. Days and limits of the lights are proposals. The document is named for the demo; put your own."}
 valid: {from: 2018-01-01, to: 2018-12-31}
 of: organization
 kept_by: [district, street, unit]

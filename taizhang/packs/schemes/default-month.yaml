@@ -6,7 +6,7 @@ period: month
 valid_from: 2018-01-01
 title: {zh: 月度考核方案（默认）, en: Scheme of the month (default)}
 note:
-  zh: 按规则包中各项制度的权重计算，不适用的制度退出分母。等次线是建议，由主管部门确定。
+  zh: 按制度标准中各项制度的权重计算，不适用的制度不计入应办总数。等次线是建议，由主管部门确定。
   en: >-
     The institutions by the weights of the rule pack; what does not apply leaves the denominator. The lines of the grades are
     proposals.
@@ -21,7 +21,7 @@ trees:
     tree:
       code: month
       name: {zh: 月度得分, en: Mark of the month}
-      clause: 各项制度按规则包权重计分；不适用的退出分母
+      clause: 各项制度按制度标准权重计分；不适用的不计入应办总数
       source: {document: proposal}
       institutions: pack
 bands:

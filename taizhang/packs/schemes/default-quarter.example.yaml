@@ -23,8 +23,8 @@ cases:
     marks: {quarter: 93.162393, ledger: 93.162393, visit: null}
     complete: false
     grade: good
-  - what: 街道党工委本季度没有到期的制度事项，走访评分27分（满分30分）
-    how: 台账各项不适用，退出分母；只计走访：27÷30 = 90
+  - what: 街道党工委本季度没有到期的任务，走访评分27分（满分30分）
+    how: 台账各项不适用，不计入应办总数；只计走访：27÷30 = 90
     category: A
     period: 2018-Q1
     facts:
@@ -33,7 +33,7 @@ cases:
     marks: {quarter: 90, ledger: null, visit: 90}
     complete: true
     grade: good
-  - what: 街道党工委本季度没有到期的制度事项，也未走访：没有得分，不是零分
+  - what: 街道党工委本季度没有到期的任务，也未走访：没有得分，不是零分
     category: A
     period: 2018-Q1
     facts: []

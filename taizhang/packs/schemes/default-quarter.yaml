@@ -26,7 +26,7 @@ trees:
         - weight: 60
           code: ledger
           name: {zh: 台账, en: Ledger}
-          clause: 本季度任务的完成情况，按规则包权重
+          clause: 本季度任务的完成情况，按制度标准权重
           institutions: pack
         - weight: 40
           code: visit

@@ -33,7 +33,7 @@ parts:
   ledger:
     code: ledger
     name: {zh: 台账, en: Ledger}
-    clause: 任务的完成情况，按规则包权重；不适用的退出分母
+    clause: 任务的完成情况，按制度标准权重；不适用的不计入应办总数
     source: {document: proposal}
     institutions: pack
   quarter:

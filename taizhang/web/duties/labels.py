@@ -99,7 +99,7 @@ def describe_duty(duty: Duty, rules: PackFile | None, on: date, place: Placement
         return replace(duty_detail, news=when)
     last = None if state in ("done", "waived") else parse_last_submission(duty.last)  # type: ignore[attr-defined]
     if last is None:
-        return duty_detail
+        return replace(duty_detail, when=describe_missed(duty, rules, on)) if state == "overdue" else duty_detail
     detail = replace(duty_detail, news=describe_submission(last, on))
     return replace(detail, mends=last.record_id) if last.returned else replace(detail, waits=last.record_id)
 
@@ -139,8 +139,25 @@ def describe_submission(last: LastSubmission | None, on: date) -> str:
     }
 
 
+def describe_missed(duty: Duty, rules: PackFile | None, on: date) -> str:
+    """Say for which period an overdue duty was missed; count days only for what has a day and no period."""
+    period = _period(duty)
+    if period is None:
+        return _count_days_overdue(duty, on)
+    rule = find_institution(duty.institution, rules)
+    is_meeting = rule is not None and rule.asks == "roll"
+    sentence = gettext("%(period)s: not held") if is_meeting else gettext("%(period)s: not done")
+    return sentence % {"period": join_periods([period], active_language(), on.year)}
+
+
 def duty_name(duty: Duty, rules: PackFile | None) -> str:
-    """Return the name: the institution, with its period unless that is a month or a year; or a decision's own text."""
+    """Return the everyday name of the institution, or a decision's own text."""
+    rule = None if duty.source_id else find_institution(duty.institution, rules)
+    return in_words(rule.everyday_name) if rule else full_duty_name(duty, rules)
+
+
+def full_duty_name(duty: Duty, rules: PackFile | None) -> str:
+    """Return the name as regulations and exports have it."""
     if duty.source_id:
         return duty.title
     rule = find_institution(duty.institution, rules)
@@ -189,12 +206,16 @@ def institution_choices(rules: PackFile | None) -> list[tuple[str, str]]:
     return [(institution.code, in_words(institution.short)) for institution in rules.institutions] if rules else []
 
 
+def _count_days_overdue(duty: Duty, on: date) -> str:
+    days = (on - duty.due_on).days
+    return ngettext("%(n)s day overdue", "%(n)s days overdue", days) % {"n": days}
+
+
 def _unfinished(duty: Duty, on: date) -> tuple[str, str]:
     if duty.starts_on > on:
         return "ahead", gettext("from %(day)s") % {"day": written(duty.starts_on, "short")}
     if duty.grace_until < on:
-        days = (on - duty.due_on).days
-        return "overdue", ngettext("%(n)s day overdue", "%(n)s days overdue", days) % {"n": days}
+        return "overdue", _count_days_overdue(duty, on)
     days_left = (duty.due_on - on).days
     if days_left < 0:
         return "soon", gettext("grace period until %(day)s") % {"day": written(duty.grace_until, "short")}
@@ -243,7 +264,7 @@ def group_backlog(todo: Iterable[DutyDetail], on: date) -> list[DutyDetail | Bac
     rows = list(todo)
     late: dict[str, list[tuple[Period, DutyDetail]]] = defaultdict(list)
     for row in rows:
-        if row.state == "overdue" and not row.mends and (period := _period(row)):
+        if row.state == "overdue" and not row.mends and (period := _period(row.duty)):
             late[row.duty.institution].append((period, row))
     found: list[DutyDetail | Backlog] = []
     for row in rows:
@@ -258,10 +279,10 @@ def group_backlog(todo: Iterable[DutyDetail], on: date) -> list[DutyDetail | Bac
     return found
 
 
-def _period(detail: DutyDetail) -> Period | None:
+def _period(duty: Duty) -> Period | None:
     """Return the period of a duty; a decision, a term or a day has none."""
     try:
-        return None if detail.duty.source_id else Period.parse(detail.duty.occurrence)
+        return None if duty.source_id else Period.parse(duty.occurrence)
     except Refused:
         return None
 

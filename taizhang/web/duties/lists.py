@@ -20,7 +20,7 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, duty_name, institution_choices
+from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, full_duty_name, institution_choices
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.chips import build_chips
@@ -179,7 +179,7 @@ def _table(rules: Any, request: PageRequest) -> Table:
     return Table(
         (
             Column("organization", _("Organisation"), "org_name", by=("org_path",), width="wide"),
-            Column("name", _("Duty"), lambda duty: duty_name(duty, rules), by=("institution",)),
+            Column("name", _("Duty"), lambda duty: full_duty_name(duty, rules), by=("institution",)),
             Column("occurrence", _("For the period"), _write_period, by=("occurrence",)),
             Column("due_on", _("Due on"), by=("due_on",)),
             Column("state", _("State"), standing),

@@ -275,7 +275,7 @@ def _line(book: Ledger, name: str, total: Total, **narrower: Any) -> TotalLine:
 
 def _institutions(book: Ledger) -> Iterator[TotalLine]:
     rules = book.pack.institutions if book.pack else ()
-    names = {rule.code: in_words(rule.name) for rule in rules} | {"": gettext("Decisions")}
+    names = {rule.code: in_words(rule.everyday_name) for rule in rules} | {"": gettext("Decisions")}
     known = [code for code in names if code in book.totals]
     for code in [*known, *(code for code in book.totals if code not in names)]:
         total = book.totals[code]

@@ -51,4 +51,6 @@ def build_attendance_table(names: dict[str, str]) -> Table:
         ),
         order=("-activity__held_on", "-id"),
         head="title",
+        phone=("held_on", "institutions"),
+        state="presence",
     )

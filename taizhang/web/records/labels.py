@@ -26,6 +26,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import Move, State
+from taizhang.web.duties.labels import describe_missed
 from taizhang.web.ui.formats import format_period
 
 STATES: dict[str, tuple[StrPromise, str]] = {
@@ -89,7 +90,7 @@ def duty_name(duty: Duty, pack: PackFile | None) -> str:
     if duty.source_id:
         return duty.title
     rules = pack.institutions if pack else ()
-    return next((in_words(rule.name) for rule in rules if rule.code == duty.institution), duty.institution)
+    return next((in_words(rule.everyday_name) for rule in rules if rule.code == duty.institution), duty.institution)
 
 
 def standing(duty: Duty) -> str:
@@ -117,11 +118,10 @@ def _these_days(occurrence: str) -> str:
     return names[kind]
 
 
-def due(duty: Duty, on: date) -> dict[str, str]:
+def due(duty: Duty, pack: PackFile | None, on: date) -> dict[str, str]:
     """Return when a duty is due, as a label and a state of kit/duty.html."""
     if duty.grace_until < on:
-        days = (on - duty.due_on).days
-        return {"when": ngettext("%(n)s day overdue", "%(n)s days overdue", days) % {"n": days}, "state": "overdue"}
+        return {"when": describe_missed(duty, pack, on), "state": "overdue"}
     days = (duty.due_on - on).days
     if days < 0:
         return {"when": gettext("grace period until %(day)s") % {"day": _day(duty.grace_until)}, "state": "soon"}

@@ -3,8 +3,9 @@
 from django.http import HttpResponse
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.search import is_private_query
-from taizhang.web.ledger.forms import duty_name
+from taizhang.web.duties.labels import duty_name
 from taizhang.web.search.answers import answer_question
 from taizhang.web.search.results import SearchRequest, group_results, list_result_kinds
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -31,7 +32,7 @@ def _answer(request: PageRequest, template: str, limit: int) -> HttpResponse:
     answer = answer_question(request, words, with_rows=limit == ON_THE_PAGE)
     context = {
         "answer": answer,
-        "duty_name": duty_name,
+        "duty_name": lambda duty: duty_name(duty, find_pack(request.on)),
         "words": words,
         "groups": groups,
         "limit": limit,

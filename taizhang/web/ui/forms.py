@@ -16,6 +16,12 @@ from taizhang.kernel.tables.vocabulary import says_nothing
 from taizhang.web.ui.clock import today
 
 A_YEAR = timedelta(days=366)
+REQUESTS = {  # a subclass stands before its base
+    forms.MultipleChoiceField: _("Choose at least one."),
+    forms.ChoiceField: _("Choose one."),
+    forms.FileField: _("Choose a file."),
+    forms.BooleanField: _("Tick this box to go on."),
+}
 
 
 class DayInput(forms.DateInput):
@@ -153,6 +159,13 @@ def split_lines(text: str | None) -> tuple[str, ...]:
 def parse_day(text: str) -> date:
     """Return the day that was typed; refuse an invalid one. Years of two digits may lie a year ahead."""
     return read_exact_day(text, today() + A_YEAR)
+
+
+def list_errors(bound: forms.BoundField) -> list[str]:
+    """List the errors of a field; one left empty says what to do, unless it has a sentence of its own."""
+    general = gettext("This field is required.")  # our catalogue words it as a request
+    request = next((str(text) for kind, text in REQUESTS.items() if isinstance(bound.field, kind)), general)
+    return [request if error == general else str(error) for error in bound.errors]
 
 
 def add_refusal(form: forms.BaseForm, refusal: Refused, field: str | None = None) -> None:

@@ -28,6 +28,7 @@ from taizhang.web.ui.formats import (
     mask,
     translate_label,
 )
+from taizhang.web.ui.forms import list_errors
 from taizhang.web.ui.lists.filter_bar import arrange_filter
 from taizhang.web.ui.lists.layout import Layout
 from taizhang.web.ui.lists.names import name_organization
@@ -38,6 +39,7 @@ TAGS = {"zh-hans": "zh-Hans", "zh-hant": "zh-Hant"}
 FILTERS: dict[str, Callable[..., Any]] = {
     "amount": markup.amount,
     "day": format_day,
+    "errors": list_errors,
     "initials": initials,
     "mask": mask,
     "mask_numbers": mask_numbers,

@@ -33,7 +33,7 @@ def read(client, address: str) -> str:
 def test_a_duty_says_what_when_and_on_which_basis(signed_in, theme):
     page = read(signed_in("secretary"), f"/duties/{theme.pk}/")
     for words in (
-        "主题党日（党员活动日）",
+        "主题党日",
         "中国共产党支部工作条例（试行）",
         "第16条",
         "2018年5月16日",

@@ -44,6 +44,6 @@ def test_what_is_overdue_of_one_institution_several_times_is_one_line(signed_in,
         )
     for who, address in (("secretary", "/"), ("street_officer", f"/organizations/{cast.first.code}/")):
         page = signed_in(who).get(address).content.decode()
-        assert "主题党日（党员活动日）：2–4月</summary>" in page
+        assert "主题党日：2–4月</summary>" in page
         assert "逾期 3 项" in page
         assert ("#explain" in page) == (who == "secretary")

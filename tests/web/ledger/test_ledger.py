@@ -132,7 +132,7 @@ def test_totals_by_organisation_and_month_open_their_rows(signed_in, cast, kept,
 def test_who_does_not_owe_an_institution_is_told_with_the_reason(signed_in, cast, kept):
     client = signed_in("street_officer")
     page = client.get("/ledger/").content.decode()
-    number, address = re.search(r'(?s)支部委员会会议.*?not-applicable/([^"]*)"[^>]*>(\d+)<', page).group(2, 1)
+    number, address = re.search(r'(?s)支委会.*?not-applicable/([^"]*)"[^>]*>(\d+)<', page).group(2, 1)
     listed = client.get("/ledger/not-applicable/" + address.replace("&amp;", "&")).content.decode()
     assert listed.split("<tbody>")[1].count("<tr>") == int(number)
     assert "汇金社区第二支部" in listed

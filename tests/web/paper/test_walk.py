@@ -61,7 +61,7 @@ def test_a_sheet_is_downloaded_filled_sent_seen_and_handed_in(size, signed_in, r
     page = signed_in(request.getfixturevalue(size), "/paper/?organization=HJ1")
     sound(page, size, "sheets")
     with page.expect_download() as download:
-        page.get_by_role("link", name="全部下载为一个工作簿").click()
+        page.get_by_role("link", name="全部下载为一个 Excel 表格").click()
     book = openpyxl.load_workbook(io.BytesIO(Path(download.value.path()).read_bytes()))
     hand = Hand(book.worksheets[0])
     hand.put("日期", date(2018, 5, 17))

@@ -27,7 +27,7 @@ def read(client, address: str = "/policies/") -> str:
 
 def test_whoever_works_here_reads_every_switch_with_its_clause_and_all_are_off(signed_in):
     page = read(signed_in("secretary"))
-    for words in ("扫码自助报到", "完成率排名", "要求照片佐证", "亮灯当日上级可见", "街道和单位自行制表"):
+    for words in ("扫码自助报到", "完成率排名", "要求照片佐证", "灯色当日上级可见", "街道和单位自行制表"):
         assert words in page
     assert page.count("国办函〔2026〕12号") >= 4
     assert "人脸识别" in page

@@ -236,7 +236,7 @@ def test_the_preview_says_at_once_what_follows(signed_in, cast):
     response = signed_in("secretary").post("/records/preview/", sent, headers={"HX-Request": "true"})
     page = response.content.decode()
     assert "<html" not in page
-    assert "主题党日（党员活动日）" in page
+    assert "主题党日" in page
     assert "应到 9 人，实到 9 人" in page
     assert "+4" in page  # two for the theme day, two for the lecture
     assert not Activity.objects.exists()

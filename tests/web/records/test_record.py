@@ -62,7 +62,7 @@ def test_the_page_tells_everything(signed_in, cast, rich):
         "接收预备党员",
         "应到9人，至少5人，实到7人，有效",
         "应到9人，至少5票，得6票，通过",
-        "主题党日（党员活动日）",
+        "主题党日",
         "学习报告",
     ):
         assert words in page
@@ -75,8 +75,8 @@ def test_points_are_pending_until_approved_and_the_same_afterwards(signed_in, ca
     before = client.get(f"/records/{rich.pk}/").content.decode()
     approve_records(submission_ids=[rich.submission_id], by=actor(cast.street_officer))
     after = client.get(f"/records/{rich.pk}/").content.decode()
-    assert "审核通过后入账" in before
-    assert "已随审核通过入账" in after
+    assert "审核通过后生效" in before
+    assert "已随审核通过生效" in after
     assert before.count("7 人，每人") == after.count("7 人，每人") == 2
 
 

@@ -39,5 +39,5 @@ def test_before_the_voting_it_is_said_what_is_there(town):
     meeting = called(town.street)
     page = main(browser_of(town.street_officer).get(at("meeting", meeting.pk)))
     assert "已提交报告" in page
-    assert "已有评议码的席位" in page
+    assert "已有评议码的评议人" in page
     assert "0/" in page

@@ -182,7 +182,7 @@ class TestTwoPersons:
     def test_the_results_say_how_many_seats_codes_and_ballots_there_were(self, town):
         address, browser = at("results", closed(town).meeting.pk), browser_of(town.secretary)
         for form in ("", "?format=print"):
-            assert "席位：5个 · 孙洁打印评议码：5个 · " in said(browser.get(address + form))
+            assert "评议人：5位 · 孙洁打印评议码：5个 · " in said(browser.get(address + form))
 
 
 class TestBallot:
@@ -195,7 +195,7 @@ class TestBallot:
             answer = Client().post(at(page), {**sent, "code": code})
             assert answer.status_code == 422
             assert "汇金社区" not in said(answer)
-            assert "没有与此评议码对应的席位" not in said(answer)
+            assert "没有与此评议码对应的评议人" not in said(answer)
         assert not Entitlement.objects.filter(used=True).exists()
 
     def test_a_ballot_is_cast_by_a_code_without_a_sign_in_and_leaves_no_trace(self, town):
@@ -241,14 +241,14 @@ class TestBallot:
         voting(town)
         answer = Client().post(at("panel"), {"code": wrong})
         assert answer.status_code == 422
-        assert "没有与此评议码对应的席位" in said(answer)
+        assert "没有与此评议码对应的评议人" in said(answer)
         assert "<script>" not in main(answer)
 
     def test_before_the_opening_and_after_the_close_there_is_none(self, town):
         review = prepared(town)
         assert "测评尚未开始" in said(Client().post(at("panel"), {"code": review.codes["甲"]}))
         browser_of(town.street_officer).post(at("calling_off", review.meeting.pk), {"because": "改期"})
-        assert "没有与此评议码对应的席位" in said(Client().post(at("panel"), {"code": review.codes["甲"]}))
+        assert "没有与此评议码对应的评议人" in said(Client().post(at("panel"), {"code": review.codes["甲"]}))
 
     def test_grades_that_are_none_and_keys_that_are_none_count_for_nothing(self, town):
         review = voting(town)

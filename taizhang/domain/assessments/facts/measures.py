@@ -33,13 +33,13 @@ RECOUNT_MEASURES: Mapping[str, Label] = {
 MEASURE_FORMS: Mapping[str, MeasureForm] = {
     "duty": MeasureForm(
         Label("职责完成", "duties met"),
-        Label("应做的制度事项中已完成的，免做的不计", "of the duties owed, those met; waived ones leave"),
+        Label("应办的任务中已完成的，免做的不计", "of the duties owed, those met; waived ones leave"),
         "duties",
         re.compile(r"duty:(\*|[A-Z][A-Z0-9]{0,7})"),
     ),
     "duty_on_time": MeasureForm(
         Label("按期完成", "duties met in time"),
-        Label("应做的制度事项中按期完成的", "of the duties owed, those met within their days of grace"),
+        Label("应办的任务中按期完成的", "of the duties owed, those met within their days of grace"),
         "duties",
         re.compile(r"duty:(\*|[A-Z][A-Z0-9]{0,7}):on_time"),
     ),

@@ -310,6 +310,11 @@ class InstitutionRule:
         return self.attendance.who
 
     @property
+    def everyday_name(self) -> Wording:
+        """What pages call it. People say the short name in Chinese; the English one only suits a narrow column."""
+        return Wording(self.short.zh, self.name.en)
+
+    @property
     def asks(self) -> str:
         """The code of what a record says of people: the roll, names, dues, or nothing."""
         return self.attendance.asks

@@ -87,7 +87,7 @@
   posts: [secretary, office, district_office]
   question: {zh: "检查发现的问题怎么整改、怎么销号？", en: "How is a finding corrected and closed?"}
   answer:
-    zh: 先给时间整改：写一句话说明做什么、谁负责，做完送验，由另一人验收后销号，过一段时间再复核。按期改好的不扣分；红灯组织先得到帮扶，再谈发文。
+    zh: 先给时间整改：写一句话说明做什么、谁负责，做完申请销号，由另一人验收后销号，过一段时间再复核。按期改好的不扣分；红灯组织先得到帮扶，再谈发文。
     en: You get time to correct it first. Write one sentence that says what will be done and who is responsible. Submit it when the work is done. Another person then accepts it and closes the finding, and it is checked again some time later. If you correct it on time, you lose no points. An organisation with a red light gets help first. Letters come only after that.
   steps:
     - {zh: "支部在[/findings/]里点“{Findings for us to correct}”，看要改什么、到哪天、谁来帮。", en: "In a branch, open [/findings/] and press “{Findings for us to correct}”. You can see what to correct, by when and who will help."}
@@ -130,7 +130,7 @@
   posts: [secretary, district_office]
   question: {zh: "记录质量怎么看，为什么请我评阅？", en: "How is the quality of records checked, and why am I asked to read one?"}
   answer:
-    zh: 已审核的记录随机抽百分之五，隐去姓名，请别的街道的书记评阅，每人每月最多一份，可以谢绝。结果用来改进，不给任何人打分；凭种子谁都能重抽核对。
+    zh: 已审核的记录随机抽百分之五，不显示姓名，请别的街道的书记评阅，每人每月最多一份，可以谢绝。结果用来改进，不给任何人打分；凭种子谁都能重抽核对。
     en: Five per cent of approved records are drawn at random. Names are hidden, and secretaries from other streets read the records. You get at most one a month, and you can decline. The results are used to improve, and nobody is given a score. With the seed, anyone can repeat the draw to check it.
 
 - code: feeds

@@ -10,7 +10,7 @@
   steps:
     - {zh: "看“{To do this month}”或“{To review}”，最急的排在最前。", en: "Look at “{To do this month}” or “{To review}”. The most urgent items come first."}
     - {zh: "每个数字都能点开，看到它背后的记录。", en: "Select any number to see the records behind it."}
-    - {zh: "做错了不要紧：保存后有“撤销”，已入账的可以更正。", en: "Do not worry about mistakes. After you save, you can press “Undo”. You can still correct what is already in the ledger."}
+    - {zh: "做错了不要紧：保存后有“撤销”，已审核通过的可以更正。", en: "Do not worry about mistakes. After you save, you can press “Undo”. You can still correct what is already in the ledger."}
 
 - code: first-days
   pages: []
@@ -73,7 +73,7 @@
   posts: [member, secretary]
   question: {zh: "我的积分、我的出席、谁能看我的信息？", en: "Where do I find my points, my attendance and who can see my data?"}
   answer:
-    zh: "都在[/me/]：每一分来自哪次活动，今年参加了几次，系统记着我什么，谁看过遮住的号码、理由是什么。"
+    zh: "都在[/me/]：每一分来自哪次活动，今年参加了几次，系统记着我什么，谁看过完整号码、理由是什么。"
     en: "It is all in [/me/]: which gathering each point came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
   steps:
     - {zh: "发现记错了，找支部书记更正；积分不能手改，只能另记一笔更正，原来的也看得到。", en: "If something is wrong, ask your branch secretary to correct it. Nobody can edit points by hand. A correction is added as a new entry, and you can still see the original."}

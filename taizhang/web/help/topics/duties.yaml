@@ -15,7 +15,7 @@
   posts: [secretary]
   question: {zh: "我们支部没有支委会，会不会被扣分？", en: "Our branch has no committee. Will we lose points?"}
   answer:
-    zh: "不会。不适用的制度不进分母，原因写在“{Institutions that do not apply, and why}”里。实际情况与名册不符的，先更正名册。"
+    zh: "不会。不适用的制度不计入应办总数，原因写在“{Institutions that do not apply, and why}”里。实际情况与名册不符的，先更正名册。"
     en: "No. Institutions that do not apply are not counted in the total. See “{Institutions that do not apply, and why}”. If the register is wrong, correct it first."
 
 - code: light
@@ -76,7 +76,7 @@
   posts: [secretary, office, district_office, leader]
   question: {zh: "考核得分怎么来的，能不能提出异议？", en: "How is a score calculated, and can we object to it?"}
   answer:
-    zh: "[/scores/]一句话写明得分，“{How the score was calculated}”逐层点开，直到任务、记录、免办或者写明理由的评分。没有的数据不当零分，不适用的不进分母；汇总之前都是暂计。"
+    zh: "[/scores/]一句话写明得分，“{How the score was calculated}”逐层点开，直到任务、记录、免办或者写明理由的评分。没有的数据不当零分，不适用的不计入应办总数；汇总之前都是暂计。"
     en: "[/scores/] explains the score in one sentence. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
   steps:
     - {zh: "“{What would change the grade}”列出还能办、办了就能升等次的事项和各自的分。", en: "“{What would change the grade}” lists what you can still do to reach a higher grade, and how many points each item would bring."}

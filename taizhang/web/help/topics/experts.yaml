@@ -4,12 +4,12 @@
   posts: [secretary, office, district_office]
   question: {zh: "支部自己解决不了的问题，怎么请专家会诊？", en: "How do we ask the experts about a problem that our branch cannot solve?"}
   answer:
-    zh: 写清楚问题，附上能说明情况的记录，由{district}里安排一位不属于本支部的专家来看。专家写出症结，最多开三条处方，每条都有期限，像其他任务一样列在支部的待办里。请专家会诊不影响考核。
+    zh: 写清楚问题，附上能说明情况的记录，由{district}里安排一位不属于本支部的专家来看。专家写出症结，最多提三条建议，每条都有期限，像其他任务一样列在支部的待办里。请专家会诊不影响考核。
     en: "Describe the problem clearly and attach the records that show it. The {district} assigns an expert from outside your branch. The expert writes down the root cause and prescribes up to three actions, each with a due date. These appear in your branch's list like any other duty. Asking the experts does not affect your assessment."
   steps:
     - {zh: "在[/consultations/]点“{Ask the panel}”。", en: "In [/consultations/], press “{Ask the panel}”."}
     - {zh: "写明问题，选有关的制度和记录。", en: "Describe the problem and choose the institutions and records that it concerns."}
-    - {zh: "处方办完后，在同一页的“{Report the outcome}”里写一句。", en: "When you have done what was prescribed, write a sentence under “{Report the outcome}” on the same page."}
+    - {zh: "建议办完后，在同一页的“{Report the outcome}”里写一句。", en: "When you have done what was prescribed, write a sentence under “{Report the outcome}” on the same page."}
 - code: panel
   pages: [/consultations/panel/, /consultations/meetings/]
   posts: [district_office]

@@ -4,7 +4,7 @@
   posts: [secretary, recorder, office, district_office, leader]
   question: {zh: "专项台账怎么用？", en: "How do I use registers?"}
   answer:
-    zh: 单位平时记在 Excel 里的清单，每份就是一本台账：有字段、环节和明细，到期的环节自动成为任务。
+    zh: 单位平时记在 Excel 里的清单，每份就是一本台账：有栏目、环节和明细，到期的环节自动成为任务。
     en: Each list that an office keeps in Excel is a register. It has fields, steps and dated rows. Steps with a deadline become duties.
   steps:
     - {zh: "在[/registers/]打开一本台账，点“{Add an entry}”，或用“{Import from Excel}”读入平时的表格。", en: "Open a register in [/registers/]. Press “{Add an entry}”, or use “{Import from Excel}” to read the workbook that you keep."}
