@@ -71,8 +71,10 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)  # before pytest chooses by marks
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark every walk in a browser as slow."""
+    """Mark every walk in a browser as slow; give each file to one process, which builds what its tests share once."""
     for item in items:
+        if not item.get_closest_marker("xdist_group"):
+            item.add_marker(pytest.mark.xdist_group(item.nodeid.partition("::")[0]))
         if "browser" in item.fixturenames or item.get_closest_marker("browser"):
             item.add_marker("slow")
 
@@ -129,8 +131,10 @@ def own_database(django_db_setup: None, django_db_blocker: object) -> Iterator[s
 
 
 @pytest.fixture
-def live(own_database: str) -> Iterator[str]:
+def live(own_database: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
     """The address of the whole site, served by a thread from a database of its own."""
+    # As the pool of the real site: a new connection reads the definitions of all tables that its page touches.
+    monkeypatch.setitem(settings.DATABASES["default"], "CONN_MAX_AGE", None)
     server = LiveServer("127.0.0.1", start=False)
     server.thread.static_handler = KeptFiles
     server.start()

@@ -15,7 +15,7 @@ from taizhang.config.postgres_server import PostgresServer
 from taizhang.config.setup_code import derive_setup_code
 from tests.servers import ENOUGH, Served, empty_folder, free_ports, start_taizhang, wait_until
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("served")]  # one process starts them, once
+pytestmark = pytest.mark.slow
 BY_TLS = {"X-Forwarded-Proto": "https"}
 
 

@@ -18,8 +18,8 @@ from taizhang.config.data_folder import demo_mark
 from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
 from tests import databases
-from tests.config.test_serve import ENOUGH, free_ports, wait_until
 from tests.factories import records
+from tests.servers import ENOUGH, free_ports, wait_until
 
 pytestmark = pytest.mark.slow
 Start = Callable[..., "subprocess.Popen[str]"]

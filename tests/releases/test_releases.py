@@ -31,7 +31,7 @@ RELEASES = ("904d05f", "2250b65d", "6fd8dcfd", "c5e69e9a")
 MOVED_ROWS = {"assessments_votecount": "ballots_count"}  # tables whose rows a migration took to another
 HERE = Path(__file__).parent
 DAY = date(2018, 5, 31)  # on which the districts live
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("releases")]  # one process restores each, once
+pytestmark = pytest.mark.slow
 
 
 @dataclass(frozen=True)

@@ -26,7 +26,6 @@ ON_OLDEST = {"TAIZHANG_PG_BIN": str(OLD_SERVER)}
 OPENSSL = "/usr/bin/openssl"
 pytestmark = [
     pytest.mark.slow,
-    pytest.mark.xdist_group("restoring"),  # one process restores the district, once
     pytest.mark.skipif(not OLD_SERVER.exists(), reason=f"PostgreSQL {OLDEST_POSTGRES} is not installed"),
 ]
 
