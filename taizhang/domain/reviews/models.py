@@ -74,6 +74,7 @@ class Submission(BaseModel):
             models.Index(fields=["reviewer", "state", "submitted_at"], name="submission_to_review"),
             models.Index(fields=["organization", "state"], name="submission_of_organization"),
             models.Index(fields=["submitted_by_id", "state", "decided_at"], name="submission_of_person"),
+            models.Index(fields=["submitted_at"], condition=Q(state="submitted"), name="submission_waiting"),
         ]
 
     def __str__(self) -> str:

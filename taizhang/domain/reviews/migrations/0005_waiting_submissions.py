@@ -1,0 +1,18 @@
+"""Index the submissions that wait, which every queue of reviews reads."""
+
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+
+    dependencies = [
+        ('orgs', '0001_squashed_0007_undone_imports'),
+        ('reviews', '0001_squashed_0004_by_person'),
+    ]
+
+    operations = [
+        migrations.AddIndex(
+            model_name='submission',
+            index=models.Index(condition=models.Q(('state', 'submitted')), fields=['submitted_at'], name='submission_waiting'),
+        ),
+    ]
