@@ -10,6 +10,7 @@ from django.http import HttpResponse, HttpResponseRedirect
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.models import Activity, Attendance, Draft, Evidence
@@ -17,7 +18,7 @@ from taizhang.domain.records.sources import build_source_address
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.web.ui.pages import PageRequest, render_page, within, within_or_past
+from taizhang.web.ui.pages import PageRequest, cached_for_user, render_page, within, within_or_past
 from taizhang.web.ui.templating import change_query
 
 RELATED = ("submission", "submission__reviewer", "chair", "organization")
@@ -89,13 +90,22 @@ def record_not_found() -> Refused:
     )
 
 
+def find_only_organization(request: PageRequest) -> str:
+    """Find the code of the organisation in scope if there is only one, and the user does not search; else ""."""
+
+    def find() -> list[str]:
+        return list(within(request, Placement.objects.all()).values_list("organization__code", flat=True)[:2])
+
+    codes = cached_for_user(request, ("first organizations", request.permission), find, TREE_TABLES)
+    return codes[0] if len(codes) == 1 and not request.GET.get("q", "").strip() else ""
+
+
 def choose_organization(request: PageRequest, template: str, context: Mapping[str, Any] | None = None) -> HttpResponse:
     """Choose an organisation in scope by name; skip the choice if there is only one."""
+    if code := find_only_organization(request):
+        return HttpResponseRedirect(request.path + change_query(request.GET.copy(), {"organization": code}))
     places = within(request, Placement.objects.all()).select_related("organization").order_by("path")
     words = request.GET.get("q", "").strip()
     placements = list((places.filter(matches_words(words)))[: MOST + 1])
-    if len(placements) == 1 and not words:
-        query = change_query(request.GET.copy(), {"organization": placements[0].organization.code})
-        return HttpResponseRedirect(request.path + query)
     choices = {"places": placements[:MOST], "more": len(placements) > MOST, "words": words}
     return render_page(request, template, {**choices, **(context or {})})

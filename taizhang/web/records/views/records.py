@@ -36,6 +36,7 @@ from taizhang.web.records.form_page import (
 from taizhang.web.records.forms import FormData
 from taizhang.web.records.lookups import (
     choose_organization,
+    find_only_organization,
     find_readable_record,
     find_record,
     find_record_to_revise,
@@ -55,7 +56,8 @@ WRITE = Permission.RECORDS_WRITE
 @page(WRITE, methods=("GET", "POST"))
 def new(request: PageRequest) -> HttpResponse:
     """Show the record form: blank and prefilled, from a draft, or with the errors beside the input."""
-    code = request.GET.get("organization", "")
+    named = request.GET.get("organization", "")
+    code = named or (find_only_organization(request) if request.method == "GET" else "")
     if not code:
         return choose_organization(request, "records/choose.html")
     place = find_organization(request, code)
@@ -64,8 +66,9 @@ def new(request: PageRequest) -> HttpResponse:
             request, FormPage(request, place, read_id(request.POST), FormData(request.POST.copy(), checked=True))
         )
     key = request.GET.get("draft", "")
-    if not key:
-        return HttpResponseRedirect(request.path + change_query(request.GET.copy(), {"draft": str(uuid7())}))
+    if not (named and key):
+        whole = change_query(request.GET.copy(), {"organization": code, "draft": key or str(uuid7())})
+        return HttpResponseRedirect(request.path + whole)
     return _open(request, place, read_id(request.GET, "draft"))
 
 
