@@ -5,9 +5,8 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
-import yaml
-
 from taizhang import packs
+from taizhang.core.yaml_files import load_yaml
 from taizhang.domain.reports.word_lines import read_word_lines
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
@@ -64,7 +63,7 @@ def build_entry(draft: Draft, question: Question) -> QuestionEntry:
 
 def read_supplied() -> tuple[str, list[QuestionEntry]]:
     """Read the name and the questions of the bank that is supplied."""
-    pack = yaml.load(packs.QUESTIONS.read_bytes(), yaml.BaseLoader)  # noqa: S506  # builds nothing but texts and lists
+    pack = load_yaml(packs.QUESTIONS, as_text=True)
     label = {"model_written": pack["model_written"] == "true"}
     return pack["name"], [QuestionEntry.from_plain(plain | label) for plain in pack["questions"]]
 

@@ -7,13 +7,13 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-import yaml
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 from markupsafe import Markup, escape
 
 from taizhang.core.language import in_words, localized
+from taizhang.core.yaml_files import load_yaml
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.kinds import DistrictWord
@@ -130,7 +130,7 @@ class Topic:
 @cache
 def load_topics() -> tuple[Topic, ...]:
     """Load all topics, in the order of the files."""
-    read = (each for name in FILES for each in yaml.safe_load((FOLDER / f"{name}.yaml").read_text("utf-8")))
+    read = (each for name in FILES for each in load_yaml(FOLDER / f"{name}.yaml"))
     return tuple(_build_topic(each) for each in read)
 
 
@@ -208,7 +208,7 @@ class Post:
 @cache
 def load_posts() -> tuple[Post, ...]:
     """Load all posts, in the order of the file."""
-    return tuple(_build_post(each) for each in yaml.safe_load(FILE.read_text("utf-8")))
+    return tuple(_build_post(each) for each in load_yaml(FILE))
 
 
 def _build_post(data: Mapping[str, Any]) -> Post:

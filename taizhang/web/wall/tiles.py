@@ -10,9 +10,9 @@ from pathlib import Path
 from typing import NamedTuple
 from urllib.parse import quote, urlencode
 
-import yaml
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.yaml_files import load_yaml
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, district_label
 from taizhang.domain.orgs.models import Placement
@@ -87,7 +87,7 @@ def _drawn(code: str) -> Cartogram | None:
     path = FOLDER / f"{code}.yaml"
     if not code.isalnum() or not path.is_file():
         return None
-    read = yaml.safe_load(path.read_text("utf-8"))
+    read = load_yaml(path)
     cells = {str(part): (cell[0], cell[1]) for part, cell in {**read["cells"], REST: read["rest"]}.items()}
     return Cartogram(read["columns"], read["rows"], cells, True)
 

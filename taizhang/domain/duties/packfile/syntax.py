@@ -11,6 +11,7 @@ from typing import Any
 
 import yaml
 
+from taizhang.core.yaml_files import SAFE_LOADER
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.files import decode_text
 
@@ -23,7 +24,6 @@ _INNER = re.compile(r".*?\b([A-Za-z_][\w-]*):\s+[^\s\"'\[{,}|>][^\"',}]*:(?:\s|$
 _TIGHT = re.compile(rf"{_START}([A-Za-z_][\w-]*):[^\s:/]")
 LARGEST = 1_000_000
 DEEPEST = 24
-_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _RESOLVER = yaml.resolver.Resolver()
 _TAGS = "tag:yaml.org,2002:"
 _CONTROL = re.compile("[\x00-\x08\x0b\x0c\x0e-\x1f\x7f]")
@@ -237,7 +237,7 @@ def parse_yaml(raw: bytes, log: ProblemLog) -> YamlItem | None:
     if text is None or not _indented_with_spaces(text, log):
         return None
     try:
-        item = _Builder(yaml.parse(text, Loader=_LOADER), log).document()
+        item = _Builder(yaml.parse(text, Loader=SAFE_LOADER), log).document()
         if isinstance(item.value, str):
             note_wide_colons(text, log)
         return (

@@ -8,13 +8,13 @@ from pathlib import Path
 from typing import Any
 from uuid import UUID
 
-import yaml
 from django.db.models import Q
 from django.http import FileResponse, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import localized
+from taizhang.core.yaml_files import load_yaml
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.schemes import find_drafts
@@ -245,7 +245,7 @@ def shipped_file(request: PageRequest, name: str) -> HttpResponse:
 @cache
 def list_shipped_schemes() -> list[ShippedScheme]:
     """List the supplied schemes, the defaults first."""
-    read = [ShippedScheme(path.stem, yaml.safe_load(path.read_text("utf-8"))) for path in _shipped_files()]
+    read = [ShippedScheme(path.stem, load_yaml(path)) for path in _shipped_files()]
     return sorted(read, key=lambda scheme: (not scheme.name.startswith(DEFAULT_PREFIX), scheme.name))
 
 

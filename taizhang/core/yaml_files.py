@@ -1,0 +1,15 @@
+"""Read the YAML files that ship with the program; those of users go through duties.packfile.syntax."""
+
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+# Those written in C take a tenth of the time, but PyYAML may have been built without them.
+SAFE_LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+TEXT_LOADER: Any = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
+
+
+def load_yaml(path: Path, *, as_text: bool = False) -> Any:
+    """Load a file; `as_text` leaves numbers, dates and truth values as they are written."""
+    return yaml.load(path.read_bytes(), TEXT_LOADER if as_text else SAFE_LOADER)  # noqa: S506  # both build plain data
