@@ -4,7 +4,7 @@
 overview: erqi-2018
 sections:
   - code: direction
-    name: {zh: 谁来抓, en: Who does the work}
+    name: {zh: 组织领导, en: Leadership}
     sentences:
       - kinds: [district]
         unless_none: programme.projects

@@ -5,7 +5,7 @@ finished lines, or lookups. The lookups of all modules are read in one statement
 however many modules there are.
 """
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, fields
 from datetime import date
 from enum import Enum, auto
@@ -31,6 +31,7 @@ Subject = TypeVar("Subject")
 class Section(Enum):
     """Where a home page shows a line."""
 
+    ALERT = auto()  # the inbox, and above all else on the home
     WAITING = auto()  # the inbox
     AHEAD = auto()  # the card of next month
     SHORTCUT = auto()  # a link below the title
@@ -50,6 +51,10 @@ class ToDo:
     due_on: date | None = None
     urgent: bool = False  # somebody is held up by it
     section: Section = Section.WAITING
+
+    def is_late(self, on: date) -> bool:
+        """Check whether its day has passed."""
+        return self.due_on is not None and self.due_on < on
 
 
 @dataclass(frozen=True, slots=True)
@@ -94,18 +99,25 @@ duty_page: Slot[Duty] = Slot()
 
 def read_lines(additions: Iterable[Addition]) -> list[ToDo]:
     """Turn additions into lines, in their order; one query if there is a lookup."""
-    additions = list(additions)
-    arrays = [_select(addition) for addition in additions if isinstance(addition, Lookup)]
+    return read_groups([additions])[0]
+
+
+def read_groups(groups: Iterable[Iterable[Addition]]) -> list[list[ToDo]]:
+    """Turn each group of additions into its lines; one query for all."""
+    listed = [list(group) for group in groups]
+    arrays = [_select(addition) for group in listed for addition in group if isinstance(addition, Lookup)]
     any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
     results = iter(any_row.values_list(*arrays)[0] if arrays else ())
-    lines: list[ToDo] = []
+    return [list(_describe(group, results)) for group in listed]
+
+
+def _describe(additions: list[Addition], results: Iterator[Any]) -> Iterator[ToDo]:
     for addition in additions:
         if isinstance(addition, Lookup):
             row_type: Any = addition.row_type
-            lines += addition.describe(_adapter(row_type).validate_python(next(results) or []))
+            yield from addition.describe(_adapter(row_type).validate_python(next(results) or []))
         else:
-            lines.append(addition)
-    return lines
+            yield addition
 
 
 def _select(lookup: Lookup[Any]) -> ArraySubquery:

@@ -12,5 +12,8 @@ class WebConfig(AppConfig):
     verbose_name = _("Pages")
 
     def ready(self) -> None:
-        """Connect the signals through which signing in leaves its trace."""
+        """Connect the signals through which signing in leaves its trace, and the sources of the inbox."""
         from taizhang.web.access import receivers  # noqa: F401
+        from taizhang.web.home.sources import register_sources
+
+        register_sources()

@@ -14,6 +14,7 @@ PAIRS = [
     *[(letter, soft) for letter in ("ink", "muted") for soft in SOFT.values()],
     *[("on-fill", fill) for fill in ("red-fill", "red-fill-hover", "green-fill", "amber-fill")],
     ("card", "bar"),
+    *[("ink", tone) for tone in ("tone-1", "tone-2")],
 ]
 EDGES = [("edge", ground) for ground in ("paper", "card")] + [("bar", "bar-rest"), ("bar", "card")]
 
@@ -21,7 +22,7 @@ EDGES = [("edge", ground) for ground in ("paper", "card")] + [("bar", "bar-rest"
 def colours(mode: str) -> dict[str, str]:
     block = re.search(rf'\[data-bs-theme="{mode}"\] \{{(.*?)\}}', TOKENS, re.S)
     assert block is not None
-    return dict(re.findall(r"--tz-([a-z-]+): (#[0-9a-f]{6});", block[1]))
+    return dict(re.findall(r"--tz-([a-z0-9-]+): (#[0-9a-f]{6});", block[1]))
 
 
 def luminance(colour: str) -> float:

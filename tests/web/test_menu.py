@@ -1,15 +1,27 @@
-"""The menu: short for those with little to do here, folded into groups for those with much, wide enough in English."""
+"""The menu: five entries for each post and all else under 更多; wide enough in English, and in large letters."""
 
 from datetime import date
 
 import pytest
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.orgs.models import Placement
 from taizhang.web.ui import navigation
 from tests.people import Cast
+from tests.web.cast import hold
 from tests.web.district import district, enter
 
 DAY = date(2018, 5, 18)
+POSTS = {  # the entries before 更多, and the tab bar
+    "secretary": ("今天 台账 日历 党员 整改", "今天 台账 党员 我"),
+    "recorder": ("今天 台账 日历 党员 整改", "今天 台账 党员 我"),
+    "street_officer": ("今天 审核 台账 支部 走访整改", "今天 审核 台账 我"),
+    "district_officer": ("今天 审核 台账 专项台账 报告", "今天 审核 台账 我"),
+    "leader": ("今天 台账 专项台账 报告 考核得分", "今天 台账 报告 我"),
+    "audit_admin": ("今天 等我处理 审计", "今天 审计 我"),
+}
 
 
 def menu(cast: Cast, part: str, path: str = "/") -> list[navigation.MenuLine]:
@@ -17,38 +29,36 @@ def menu(cast: Cast, part: str, path: str = "/") -> list[navigation.MenuLine]:
 
 
 @pytest.mark.django_db
-def test_an_administrator_has_few_lines_and_no_group(settings):
+def test_each_post_has_its_entries_and_all_else_that_it_may_use_is_under_more(settings):
     settings.TODAY = DAY
     cast = district()
-    for part in ("system_admin", "security_admin", "audit_admin", "member"):
-        assert {line.group for line in menu(cast, part)} == {""}, part
+    for part, (entries, tabs) in POSTS.items():
+        lines = menu(cast, part)
+        assert " ".join(line.label for line in lines if line.desk and not line.group) == entries, part
+        assert " ".join(line.label for line in lines if line.phone) == tabs, part
+        permissions = policy.permissions(cast.reloaded(part), DAY)
+        allowed = [item.url for item in navigation.MENU if item.permission in {None, *permissions}]
+        assert sorted(line.url for line in lines) == sorted(allowed), part
 
+    def marked(part: str, path: str) -> list[tuple[str, str]]:
+        return [(line.label, line.group) for line in menu(cast, part, path) if line.current]
 
-@pytest.mark.django_db
-def test_a_group_holds_at_least_two_lines_and_no_more_than_eight_stand_beside_each_other(settings):
-    settings.TODAY = DAY
-    cast = district()
-    for part in ("secretary", "recorder", "street_officer", "district_officer", "leader"):
-        lines = [line for line in menu(cast, part) if line.desk]
-        groups = [line.group for line in lines if line.group]
-        assert all(groups.count(group) >= 2 for group in groups), part
-        assert sum(not line.group for line in lines) + len(set(groups)) <= 8, part
+    assert marked("secretary", "/packs/erqi-2018/1/") == [("制度标准", "规则与减负")]
+    assert marked("street_officer", "/findings/") == [("走访整改", "")]
 
-
-@pytest.mark.django_db
-def test_the_page_within_a_group_is_marked(settings):
-    settings.TODAY = DAY
-    marked = [line for line in menu(district(), "secretary", "/packs/erqi-2018/1/") if line.current]
-    assert [(line.url, bool(line.group)) for line in marked] == [("/packs/", True)]
+    hold(cast.secretary, Role.OFFICE, Placement.objects.get(organization=cast.unit), Reach.SUBTREE)
+    assert [line.label for line in menu(cast, "secretary")[:5]] == POSTS["street_officer"][0].split()
 
 
 @pytest.mark.browser
-@pytest.mark.parametrize("width", [1145, 1280])
-def test_the_longest_menu_in_the_widest_language_leaves_room_for_search(live, settings, page: Page, width):
+def test_the_longest_menu_in_english_and_large_letters_leaves_room_for_search(live, settings, page: Page):
     settings.TODAY = DAY
-    enter(page, live, district().district_officer, "en")
-    page.set_viewport_size({"width": width, "height": 800})
+    enter(page, live, district().street_officer, "en")
+    page.context.add_cookies([{"name": "letters", "value": "large", "url": live}])
+    page.set_viewport_size({"width": 1145, "height": 800})
     page.goto(live + "/policies/", wait_until="networkidle")
     last, box = page.locator(".tz-nav > li").last.bounding_box(), page.locator(".tz-search").bounding_box()
     assert last and box and last["x"] + last["width"] <= box["x"]
-    assert page.evaluate("document.documentElement.scrollWidth") <= width
+    page.click(".tz-nav summary")
+    expect(page.locator(".tz-more a").first).to_be_in_viewport()
+    assert page.evaluate("document.documentElement.scrollWidth") <= 1145

@@ -4,7 +4,6 @@ from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
-from uuid import UUID
 
 from django.db.models import Case, Count, F, Func, Q, QuerySet, TextField, Value, When
 from django.db.models.functions import Concat, Least
@@ -93,19 +92,6 @@ def grouped(duties: DutyQuerySet, on: date, by: str = "", path: str = "/") -> Co
 def _grouped(duties: DutyQuerySet, on: date, by: str, path: str) -> QuerySet[Duty, Mapping[str, Any]]:
     groups = duties.order_by().annotate(group=_group_key(by, path)).values("group")
     return groups.annotate(**_counts(on)).order_by("group")
-
-
-@cached
-def completions_of_one(organization_id: UUID, path: str, on: date) -> Counts:
-    """Count what one organisation at a path owed so far this year, by institution; one query."""
-    return {str(row["group"]): _completion(row) for row in _of_one(organization_id, path, on)}
-
-
-def _of_one(organization_id: UUID, path: str, on: date) -> QuerySet[Duty, Mapping[str, Any]]:
-    duties = find_counted_duties(path, Period.of_year(on.year), on=on, due_so_far=True).filter(
-        organization_id=organization_id
-    )
-    return _grouped(duties, on, "institution", path)
 
 
 def trend(path: str, year: int, *, on: date, due_so_far: bool = True) -> dict[Period, Completion]:

@@ -34,6 +34,16 @@ HIGH_KINDS = (Kind.DISTRICT, Kind.STREET, Kind.UNIT)
 @page(VIEW)
 def figure_overview(request: PageRequest) -> HttpResponse:
     """Show one section: its sentences with the numbers of the requested office and day."""
+    return render_page(request, "figures/overview.html", _build_section(request))
+
+
+@page(VIEW)
+def figure_comparison(request: PageRequest) -> HttpResponse:
+    """Show which of the figures that were printed in 2018 the records bear out; no page leads here."""
+    return render_page(request, "figures/comparison.html", _build_section(request))
+
+
+def _build_section(request: PageRequest) -> dict[str, Any]:
     place, code, sources = _chosen_place(request), request.GET.get("section", ""), find_sources(request.on)
     sections = {
         key: section_sentences
@@ -46,7 +56,7 @@ def figure_overview(request: PageRequest) -> HttpResponse:
     printed = [each for each in printed_figures() if each.id in figure_ids]
     figures = {each.id: figure(each, sources[each.id], request.on, _counted_path(place)) for each in printed}
     sentences = tuple(each for each in sentences if not each.unless_none or figures[each.unless_none].value != 0)
-    context = {
+    return {
         **day_context(request),
         "sections": [_section_tab(request, key, code) for key in sections],
         "section": code,
@@ -55,7 +65,6 @@ def figure_overview(request: PageRequest) -> HttpResponse:
         "sentences": [_sentence_parts(sentence, figures) for sentence in sentences],
         "figures": figures.values() if place.parent_id is None and compared() else (),
     }
-    return render_page(request, "figures/overview.html", context)
 
 
 @page(VIEW)

@@ -6,6 +6,7 @@ from datetime import date, datetime
 from typing import Any
 
 from django.db.models import Count, Min, Q, Value
+from django.utils import timezone
 from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
 
@@ -13,8 +14,9 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import find_unstaffed_offices
 from taizhang.domain.orgs import names
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.reviews.models import LATE_AFTER
+from taizhang.domain.reviews.models import LATE_AFTER, Submission
 from taizhang.kernel.workflow import State
+from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.progress import MonthProgress, Part
 from taizhang.web.orgs.acts import Act, offer_call
@@ -49,14 +51,46 @@ class Queue:
     oldest: datetime
 
 
-def find_queues(request: PageRequest, desk: Desk) -> list[Queue]:
-    """Find the offices at and below a desk for which records wait, by name; one query.
+@dataclass(frozen=True, slots=True)
+class OwnQueue:
+    """How many records the reader is to review, and since when."""
 
-    An office also reviews for those below it that have no staff.
-    """
-    own: Q | Value = Value(False)
+    count: int
+    oldest: datetime | None
+
+
+def _is_reviewed_by(request: PageRequest, desk: Desk) -> Q:
+    """Among the offices at and below a desk: its own, and those that have no staff."""
+    return Q(pk=desk.place.pk) | Q(organization__in=find_unstaffed_offices(request.today).values("organization"))
+
+
+def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the records to review as one line of the inbox; it is late when the oldest has waited for over a week."""
     if desk.may(Permission.RECORDS_REVIEW):
-        own = Q(pk=desk.place.pk) | Q(organization__in=find_unstaffed_offices(request.today).values("organization"))
+        offices = Placement.objects.on(request.on).under(desk.place.path).filter(_is_reviewed_by(request, desk))
+        waiting = Submission.objects.waiting().of_records().known_on(request.on)
+        rows = waiting.filter(reviewer__in=offices.values("organization")).order_by().values(all=Value(1))
+        yield Lookup(rows.annotate(count=Count("pk"), oldest=Min("submitted_at")), OwnQueue, _describe_own_line)
+
+
+def _describe_own_line(queues: list[OwnQueue]) -> Iterator[ToDo]:
+    for queue in queues:
+        if queue.oldest:
+            note = gettext("The oldest was handed in on %(day)s.") % {"day": format_day(queue.oldest, "short")}
+            what, due_on = _count_reviews(queue.count), timezone.localdate(queue.oldest) + LATE_AFTER
+            yield ToDo(what, note, "/reviews/", "review", gettext("Review"), due_on=due_on, urgent=True)
+
+
+def _count_reviews(count: int) -> str:
+    title = ngettext(
+        "%(count)s record is waiting for your review", "%(count)s records are waiting for your review", count
+    )
+    return title % {"count": format_number(count)}
+
+
+def find_queues(request: PageRequest, desk: Desk) -> list[Queue]:
+    """Find the offices at and below a desk for which records wait, by name; one query."""
+    own = _is_reviewed_by(request, desk) if desk.may(Permission.RECORDS_REVIEW) else Value(False)
     waits = {"state": State.SUBMITTED, "subject_kind": "activity", "submitted_at__date__lte": request.on}
     offices = Placement.objects.on(request.on).under(desk.place.path)
     rows: Any = offices.filter(**{f"{SUBMISSIONS}__{lookup}": value for lookup, value in waits.items()})
@@ -85,9 +119,6 @@ def describe_queues(queues: Sequence[Queue], today: date) -> Iterator[Concern]:
 
 def _describe_own(queues: Sequence[Queue]) -> Concern:
     count, late = sum(queue.count for queue in queues), sum(queue.late for queue in queues)
-    title = ngettext(
-        "%(count)s record is waiting for your review", "%(count)s records are waiting for your review", count
-    )
     oldest = {"day": format_day(min(queue.oldest for queue in queues), "short"), "count": late}
     note = gettext("The oldest was handed in on %(day)s.")
     if late:
@@ -97,7 +128,7 @@ def _describe_own(queues: Sequence[Queue]) -> Concern:
             late,
         )
     acts = [Act(gettext("Review"), "/reviews/")]
-    return Concern(title % {"count": format_number(count)}, "/reviews/", note % oldest, acts, primary=True)
+    return Concern(_count_reviews(count), "/reviews/", note % oldest, acts, primary=True)
 
 
 def _describe_late(queue: Queue, today: date) -> tuple[str, str]:

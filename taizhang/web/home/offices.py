@@ -1,24 +1,19 @@
 """Build the home pages of offices and of the district."""
 
 from collections import Counter
-from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime
-from functools import partial
+from datetime import date
 from itertools import chain, islice
 from urllib.parse import quote
 from uuid import UUID
 
 from django.db.models import Q
-from django.urls import reverse
-from django.utils.translation import gettext, ngettext
 
 from taizhang.core.cache import cached_by_table
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.duties import measures, queries
 from taizhang.domain.duties.completion import YearTally
-from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.months import find_unissued_months
 from taizhang.domain.duties.packs import PackRules, find_pack
 from taizhang.domain.duties.queries import LightStatus
@@ -27,9 +22,7 @@ from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Light
-from taizhang.web.additions import Addition, Lookup, ToDo, home_page, read_lines
 from taizhang.web.duties.labels import describe_duty
-from taizhang.web.findings.lookups import count_office_work
 from taizhang.web.home.concerns import describe_gaps, describe_queues, find_queues
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.next_steps import has_no_duties, next_steps
@@ -52,13 +45,6 @@ class StrugglingOrganization:
     line: LightStatus
     to_green: int
     acts: list[Act]
-
-
-@dataclass(frozen=True, slots=True)
-class Explained:
-    """A duty that a branch cannot meet; those explained at one moment are answered at once."""
-
-    at: datetime
 
 
 def build_office_home(request: PageRequest, desk: Desk) -> dict[str, object]:
@@ -106,50 +92,8 @@ def _build_overview(request: PageRequest, desk: Desk, rules: PackRules, year: Ye
         "trend": build_trend_chart(year.months, on),
         "lights": describe_lights(place, on),
         "helped": _find_struggling(request, place, rules),
-        "added": find_office_to_do(request, desk),
+        "only_asks": desk.roles == (Role.LEADER,),
     }
-
-
-@dataclass(frozen=True, slots=True)
-class FindingCounts:
-    """How many corrections an office is to accept, and how many findings to check again."""
-
-    accept: int
-    again: int
-
-
-def find_office_to_do(request: PageRequest, desk: Desk) -> list[ToDo]:
-    """Find what waits for an office besides records; one query."""
-    key = desk.place.organization_id
-    additions: list[Addition] = []
-    if desk.may(Permission.RECORDS_REVIEW):
-        explanations = Explanation.objects.waiting_on(request.on).filter(office=key)
-        additions.append(Lookup(explanations, Explained, partial(_explanations, desk, request.on.year)))
-    if desk.may(Permission.FINDINGS_RAISE):
-        additions.append(Lookup(count_office_work(key, request.on), FindingCounts, partial(_findings, desk)))
-    return read_lines([*additions, *home_page.collect(request, desk)])
-
-
-def _findings(desk: Desk, rows: list[FindingCounts]) -> Iterator[ToDo]:
-    url, office, note = reverse("findings:findings"), f"office={quote(desk.code)}", gettext("Findings")
-    for counts in rows:
-        if counts.accept:
-            what = ngettext("%(count)s correction to accept", "%(count)s corrections to accept", counts.accept)
-            yield ToDo(what % {"count": counts.accept}, note, f"{url}?state=handed-in&{office}", "flag")
-        if counts.again:
-            what = ngettext("%(count)s finding to re-check", "%(count)s findings to re-check", counts.again)
-            yield ToDo(what % {"count": counts.again}, note, f"{url}?recheck=1&{office}", "flag")
-
-
-def _explanations(desk: Desk, year: int, rows: list[Explained]) -> Iterator[ToDo]:
-    if count := len(set(rows)):
-        what = ngettext(
-            "%(count)s branch can no longer make up a duty and is waiting for your answer",
-            "%(count)s branches can no longer make up a duty and are waiting for your answer",
-            count,
-        )
-        url = f"/duties/?state=explained&period={year}&organization={quote(desk.code)}"
-        yield ToDo(what % {"count": count}, gettext("Duties"), url, "inbox")
 
 
 @cached_by_table(*TREE_TABLES)

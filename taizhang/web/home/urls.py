@@ -4,4 +4,8 @@ from django.urls import path
 
 from taizhang.web.home import views
 
-urlpatterns = [path("", views.home, name="home"), path("home/visits/", views.coming, name="home_visits")]
+urlpatterns = [
+    path("", views.home, name="home"),
+    path("inbox/", views.inbox, name="inbox"),
+    path("home/visits/", views.coming, name="home_visits"),
+]

@@ -158,8 +158,8 @@ def _search_tables(search_request: SearchRequest, answers: dict[str, ResultRows]
 def pages(asked: SearchRequest) -> Iterator[Result]:
     """Find pages of the user's own menu."""
     for item in navigation.build_menu(asked.request.account, "", on=asked.request.today):
-        if asked.fits(item.label):
-            yield Result(item.label, "", item.url)
+        if asked.fits(item.label) or (item.title and asked.fits(item.title)):
+            yield Result(item.title or item.label, "", item.url)
 
 
 def organizations(asked: SearchRequest) -> Iterator[Result]:

@@ -20,6 +20,7 @@ STYLE_SHEETS = (
         "base",
         "frame",
         "phone",
+        "menu",
         "button",
         "card",
         "light",
@@ -41,6 +42,7 @@ STYLE_SHEETS = (
         "ledger",
         "dues",
         "home",
+        "year",
         "office",
         "calendar",
         "visits",
@@ -57,6 +59,7 @@ STYLES = tuple(f"css/{name}.css" for name in STYLE_SHEETS)
 # A module is fetched only when something on the page matches its selector.
 SCRIPT_MODULES = {
     "[data-theme-choice]": "js/theme.js",
+    "[data-letters-choice]": "js/letters.js",
     "[data-chart]": "js/chart.js",
     "form[data-autosave]": "js/autosave.js",
     "[data-baseline]": "js/baseline.js",

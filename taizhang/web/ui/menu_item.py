@@ -1,4 +1,4 @@
-"""An item of the menu."""
+"""The items of the menu, and the few that a post sees first."""
 
 from dataclasses import dataclass
 
@@ -9,12 +9,22 @@ from taizhang.domain.access.roles import Permission
 
 @dataclass(frozen=True, slots=True)
 class Item:
-    """One line of the menu; without a permission it is for everyone. `phone` puts it in the tab bar."""
+    """One page of the menu, under its heading in "More"; without a permission it is for everyone."""
 
     label: StrPromise
     url: str
     icon: str
     permission: Permission | None = None
     group: StrPromise | str = ""
-    phone: bool = False
+    phone: bool = False  # in the tab bar of whoever has it
     desk: bool = True
+
+
+@dataclass(frozen=True, slots=True)
+class Pin:
+    """An item that a post sees outside "More", perhaps by another name; `covers` are other items that mark it."""
+
+    url: str
+    label: StrPromise | str = ""
+    phone: bool = False
+    covers: tuple[str, ...] = ()

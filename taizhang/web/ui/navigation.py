@@ -1,66 +1,65 @@
-"""The menu of the whole site, as data: which item is for whom."""
+"""The menu of the whole site, as data: five entries for each post, and all else under "More"."""
 
-from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import lru_cache
 from typing import NamedTuple
 
 from django.utils.translation import get_language, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
-from django_stubs_ext import StrPromise
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
-from taizhang.domain.access.roles import Permission
-from taizhang.web.ui.menu_item import Item
+from taizhang.domain.access.roles import Permission, Role
+from taizhang.web.ui.menu_item import Item, Pin
 
 RECORD_URL = "/records/new/"
 
-
-BRANCHES, WORK, RULES = _("Branches"), _("Fieldwork"), pgettext_lazy("menu", "Rules")
-MEMBERS, ADMINISTRATION = pgettext_lazy("menu", "Members"), _("Administration")
-SHORT = 6  # up to so many items are shown without groups
+DAILY, BRANCHES, VISITS = pgettext_lazy("menu", "Daily work"), _("Branches"), pgettext_lazy("menu", "Visits and help")
+SCORES, PAPERS = pgettext_lazy("menu", "Scores and figures"), pgettext_lazy("menu", "Papers and tables")
+RULES = pgettext_lazy("menu", "Rules")
 MENU = (
     Item(_("Today"), "/", "home", phone=True),
-    Item(_("Reviews"), "/reviews/", "review", Permission.RECORDS_REVIEW, phone=True),
-    Item(_("Ledger"), "/ledger/", "ledger", Permission.RECORDS_VIEW, phone=True),
-    Item(_("Calendar"), "/calendar/", "calendar", Permission.DUTIES_VIEW),
-    Item(_("Wall screen"), "/wall/", "chart", Permission.DUTIES_VIEW, BRANCHES),
-    Item(_("Figures at a glance"), "/figures/", "chart", Permission.RECORDS_VIEW, BRANCHES),
+    Item(_("Waiting for me"), "/inbox/", "inbox", group=DAILY),
+    Item(_("Reviews"), "/reviews/", "review", Permission.RECORDS_REVIEW, DAILY),
+    Item(_("Ledger"), "/ledger/", "ledger", Permission.RECORDS_VIEW, DAILY),
+    Item(_("Calendar"), "/calendar/", "calendar", Permission.DUTIES_VIEW, DAILY),
+    Item(_("Paper sheets"), "/paper/", "print", Permission.PAPER_ENTER, DAILY),
+    Item(_("Appraisal and talks"), "/appraisals/", "medal", Permission.RECORDS_VIEW, DAILY),
+    Item(_("Elections"), "/elections/", "people", Permission.RECORDS_VIEW, DAILY),
     Item(_("Organisations"), "/organizations/", "org", Permission.ORGS_VIEW, BRANCHES),
     Item(_("People"), "/people/", "people", Permission.PEOPLE_VIEW, BRANCHES),
-    Item(_("Points"), "/points/", "points", Permission.POINTS_VIEW, BRANCHES, phone=True),
-    Item(_("Appraisal and talks"), "/appraisals/", "medal", Permission.RECORDS_VIEW, MEMBERS),
-    Item(_("Scores"), "/scores/", "score", Permission.SCORES_VIEW, BRANCHES),
-    Item(_("Imports"), "/imports/", "upload", Permission.IMPORTS_RUN, BRANCHES),
-    Item(_("Paper sheets"), "/paper/", "print", Permission.PAPER_ENTER, BRANCHES),
-    Item(_("Elections"), "/elections/", "people", Permission.RECORDS_VIEW, MEMBERS),
-    Item(_("Party dues"), "/dues/", "ledger", Permission.DUES_VIEW, MEMBERS),
-    Item(_("Hours and courses"), "/learning/", "learn", Permission.PEOPLE_VIEW, MEMBERS),
-    Item(_("Exams"), "/exams/", "learn", Permission.EXAMS_VIEW, MEMBERS),
-    Item(_("Political birthdays"), "/birthdays/", "star", Permission.PEOPLE_VIEW, MEMBERS),
-    Item(_("Visits"), "/visits/", "inspect", Permission.VISITS_VIEW, WORK),
-    Item(_("Findings"), "/findings/", "flag", Permission.FINDINGS_VIEW, WORK),
-    Item(_("Supervision assignments"), "/supervision/", "shield", Permission.VISITS_VIEW, WORK),
-    Item(_("Cases"), "/cases/", "inbox", Permission.CASES_ANSWER, WORK),
-    Item(pgettext_lazy("office", "Reports"), "/reports/", "file", Permission.REPORTS_VIEW, WORK),
-    Item(_("Registers"), "/registers/", "ledger", Permission.REGISTERS_VIEW, WORK),
-    Item(_("Expert consultations"), "/consultations/", "heart", Permission.EXPERTS_VIEW, WORK),
-    Item(_("Circulars"), "/circulars/", "mail", Permission.NOTICES_SEND, WORK),
-    Item(_("Peer reading between branches"), "/samples/", "eye", Permission.SAMPLES_VIEW, WORK),
-    Item(_("Surveys"), "/surveys/", "star", Permission.SURVEYS_VIEW, WORK),
-    Item(_("Review meetings"), "/review-meetings/", "star", Permission.SCORES_VIEW, WORK),
-    Item(_("Burden"), "/burden/", "heart", Permission.BURDEN_VIEW, RULES),
-    Item(_("Register of forms"), "/forms/", "report", Permission.FORMS_VIEW, RULES),
-    Item(_("Policy switches"), "/policies/", "settings", Permission.POLICIES_VIEW, RULES),
+    Item(_("Party dues"), "/dues/", "ledger", Permission.DUES_VIEW, BRANCHES),
+    Item(_("Hours and courses"), "/learning/", "learn", Permission.PEOPLE_VIEW, BRANCHES),
+    Item(_("Exams"), "/exams/", "learn", Permission.EXAMS_VIEW, BRANCHES),
+    Item(_("Political birthdays"), "/birthdays/", "star", Permission.PEOPLE_VIEW, BRANCHES),
+    Item(_("Visits"), "/visits/", "inspect", Permission.VISITS_VIEW, VISITS),
+    Item(_("Findings"), "/findings/", "flag", Permission.FINDINGS_VIEW, VISITS),
+    Item(_("Supervision assignments"), "/supervision/", "shield", Permission.VISITS_VIEW, VISITS),
+    Item(_("Cases"), "/cases/", "inbox", Permission.CASES_ANSWER, VISITS),
+    Item(_("Expert consultations"), "/consultations/", "heart", Permission.EXPERTS_VIEW, VISITS),
+    Item(_("Peer reading between branches"), "/samples/", "eye", Permission.SAMPLES_VIEW, VISITS),
+    Item(_("Surveys"), "/surveys/", "star", Permission.SURVEYS_VIEW, VISITS),
+    Item(_("Registers"), "/registers/", "ledger", Permission.REGISTERS_VIEW, PAPERS),
+    Item(pgettext_lazy("office", "Reports"), "/reports/", "file", Permission.REPORTS_VIEW, PAPERS),
+    Item(_("Circulars"), "/circulars/", "mail", Permission.NOTICES_SEND, PAPERS),
+    Item(_("Imports"), "/imports/", "upload", Permission.IMPORTS_RUN, PAPERS),
+    Item(_("Register of forms"), "/forms/", "report", Permission.FORMS_VIEW, PAPERS),
+    Item(_("Scores"), "/scores/", "score", Permission.SCORES_VIEW, SCORES),
+    Item(_("Points"), "/points/", "points", Permission.POINTS_VIEW, SCORES),
+    Item(_("Review meetings"), "/review-meetings/", "star", Permission.SCORES_VIEW, SCORES),
+    Item(_("Figures at a glance"), "/figures/", "chart", Permission.RECORDS_VIEW, SCORES),
+    Item(_("Wall screen"), "/wall/", "chart", Permission.DUTIES_VIEW, SCORES),
     Item(_("Packs"), "/packs/", "pack", Permission.PACKS_VIEW, RULES),
     Item(_("Schemes"), "/schemes/", "points", Permission.SCORES_VIEW, RULES),
-    Item(_("Accounts"), "/accounts-admin/", "key", Permission.ACCOUNTS_MANAGE, ADMINISTRATION, phone=True),
-    Item(_("Channels of messages"), "/connectors/", "mail", Permission.CONNECTORS_SET, ADMINISTRATION),
-    Item(_("Grants"), "/grants/", "shield", Permission.GRANTS_MANAGE, ADMINISTRATION, phone=True),
-    Item(_("Keys"), "/keys/", "key", Permission.GRANTS_MANAGE, ADMINISTRATION),
-    Item(_("Audit"), "/audit/", "history", Permission.AUDIT_VIEW, ADMINISTRATION, phone=True),
+    Item(_("Burden"), "/burden/", "heart", Permission.BURDEN_VIEW, RULES),
+    Item(_("Policy switches"), "/policies/", "settings", Permission.POLICIES_VIEW, RULES),
+    # Administrators hold no other post, so these never stand beside the entries of one.
+    Item(_("Accounts"), "/accounts-admin/", "key", Permission.ACCOUNTS_MANAGE, phone=True),
+    Item(_("Channels of messages"), "/connectors/", "mail", Permission.CONNECTORS_SET),
+    Item(_("Grants"), "/grants/", "shield", Permission.GRANTS_MANAGE, phone=True),
+    Item(_("Keys"), "/keys/", "key", Permission.GRANTS_MANAGE),
+    Item(_("Audit"), "/audit/", "history", Permission.AUDIT_VIEW, phone=True),
     Item(_("Me"), "/me/", "person", phone=True, desk=False),
 )
 # For a member without a role, whose first page is their own.
@@ -69,10 +68,28 @@ MEMBER_MENU = (
     Item(_("Points"), "/me/points/", "points", phone=True),
     Item(_("Me"), "/me/", "person", phone=True),
 )
+_TODAY, _REVIEWS, _LEDGER = Pin("/"), Pin("/reviews/", phone=True), Pin("/ledger/", phone=True)
+_OF_A_BRANCH = (
+    *(_TODAY, _LEDGER, Pin("/calendar/")),
+    Pin("/people/", pgettext_lazy("menu entry", "Members"), phone=True),
+    Pin("/findings/", pgettext_lazy("menu entry", "Findings")),
+)
+# Whoever holds several posts gets the entries of the first one here.
+PINS: Mapping[Role, tuple[Pin, ...]] = {
+    Role.DISTRICT_OFFICE: (_TODAY, _REVIEWS, _LEDGER, Pin("/registers/"), Pin("/reports/")),
+    Role.OFFICE: (
+        *(_TODAY, _REVIEWS, _LEDGER),
+        Pin("/organizations/", pgettext_lazy("menu entry", "Branches")),
+        Pin("/visits/", pgettext_lazy("menu entry", "Fieldwork"), covers=("/findings/",)),
+    ),
+    Role.SECRETARY: _OF_A_BRANCH,
+    Role.RECORDER: _OF_A_BRANCH,
+    Role.LEADER: (_TODAY, _LEDGER, Pin("/registers/"), Pin("/reports/", phone=True), Pin("/scores/")),
+}
 
 
 class MenuLine(NamedTuple):
-    """A line of the menu as one person sees it; `group` is the name of what it folds into, if anything."""
+    """A line of the menu as one person sees it; `group` is its heading under "More", if it stands there."""
 
     label: str
     url: str
@@ -81,36 +98,42 @@ class MenuLine(NamedTuple):
     phone: bool
     desk: bool
     group: str
+    title: str = ""  # of its page, where the label differs
 
 
 def build_menu(account: Account, path: str, *, on: date) -> tuple[MenuLine, ...]:
     """Build the menu that an account may use, with the item that leads to `path` marked."""
-    permissions = policy.permissions(account, on)
+    permissions, roles = policy.permissions(account, on), {grant.role for grant in policy.held(account, on)}
     current = find_current_item(_open_to(permissions), path)
-    return _build_lines(permissions, current.url if current else "", get_language())
+    role = next((role for role in PINS if role in roles), None)
+    return _build_lines(permissions, role, current.url if current else "", get_language())
 
 
 @lru_cache(maxsize=512)
-def _build_lines(permissions: frozenset[Permission], current: str, _language: str) -> tuple[MenuLine, ...]:
-    items = _open_to(permissions)
-    folds = {group: str(group) for group in _groups(items)}
-    return tuple(
-        MenuLine(str(i.label), i.url, i.icon, i.url == current, i.phone, i.desk, folds.get(i.group, "")) for i in items
-    )
+def _build_lines(
+    permissions: frozenset[Permission], role: Role | None, current: str, _language: str
+) -> tuple[MenuLine, ...]:
+    items = {item.url: item for item in _open_to(permissions)}
+    pins = PINS[role] if role else ()
+    current = next((pin.url for pin in pins if current in pin.covers), current)
+    pinned = [_build_pinned_line(pin, items.pop(pin.url), current) for pin in pins if pin.url in items]
+    others = [_build_line(item, current, str(item.group) if pins else "") for item in items.values()]
+    return (*pinned, *others)
 
 
-def _groups(items: list[Item]) -> set[StrPromise | str]:
-    """Return the groups that fold: none in a short menu, and none of a single item."""
-    if sum(item.desk for item in items) <= SHORT:
-        return set()
-    counts = Counter(item.group for item in items)
-    return {group for group, count in counts.items() if group and count > 1}
+def _build_line(item: Item, current: str, group: str = "") -> MenuLine:
+    return MenuLine(str(item.label), item.url, item.icon, item.url == current, item.phone, item.desk, group)
+
+
+def _build_pinned_line(pin: Pin, item: Item, current: str) -> MenuLine:
+    line = _build_line(item, current)._replace(phone=pin.phone or item.phone)
+    return line._replace(label=str(pin.label), title=line.label) if pin.label else line
 
 
 def find_current_item(items: Iterable[Item], path: str) -> Item | None:
     """Return the item whose URL is the longest beginning of a path; home only for itself."""
-    found = [item for item in items if path == item.url or (item.url != "/" and path.startswith(item.url))]
-    return max(found, key=lambda item: len(item.url), default=None)
+    matching = [item for item in items if path == item.url or (item.url != "/" and path.startswith(item.url))]
+    return max(matching, key=lambda item: len(item.url), default=None)
 
 
 def may_record(account: Account, *, on: date) -> bool:

@@ -1,5 +1,6 @@
 """Place the parts of an organisation on a grid, with their lights."""
 
+from bisect import bisect
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -28,6 +29,7 @@ MOST = WIDEST * HIGHEST - 1  # parts
 
 Cell = tuple[int, int]  # row and column, from 1
 Spread = Counter[Light]
+TONES = (0.1, 0.25)  # shares that are not green, from which a tile takes the second and the third tone
 SAID_ANYWAY = ("街道", "社区")  # said by the heading of all of them, so not needed in each tile
 
 
@@ -120,6 +122,11 @@ class Tile:
     def light(self) -> Light | None:
         """The colour of a part that is one organisation."""
         return next(iter(self.lights), None) if self.all == 1 else None
+
+    @property
+    def tone(self) -> int:
+        """0, 1 or 2 by the share of its organisations that are not green."""
+        return bisect(TONES, (self.all - self.lights[Light.GREEN]) / self.all) if self.all else 0
 
     @property
     def words(self) -> str:

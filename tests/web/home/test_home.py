@@ -182,12 +182,11 @@ def test_a_person_of_two_posts_chooses_and_the_choice_is_kept(cast):
 def test_an_office_meets_the_visits_to_itself_and_those_on_which_its_people_go(cast, signed_in):
     coming = inspections.visit(cast.street)
     street, district = signed_in("street_officer"), signed_in("district_officer")
-    part = "/home/visits/"
-    assert f'hx-get="{part}?organization=410103010"' in read(street)
-    assert f'href="/visits/{coming.pk}/"' in read(street, part)
-    assert str(coming.pk) not in read(district, part)
+    pages = ("/", "/inbox/", "/home/visits/")
+    assert all(f'href="/visits/{coming.pk}/"' in read(street, page) for page in pages)
+    assert not any(str(coming.pk) in read(district, page) for page in pages)
     inspections.assignment(coming, cast.district_officer.person)
-    assert f'href="/field/#{coming.pk}"' in read(district, part)
+    assert all(f'href="/field/#{coming.pk}"' in read(district, page) for page in pages)
 
 
 @pytest.mark.parametrize("part", ["secretary", "street_officer", "district_officer", "leader"])

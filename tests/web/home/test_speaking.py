@@ -128,3 +128,21 @@ def test_a_branch_finds_its_decisions_and_its_score_and_what_is_settled_is_folde
     assert all(page.count(f">{text}</a>") == 1 for text in days)
     assert "主题党日" in cut(page, "<summary>本月已办结1项</summary>", "</details>")
     assert secretary.get(links(page)["本级得分"]).status_code == 200
+
+
+def test_a_branch_sees_twelve_squares_a_line_and_its_office_sees_the_same(signed_in, cast):
+    def squares(part: str, address: str) -> list[str]:
+        line = cut(cut(signed_in(part).get(address).text, 'class="tz-year"', "</ul>"), "institution=L05", "</li>")
+        return re.findall(r"tz-square-(\w+)", line)
+
+    assert squares("secretary", "/") == ["none"] * 3 + ["owed", "open"] + ["later"] * 7
+    url = re.search(
+        r'href="([^"]+institution=L05[^"]*)"', cut(signed_in("secretary").get("/").text, "tz-year", "</ul>")
+    )
+    assert count_rows(signed_in("secretary"), unescape(url[1])) == 2
+    assert squares("secretary", "/?on=2018-07-02")[4] == "owed"
+    record = gathering(cast, "L05")
+    assert squares("secretary", "/")[4] == "waiting"
+    approve(cast, record)
+    assert squares("secretary", "/")[4] == squares("street_officer", "/organizations/HJ1/")[4] == "done"
+    assert "主题党日" in cut(signed_in("secretary").get("/organizations/HJ1/").text, "本月已办结1项", "</details>")

@@ -6,7 +6,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from taizhang.web.wall.tiles import CORNER, FOLDER, HIGHEST, MOST, REST, WIDEST, build_cartogram
+from taizhang.kernel.measures import Light
+from taizhang.web.wall.tiles import CORNER, FOLDER, HIGHEST, MOST, REST, WIDEST, Spread, Tile, build_cartogram
 
 DIVISIONS = Path(__file__).parents[3] / "taizhang" / "seeds" / "data" / "divisions-410103.csv"
 
@@ -62,3 +63,11 @@ def test_without_a_drawing_parts_stand_in_their_order_after_the_heading(many):
 @pytest.mark.parametrize("code", ["../410103", "", "410103.yaml", "4101/03"])
 def test_a_code_is_no_path(code):
     assert not build_cartogram(code, ["410103001"]).drawn
+
+
+@pytest.mark.parametrize(
+    ("green", "others", "tone"), [(0, 0, 0), (10, 1, 0), (9, 1, 1), (4, 1, 1), (3, 1, 2), (0, 1, 2)]
+)
+def test_a_tile_takes_its_tone_from_the_share_that_is_not_green(green, others, tone):
+    for light in (Light.YELLOW, Light.RED):
+        assert Tile("", "", Spread({Light.GREEN: green, light: others}), "", 1, 1).tone == tone

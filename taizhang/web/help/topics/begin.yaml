@@ -1,7 +1,7 @@
 # What concerns everybody. How these files are read: taizhang/web/help/topics.py
 # {Words of a button} and [/address/] stand for the real names on the page, in the reader's language.
 - code: today
-  pages: [/]
+  pages: [/, /inbox/]
   posts: [secretary, recorder, office, district_office, leader, member, system_admin, security_admin, audit_admin]
   question: {zh: "从哪里开始？", en: "Where do I start?"}
   answer:
@@ -9,6 +9,7 @@
     en: "The home page answers one question: what do I need to do now? Your post decides what the page shows. If you have several posts, you can switch between them at the top of the page."
   steps:
     - {zh: "看“{To do this month}”或“{To review}”，最急的排在最前。", en: "Look at “{To do this month}” or “{To review}”. The most urgent items come first."}
+    - {zh: "[/inbox/]汇总等您办的事，逾期的在最前。不常用的页面在顶部菜单的最后一项里。", en: "[/inbox/] gathers all that waits for you, what is late first. Pages that you seldom need are under the last entry of the menu."}
     - {zh: "每个数字都能点开，看到它背后的记录。", en: "Select any number to see the records behind it."}
     - {zh: "做错了不要紧：保存后有“撤销”，已审核通过的可以更正。", en: "Do not worry about mistakes. After you save, you can press “Undo”. You can still correct what is already in the ledger."}
 
@@ -45,7 +46,7 @@
     zh: 右上角自己的菜单里有“简、繁、EN”和“跟随系统、浅色、深色”；没登录时在页脚。选过的语言跟着账号走。人名和组织名从不转换。
     en: Your own menu at the top right has 简, 繁 and EN for the language, and Auto, Light and Dark for the colours. If you are not signed in, they are at the bottom of the page. The language you choose is saved with your account. Names of people and organisations are never converted.
   steps:
-    - {zh: "字小就用浏览器放大（Ctrl 和加号），到两倍页面仍然完整。", en: "If the text is too small, zoom in with your browser (Ctrl and plus). The whole page still works at twice the size."}
+    - {zh: "字小就点旁边的“{Large letters}”，或用浏览器放大（Ctrl 和加号），到两倍页面仍然完整。", en: "If the text is too small, press “{Large letters}” beside them, or zoom in with your browser (Ctrl and plus). The whole page still works at twice the size."}
 
 - code: search
   pages: [/search/]

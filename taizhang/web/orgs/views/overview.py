@@ -30,7 +30,7 @@ from taizhang.domain.duties.queries import (
 )
 from taizhang.domain.inspections.supervision.queries import find_supervisor
 from taizhang.domain.orgs.facts import get_organization_facts
-from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS, KIND_RULES, OFFICE_POSTS
+from taizhang.domain.orgs.kind_rules import BRANCHES, COMMITTEE_POSTS, KIND_RULES, OFFICE_POSTS
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Group, Membership, Office, Placement, Post
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
@@ -41,6 +41,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import organization_page, read_lines
 from taizhang.web.duties.labels import LightDetail, describe_duty, group_backlog
+from taizhang.web.home.months import build_year
 from taizhang.web.orgs.acts import build_phone_url, list_acts, select_act_columns
 from taizhang.web.orgs.context import (
     day_context,
@@ -211,13 +212,15 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
     duties = list(find_current_duties(place.organization_id, day))
     listed = [describe_duty(duty, year.rules, day, place) for duty in duties]
     return {
-        "owed": group_backlog(listed, day),
+        "owed": group_backlog((detail for detail in listed if detail.state != "done"), day),
+        "settled": [detail for detail in listed if detail.state == "done"],
         "lamp": LightDetail(calculate_light(duties, day, reviews=reviews), year.rules, listed),
         "light_day": day,
         "delayed": day != request.on,
         "shorts": {rule.code: in_words(rule.short) for rule in year.rules.institutions},
         "year": request.on.year,
-        "institutions": year.institutions(),
+        "months": build_year(request, place.organization, year.rules) if place.kind in BRANCHES else None,
+        "institutions": [] if place.kind in BRANCHES else year.institutions(),
         "children": list_children(place, request.on, year, request.GET),
     }
 

@@ -1,6 +1,8 @@
 // Draws an ECharts option in our colours, light or dark, and redraws when the appearance changes.
 let library = null;
 
+const noteSize = () => 0.875 * parseFloat(getComputedStyle(document.documentElement).fontSize);
+
 const load = (address) => {
   library ??= new Promise((resolve, reject) => {
     const script = document.createElement("script");
@@ -20,21 +22,21 @@ const palette = () => ["bar", "amber-fill", "green", "blue", "gold", "muted"].ma
 const axis = () => ({
   axisLine: { lineStyle: { color: token("line") } },
   axisTick: { show: false },
-  axisLabel: { color: token("muted"), fontSize: 12 },
+  axisLabel: { color: token("muted"), fontSize: noteSize() },
   splitLine: { lineStyle: { color: token("line") } },
-  nameTextStyle: { color: token("muted") },
+  nameTextStyle: { color: token("muted"), fontSize: noteSize() },
 });
 
 const theme = () => ({
   color: palette(),
   backgroundColor: "transparent",
-  textStyle: { fontFamily: token("font"), color: token("ink") },
+  textStyle: { fontFamily: token("font"), color: token("ink"), fontSize: noteSize() },
   title: { textStyle: { color: token("ink") } },
-  legend: { textStyle: { color: token("muted") }, icon: "roundRect", itemWidth: 14, itemHeight: 8 },
+  legend: { textStyle: { color: token("muted"), fontSize: noteSize() }, icon: "roundRect", itemWidth: 14, itemHeight: 8 },
   tooltip: {
     backgroundColor: token("card"),
     borderColor: token("line"),
-    textStyle: { color: token("ink"), fontSize: 13 },
+    textStyle: { color: token("ink"), fontSize: noteSize() },
     confine: true,
   },
   categoryAxis: axis(),
@@ -77,6 +79,6 @@ export async function enhance(figure) {
   };
   draw();
   new ResizeObserver(() => drawing?.resize()).observe(canvas);
-  new MutationObserver(draw).observe(document.documentElement, { attributeFilter: ["data-bs-theme"] });
+  new MutationObserver(draw).observe(document.documentElement, { attributeFilter: ["data-bs-theme", "data-letters"] });
   addEventListener("beforeprint", () => drawing?.resize());
 }

@@ -1,4 +1,5 @@
-// Runs before the first paint: an "auto" reader gets the colours of the device, without a flash.
+// Runs before the first paint: an "auto" reader gets the colours of the device, and a reader of large letters
+// those, without a flash.
 (() => {
   const root = document.documentElement;
   const dark = matchMedia("(prefers-color-scheme: dark)");
@@ -6,5 +7,6 @@
     if (root.dataset.theme === "auto") root.dataset.bsTheme = dark.matches ? "dark" : "light";
   };
   set();
+  if (document.cookie.split("; ").includes("letters=large")) root.dataset.letters = "large";
   dark.addEventListener("change", set);
 })();

@@ -1,0 +1,67 @@
+"""Cases that an office is to answer, and the help that it offers to a branch."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.cases.kinds import CaseKind
+from taizhang.domain.cases.models import TERMS, Case
+from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.home.desk import Desk
+from taizhang.web.home.sources.records import may_record
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class OpenCase:
+    """A case without an answer."""
+
+    pk: UUID
+    kind: CaseKind
+    subject: str
+    due_on: date
+
+
+@dataclass(frozen=True, slots=True)
+class Offer:
+    """Help that an office offers."""
+
+    year: int
+    serial: int
+
+
+def list_cases(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the cases that wait for the answer of the desk's office."""
+    if desk.may(Permission.CASES_ANSWER) and request.on == request.today:
+        cases = Case.objects.standing().shared(request.today).unanswered()
+        yield Lookup(cases.filter(office=desk.place.organization_id), OpenCase, _describe_cases)
+
+
+def _describe_cases(cases: list[OpenCase]) -> Iterator[ToDo]:
+    for case in cases:
+        note = gettext("%(kind)s · answer by %(day)s") % {
+            "kind": TERMS[case.kind].name,
+            "day": format_day(case.due_on, "short"),
+        }
+        yield ToDo(case.subject, note, reverse("case", args=[case.pk]), "inbox", gettext("Answer"), due_on=case.due_on)
+
+
+def list_offers_of_help(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the help that is offered because the light is red; it may be ignored, so it is never late."""
+    if may_record(request, desk):
+        offers = Case.objects.standing().unanswered().filter(organization=desk.place.organization_id)
+        yield Lookup(offers.filter(kind=CaseKind.SUPPORT)[:1], Offer, _describe_offers)
+
+
+def _describe_offers(offers: list[Offer]) -> Iterator[ToDo]:
+    for offer in offers:
+        number = Case(year=offer.year, serial=offer.serial).number
+        what = gettext("You have a red light, so the office above is offering help")
+        note = gettext("%(number)s: say what help you need, or that you do not need any") % {"number": number}
+        yield ToDo(what, note, reverse("support"), "help", gettext("Answer"), urgent=True)

@@ -1,0 +1,71 @@
+"""Findings that an organisation is to rectify, and those that its office is to accept or check again."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from urllib.parse import quote
+from uuid import UUID
+
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext, pgettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.inspections.models import Finding
+from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.findings.labels import describe_time_left
+from taizhang.web.findings.lookups import count_office_work
+from taizhang.web.home.desk import Desk, View
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class OpenFinding:
+    """A finding that is with the organisation."""
+
+    pk: UUID
+    words: str
+    rectification__due_on: date
+
+
+@dataclass(frozen=True, slots=True)
+class FindingCounts:
+    """How many corrections an office is to accept, and how many findings to check again."""
+
+    accept: int
+    again: int
+
+
+def list_findings(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the findings at the desk's own organisation, then what waits for it as an office."""
+    key = desk.place.organization_id
+    if desk.may(Permission.FINDINGS_RECTIFY):
+        findings = Finding.objects.in_state(*OPEN_STATES).filter(organization=key).order_by("id")
+        yield Lookup(findings, OpenFinding, partial(_describe_open, request.on))
+    if desk.view is not View.OWN and desk.may(Permission.FINDINGS_RAISE):
+        yield Lookup(count_office_work(key, request.on), FindingCounts, partial(_describe_counts, desk))
+
+
+def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:
+    for finding in findings:
+        due_on, url = finding.rectification__due_on, reverse("findings:finding", args=[finding.pk])
+        note = gettext("Correct by %(day)s · %(left)s") % {
+            "day": format_day(due_on, "short"),
+            "left": describe_time_left(due_on, on),
+        }
+        yield ToDo(finding.words, note, url, "flag", pgettext("inbox", "Correct"), due_on=due_on)
+
+
+def _describe_counts(desk: Desk, rows: list[FindingCounts]) -> Iterator[ToDo]:
+    url, office, note = reverse("findings:findings"), f"office={quote(desk.code)}", gettext("Findings")
+    for counts in rows:
+        if counts.accept:
+            what = ngettext("%(count)s correction to accept", "%(count)s corrections to accept", counts.accept)
+            what, action = what % {"count": counts.accept}, pgettext("inbox", "Accept")
+            yield ToDo(what, note, f"{url}?state=handed-in&{office}", "flag", action, urgent=True)
+        if counts.again:
+            what = ngettext("%(count)s finding to re-check", "%(count)s findings to re-check", counts.again)
+            what, action = what % {"count": counts.again}, pgettext("inbox", "Re-check")
+            yield ToDo(what, note, f"{url}?recheck=1&{office}", "flag", action)

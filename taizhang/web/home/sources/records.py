@@ -1,0 +1,112 @@
+"""Records that came back or were not handed in, and duties that a branch has said it cannot make up."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+from functools import partial
+from typing import Any
+from urllib.parse import quote
+from uuid import UUID
+
+from django.utils.translation import gettext, ngettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.records.models import Activity, Draft
+from taizhang.domain.reviews.models import last_return_reason
+from taizhang.kernel.workflow import State
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.home.desk import Desk, View
+from taizhang.web.ui.formats import format_day, format_moment
+from taizhang.web.ui.pages import PageRequest
+
+MOST_DRAFTS = 3
+
+
+@dataclass(frozen=True, slots=True)
+class Returned:
+    """A record that an office sent back."""
+
+    pk: UUID
+    title: str
+    because: str | None
+    submission__decided_by_name: str
+    submission__decided_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Begun:
+    """A record that was not handed in."""
+
+    pk: UUID
+    body: dict[str, Any]
+    updated_at: datetime
+
+
+@dataclass(frozen=True, slots=True)
+class Explained:
+    """A duty that a branch cannot meet; those explained at one moment are answered at once."""
+
+    at: datetime
+
+
+def may_record(request: PageRequest, desk: Desk) -> bool:
+    """Check whether the reader keeps the records of the desk; another day's page offers no act."""
+    return desk.may(Permission.RECORDS_WRITE) and request.on == request.today
+
+
+def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the records that an office sent back, for those who may correct them: first why, then which."""
+    if may_record(request, desk):
+        records = Activity.objects.filter(organization=desk.place.organization_id, submission__state=State.RETURNED)
+        yield Lookup(records.annotate(because=last_return_reason("submission")), Returned, _describe_returned)
+
+
+def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
+    for record in records:
+        note = gettext("%(title)s · sent back by %(name)s on %(day)s: change it and hand it in again") % {
+            "title": record.title,
+            "name": record.submission__decided_by_name,
+            "day": format_day(record.submission__decided_at, "short"),
+        }
+        why, url = record.because or record.title, f"/records/{record.pk}/revision/"
+        yield ToDo(why, note, url, "undo", gettext("Mend it"), urgent=True, section=Section.ALERT)
+
+
+def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the records that the reader has begun."""
+    if may_record(request, desk):
+        drafts = Draft.objects.filter(person=request.account.person_id, organization=desk.place.organization_id)
+        yield Lookup(drafts[:MOST_DRAFTS], Begun, partial(_describe_drafts, desk))
+
+
+def _describe_drafts(desk: Desk, drafts: list[Begun]) -> Iterator[ToDo]:
+    for draft in drafts:
+        what = _read_title(draft.body.get("title")) or gettext("A record without a title yet")
+        note = gettext("Started but not handed in; saved %(at)s") % {"at": format_moment(draft.updated_at, "short")}
+        url = f"/records/new/?organization={quote(desk.code)}&draft={draft.pk}"
+        yield ToDo(what, note, url, "edit", gettext("Go on filling in"))
+
+
+def _read_title(title: object) -> str:
+    """Return the title entered; drafts store each input as entered, one value or several."""
+    first = title[0] if isinstance(title, list) and title else title
+    return str(first or "").strip()
+
+
+def list_explanations(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield how many branches wait for an office's answer about a duty that they cannot make up."""
+    if desk.view is not View.OWN and desk.may(Permission.RECORDS_REVIEW):
+        explanations = Explanation.objects.waiting_on(request.on).filter(office=desk.place.organization_id)
+        yield Lookup(explanations, Explained, partial(_describe_explanations, desk, request.on.year))
+
+
+def _describe_explanations(desk: Desk, year: int, rows: list[Explained]) -> Iterator[ToDo]:
+    if count := len(set(rows)):
+        what = ngettext(
+            "%(count)s branch can no longer make up a duty and is waiting for your answer",
+            "%(count)s branches can no longer make up a duty and are waiting for your answer",
+            count,
+        )
+        url = f"/duties/?state=explained&period={year}&organization={quote(desk.code)}"
+        yield ToDo(what % {"count": count}, gettext("Duties"), url, "inbox", gettext("Answer"), urgent=True)

@@ -1,0 +1,69 @@
+"""The next visits to an organisation, and those on which the reader goes."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from uuid import UUID
+
+from django.db.models import Q
+from django.utils.translation import gettext, pgettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.inspections.models import Visit
+from taizhang.domain.inspections.offices import office_name
+from taizhang.domain.inspections.visits.queries import assigned_to, visible_to_person
+from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.home.desk import Desk
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest
+
+MOST_VISITS = 3
+
+
+@dataclass(frozen=True, slots=True)
+class ComingVisit:
+    """A visit that has not been made yet."""
+
+    pk: UUID
+    organization: UUID
+    org_name: str | None
+    office_name: str | None
+    visits_on: date
+    purpose: str
+
+
+def list_visits(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the next visits; an unannounced one only to those who may know of it."""
+    if desk.may(Permission.VISITS_VIEW):
+        key, person_id, on = desk.place.organization_id, request.account.person_id, request.on
+        plans = policy.scope(request.account, Permission.VISITS_PLAN, on=request.today)
+        to_desk = Q(organization=key) & visible_to_person(person_id, plans, on=request.today)
+        visits = Visit.objects.coming(on).filter(to_desk | assigned_to(person_id)).placed(on)
+        rows = visits.annotate(office_name=office_name("plan__organization", on)).order_by("visits_on", "id")
+        yield Lookup(rows[:MOST_VISITS], ComingVisit, partial(_describe, key))
+
+
+def _describe(organization_id: UUID, visits: list[ComingVisit]) -> Iterator[ToDo]:
+    for visit in visits:
+        yield _describe_awaited(visit) if visit.organization == organization_id else _describe_own(visit)
+
+
+def _describe_own(visit: ComingVisit) -> ToDo:
+    note = gettext("%(name)s on %(day)s; the checklist also works offline") % {
+        "name": visit.org_name,
+        "day": format_day(visit.visits_on, "week"),
+    }
+    what, action = gettext("You are going on a visit"), pgettext("inbox", "Checklist")
+    return ToDo(what, note, f"/field/#{visit.pk}", "inspect", action, due_on=visit.visits_on)
+
+
+def _describe_awaited(visit: ComingVisit) -> ToDo:
+    note = gettext("%(name)s will visit on %(day)s: %(purpose)s") % {
+        "name": visit.office_name,
+        "day": format_day(visit.visits_on, "week"),
+        "purpose": visit.purpose,
+    }
+    what, action = gettext("A visit is scheduled"), pgettext("inbox", "View")
+    return ToDo(what, note, f"/visits/{visit.pk}/", "inspect", action, due_on=visit.visits_on)

@@ -1,0 +1,98 @@
+"""One inbox holds what waits for a person: what is late first, each thing with its act."""
+
+import re
+from datetime import date
+from html import unescape
+
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.inspections.models import Rectification
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.actions.reviews import approve_records, send_back_record
+from taizhang.domain.records.entry import DecisionEntry
+from taizhang.web.additions import ToDo, home_page
+from taizhang.web.home.inbox import FIRST_LINES, sort_by_urgency
+from tests.factories import cases, inspections, notices
+from tests.web.cast import hold
+from tests.web.district import MOMENT, actor, browser_of, gathering
+
+LINE = re.compile(
+    r'<li>.*?<div><a href="[^"]+">(.*?)</a>.*?<a class="tz-button[^>]*?href="([^"]+)"[^>]*>(.*?)</a></li>'
+)
+
+
+def read_lines(client, address: str = "/inbox/") -> list[tuple[str, str, str]]:
+    """Each line with the address and the word of its button."""
+    listed = client.get(address).text.split('<ul class="tz-waits">')[1].split("</ul>")[0]
+    lines = (LINE.search(item + "</li>") for item in listed.split("</li>"))
+    return [(line[1], unescape(line[2]), line[3]) for line in lines if line]
+
+
+def send_circular(cast, title: str, to):
+    circular = notices.circular(cast.street, title=title)
+    about = notices.About("circular", circular.pk, title)
+    link, by = f"/circulars/{circular.pk}/", actor(cast.street_officer)
+    notices.notice(to.person, Kind.CIRCULAR, about=about, link=link, values={"issuer": "街道"}, by=by)
+    return circular
+
+
+def test_late_things_come_first_then_those_that_hold_somebody_up_then_by_day():
+    def line(what: str, day: int | None = None, urgent: bool = False) -> ToDo:
+        return ToDo(what, "", "/", "flag", due_on=date(2018, 5, day) if day else None, urgent=urgent)
+
+    ordered = [line("long late", 1), line("late", 17), line("urgent", urgent=True), line("today", 18)]
+    ordered += [line("later", 30), line("undated"), line("also undated")]
+    shuffled = [ordered[place] for place in (5, 4, 2, 6, 3, 1, 0)]
+    assert sort_by_urgency(shuffled, date(2018, 5, 18)) == ordered
+
+
+def test_a_secretary_finds_every_kind_in_one_list_and_each_act_opens(signed_in, cast, django_assert_max_num_queries):
+    decided = gathering(cast, "L01", decisions=(DecisionEntry(text="修缮活动室", due_on=date(2018, 6, 15)),))
+    approve_records(submission_ids=[decided.submission_id], by=actor(cast.street_officer))
+    send_back_record(
+        submission_id=gathering(cast, "L05").submission_id, because="补议题", by=actor(cast.street_officer)
+    )
+    finding = inspections.finding(inspections.visited(cast.first))
+    Rectification.objects.filter(finding=finding).update(due_on=date(2018, 5, 17))
+    send_circular(cast, "六月提示", cast.secretary)
+    notices.recall(send_circular(cast, "已收回的", cast.secretary))
+    secretary = signed_in("secretary")
+    lines = read_lines(secretary)
+    assert [(what, act) for what, _url, act in lines[:3]] == [
+        ("党员大会缺少表决记录", "去整改"),
+        ("补议题", "修改"),
+        ("修缮活动室", "办结"),
+    ]
+    with django_assert_max_num_queries(8):
+        page = secretary.get("/inbox/").text
+    assert "其中1件已逾期" in page
+    assert "六月提示" in page
+    assert "已收回的" not in page
+    assert all(secretary.get(url).status_code in {200, 302} for _what, url, _act in lines)
+    assert "六月提示" not in secretary.get("/inbox/").text  # it was opened
+    assert not re.search("党员大会缺少|补议题|修缮活动室", signed_in("other_secretary").get("/inbox/").text)
+    assert signed_in("member").get("/inbox/").url == "/me/"
+
+
+def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_in, cast):
+    gathering(cast, "L05", of=cast.second, by=cast.other_secretary)
+    case = cases.case(cast.member.person, at=MOMENT)
+    office = Placement.objects.get(organization=case.office)
+    assert "材料重复报送" not in signed_in("secretary").get("/inbox/").text
+    for place in {office, cast.street.placements.get()}:
+        hold(cast.secretary, Role.OFFICE, place, Reach.SUBTREE)
+    send_circular(cast, "六月提示", cast.secretary)
+    both = browser_of(cast.secretary)
+    lines = read_lines(both)
+    assert lines[:2] == [("1条记录等您审核", "/reviews/", "审核"), ("材料重复报送", f"/cases/{case.pk}/", "答复")]
+    assert [what for what, _url, _act in lines].count("六月提示") == 1
+    assert "五里堡街道 · 最早" in both.get("/inbox/").text
+
+
+def test_a_home_shows_the_first_lines_of_any_source_and_counts_the_rest(signed_in, monkeypatch):
+    things = [ToDo(f"事{n}", "", "/x/", "flag", "办", "/x/do/", {"n": str(n)}) for n in range(FIRST_LINES + 2)]
+    monkeypatch.setattr(home_page, "sources", {"things": (1, lambda _request, _desk: things)})
+    for part in ("secretary", "street_officer", "district_officer", "audit_admin"):
+        card = signed_in(part).get("/").text.split('id="waiting"')[1].split("</section>")[0]
+        assert card.count('method="post" action="/x/do/"') == FIRST_LINES, part
+        assert '<a href="/inbox/">另有2件' in card, part
