@@ -38,7 +38,7 @@ TABLE = Table(
     phone=("years", "held_on"),
     state="day",
 )
-LISTING = Listing(_("Political birthdays"), TABLE, "birthdays/members.html", chips=("held",))
+LISTING = Listing(_("Political birthdays"), TABLE, "birthdays/members.html", chips=("held",), cached=True)
 
 
 @dataclass(frozen=True)

@@ -29,7 +29,15 @@ from taizhang.modules.birthdays.lists import CHOICES, LISTING, PROBATION, UNKNOW
 from taizhang.web.orgs.context import day_context, has_permission_over
 from taizhang.web.records.lookups import find_record
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page, within
+from taizhang.web.ui.pages import (
+    PageRequest,
+    cached_for_user,
+    find_highest_organization,
+    find_organization,
+    page,
+    render_page,
+    within,
+)
 
 VIEW = Permission.PEOPLE_VIEW
 MOST_CARDS = 200  # on one page
@@ -58,7 +66,7 @@ def member_list(request: PageRequest) -> HttpResponseBase:
         "chosen": chosen,
         "month": month,
         "month_name": CHOICES[month],
-        "counts": _count(members, month, request.on),
+        "counts": cached_for_user(request, ("birthdays", chosen), partial(_count, members, month, request.on)),
         "record_at": _find_record_target(request, place),
     }
     options = {"organization": [(chosen.organization, place.short_name)] if place else []}

@@ -238,13 +238,18 @@ def _count_parts(request: PageRequest, exam: Any) -> tuple[Turnout, list[tuple[P
     """Count the members within reach: together, and by branch; for several offices by office."""
     roll = within(request, find_roll(exam, request.today, request.by.at))
     counts = list(roll.order_by().values_list("org_path", "state").annotate(count=Count("pk")))
-    paths = {path for branch, _state, _count in counts for path in (*trees.above(branch), branch)}
-    places = Placement.objects.on(exam.find_roll_day(request.today)).filter(path__in=paths)
-    by_path = {place.path: place for place in places.select_related("organization")}
-    offices = [path for path, place in by_path.items() if place.kind in (Kind.STREET, Kind.UNIT)]
+    places = Placement.objects.on(exam.find_roll_day(request.today))
+    offices = set(places.filter(kind__in=(Kind.STREET, Kind.UNIT)).values_list("path", flat=True))
+    office_of = {branch: _find_office(branch, offices) for branch, _state, _count in counts}
+    by_office = len(offices.intersection(office_of.values())) > 1
     states: dict[str, Counter[str]] = defaultdict(Counter)
     for branch, state, count in counts:
-        office = next((path for path in offices if branch.startswith(path)), branch)
-        states[office if len(offices) > 1 else branch][state] += count
+        states[office_of[branch] if by_office else branch][state] += count
+    by_path = {place.path: place for place in places.filter(path__in=states).select_related("organization")}
     parts = [(by_path[path], count_turnout(states[path])) for path in sorted(states)]
     return count_turnout(sum(states.values(), Counter())), parts
+
+
+def _find_office(branch: str, offices: set[str]) -> str:
+    """Find the path of the highest office at or above a branch; its own if there is none."""
+    return next((path for path in trees.above(branch) if path in offices), branch)

@@ -3,8 +3,9 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import Any, NamedTuple
+from urllib.parse import quote_plus
 
 from django.db.models import F, Q
 from django.db.models.functions import ExtractMonth
@@ -132,16 +133,20 @@ class Grid(GridScope):
         return Cell(counts, mark, self._address(heading, code, own=own) if counts.due + counts.waived > 1 else "")
 
     def _address(self, heading: Heading, code: str, *, own: bool = False, state: str = "") -> str:
-        rows = LedgerFilter(
-            organization=code,
-            institution=heading.institution or ALL,
-            state=state,
-            since=heading.period.first,
-            until=heading.period.last,
-            own=own,
-            on=self.filter.on,
-        )
-        return f"{reverse('ledger:ledger')}{rows.query_string()}#rows"
+        whose = f"organization={quote_plus(code)}&" if code else ""
+        return f"{self._ledger}?{whose}{_write_conditions(heading, own, state, self.filter.on)}#rows"
+
+    @cached_property
+    def _ledger(self) -> str:
+        return reverse("ledger:ledger")
+
+
+@lru_cache(maxsize=256)
+def _write_conditions(heading: Heading, own: bool, state: str, on: date | None) -> str:
+    """Write what the addresses of all cells of a column share."""
+    first, last = heading.period.first, heading.period.last
+    rows = LedgerFilter(institution=heading.institution or ALL, state=state, since=first, until=last, own=own, on=on)
+    return rows.query_string().removeprefix("?")
 
 
 def name_month(number: int) -> str:
