@@ -4,6 +4,8 @@ from django.db.models import F
 from django.db.models.functions import Coalesce
 
 from taizhang.core.actor import Actor
+from taizhang.domain.registers.actions.deadlines import follow_deadlines
+from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.stored_forms import cast_shown
@@ -35,6 +37,8 @@ def bring_entries(register: Register, by: Actor) -> None:
     if reading.count:
         raise StoredValuesRefused(definition, reading)
     rows = Entry.objects.of(register.code).exclude(pk__in=reading.left)
+    earlier = Register.objects.filter(pk__in=rows.values("register"))
+    is_rescheduled = any(_list_times(version.readable) != _list_times(definition) for version in earlier)
     if definition.of_person:
         rows.update(register=register)
     else:
@@ -42,3 +46,11 @@ def bring_entries(register: Register, by: Actor) -> None:
     for place, step in enumerate(definition.order):
         taken = StepTaken.objects.filter(entry__register_code=register.code, step=step)
         taken.exclude(place=place).update(place=place)
+    if is_rescheduled:
+        follow_deadlines(load_states(list(rows.standing().select_related("register")), by.on), by)
+
+
+def _list_times(definition: RegisterDefinition | None) -> list[tuple[object, ...]]:
+    """Return all that decides which duties the steps give, and what these are called."""
+    steps = definition.steps.values() if definition else ()
+    return [(step.code, step.label, step.within, step.due, step.between, step.closes) for step in steps]
