@@ -3,6 +3,7 @@
 from typing import Any
 from uuid import UUID
 
+from django.conf import settings
 from django.db.models import F, Func, IntegerField, QuerySet
 
 from taizhang.domain.access import policy
@@ -17,6 +18,11 @@ from taizhang.web.ui.pages import PageRequest
 def import_scope(request: PageRequest) -> Scope:
     """Return the part of the tree in which the person may import, today."""
     return policy.scope(request.account, Permission.IMPORTS_RUN, on=request.today)
+
+
+def import_rights(request: PageRequest) -> dict[str, Any]:
+    """Return who imports, and where."""
+    return {"where": import_scope(request), "by": request.by, "fictional": settings.DEMO}
 
 
 def visible_imports(request: PageRequest) -> QuerySet[Any]:

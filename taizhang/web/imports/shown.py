@@ -10,11 +10,10 @@ from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.preview import UNCHANGED
 from taizhang.domain.orgs.models import ImportRun, ImportUndo
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.models import Register
 
 NUMBER = re.compile(r"-?\d+(?:\.\d+)?")
 MOST_VISIBLE = 8  # columns; in a wider table each changed row names what changes
-FROM_ITS_PAGE = ("register", "organization")  # answered by the page from which a file was sent
+FROM_ITS_PAGE = ("register", "organization")  # answered by the page from which a file was sent, or by its destination
 MOST_SUMS = 4  # columns of which the agreeing total is named
 MOST_BUTTONS = 6  # answers that are buttons; more are a list to choose from
 
@@ -79,6 +78,7 @@ def show_questions(run: ImportRun, stored: Mapping[str, Any]) -> list[dict[str, 
     open_now = [
         {**question, "answer": run.answers.get(question["key"]) or question.get("usual", "")}
         for question in run.questions
+        if question["key"] not in FROM_ITS_PAGE or run.kind != "register"
     ]
     return [
         {
@@ -124,13 +124,6 @@ def read_stored(run: ImportRun) -> dict[str, Any]:
     if run.state == ImportState.APPLIED:
         stored["notes"] = ImportUndo.objects.filter(run=run).values_list("notes", flat=True).first() or ()
     return stored
-
-
-def name_register(run: ImportRun) -> str:
-    """Return the title of the register into which a file is imported; empty for other lists."""
-    code = run.answers.get("register") if run.kind == "register" else None
-    titles = Register.objects.filter(code=code).order_by("-version").values_list("title_zh", flat=True)
-    return str(titles.first() or "") if code else ""
 
 
 def count_written(run: ImportRun) -> dict[str, int]:

@@ -5,7 +5,6 @@ from http import HTTPStatus
 from typing import Any
 from uuid import UUID
 
-from django.conf import settings
 from django.http import FileResponse, HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -25,17 +24,17 @@ from taizhang.kernel.files import file_name
 from taizhang.web.imports.forms import UploadForm
 from taizhang.web.imports.labels import kind_label, state_badge
 from taizhang.web.imports.lists import FAULTS, LISTING
-from taizhang.web.imports.lookups import get_import, get_own_import, import_scope, visible_imports
+from taizhang.web.imports.lookups import get_import, get_own_import, import_rights, visible_imports
 from taizhang.web.imports.shown import (
     count_changes,
     count_written,
     leave_out_repeated,
-    name_register,
     read_stored,
     show_questions,
     show_sums,
     show_tables,
 )
+from taizhang.web.registers.destinations import describe_destination
 from taizhang.web.registers.previews import note_preview
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
@@ -77,7 +76,8 @@ def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
     tables = show_tables(stored["tables"])
     return {
         "run": run,
-        "kind": name_register(run) or kind_label(run),
+        "kind": kind_label(run),
+        "destination": describe_destination(request, run, tables),
         "state": STATES[ImportState(run.state)],
         "word": state_badge(run, len(run.refused)),
         "own": run.offered_by_id == request.account.person_id,
@@ -110,7 +110,7 @@ def imports(request: PageRequest) -> HttpResponseBase:
     else:
         file = files[0]
     name = "、".join(file.name for file in files)
-    preview = import_runs.preview(kind=kind, file=file, name=name, **_given(request))
+    preview = import_runs.preview(kind=kind, file=file, name=name, **import_rights(request))
     return _to(preview.run)
 
 
@@ -135,7 +135,7 @@ def answers(request: PageRequest, key: UUID) -> HttpResponse:
     """Read the files again with the answers to what was unclear."""
     run = get_own_import(request, key)
     given_answers = {request.POST.get("key", ""): request.POST.get("answer", "")}
-    import_runs.answer(run=run, answers=given_answers, **_given(request))
+    import_runs.answer(run=run, answers=given_answers, **import_rights(request))
     return _to(run)
 
 
@@ -143,7 +143,7 @@ def answers(request: PageRequest, key: UUID) -> HttpResponse:
 def application(request: PageRequest, key: UUID) -> HttpResponse:
     """Begin to apply an import."""
     run = get_own_import(request, key)
-    apply_in_background(run=run, where=import_scope(request), by=request.by, fictional=settings.DEMO)
+    apply_in_background(run=run, **import_rights(request))
     return _to(run)
 
 
@@ -192,10 +192,6 @@ def template(request: PageRequest) -> FileResponse:
     workbooks.template(file, about)
     file.seek(0)
     return FileResponse(file, as_attachment=True, filename=f"{TEMPLATES[about]}.xlsx", content_type=XLSX_TYPE)
-
-
-def _given(request: PageRequest) -> dict[str, Any]:
-    return {"where": import_scope(request), "by": request.by, "fictional": settings.DEMO}
 
 
 def _to(run: ImportRun) -> HttpResponse:

@@ -52,6 +52,7 @@ STYLE_SHEETS = (
     ),
     *("notices", "report", "case", "burden", "paper", "scores", "heat", "review", "ballot", "scheme"),
     "questions",
+    "register-setup",
     *("exam", "grid", "register", "log", "import", "field", "wall", "wall-parts", "wall-screen", "greeting", "print"),
 )
 STYLES = tuple(f"css/{name}.css" for name in STYLE_SHEETS)

@@ -77,7 +77,7 @@ REASONS = {
         dues:relief_reopening dues:remittance_withdrawal dues:remittance_reopening dues:bands_withdrawal
         exams:restoration exams:sheet_removal
         elections:restoration elections:removal elections:resumption elections:withdrawal elections:revocation
-        surveys:reopening
+        surveys:reopening registers:settings_undoing
         access_grant_restoring form_sending_undoing calendar:undoing support_taking_back case_taking_back
         duties:explanation_withdrawal duties:reopening filters:restoration findings:taking_back
         findings:reconsideration findings:recheck_undoing findings:letter_recall imports_undoing inspections:undoing
@@ -91,6 +91,7 @@ REASONS = {
         dues:upload dues:import
         exams:new_import exams:import_application exams:import_undoing
         imports_answers imports_application imports_cancellation registers:upload registers:draft
+        registers:recognition registers:destination registers:new_column
     """,
     "concerns signing in, or the user's own browser": """
         exams:leaving

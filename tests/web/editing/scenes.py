@@ -80,6 +80,7 @@ plain("surveys:count", OFFICER, "handed_out", values=NUMBERS, always={"returned"
 plain("learning:course_change", OFFICER, "venue", place="district", other={"audience": "支部书记"})
 plain("exams:terms", OFFICER, "title", other={"basis": "区组通〔2018〕7号"})
 plain("appraisal:sheet", "secretary", "comment-1", other={"comment-2": "热心"})
+plain("registers:settings", OFFICER, "title", other={"step-found-label": "捡到"})
 plain("exams:bank_renaming", OFFICER, "name")
 plain("exams:paper_renaming", OFFICER, "title")
 plain("exams:question_change", OFFICER, "text", other={"clause": "第十一条"})

@@ -64,7 +64,7 @@ def test_wrong_rows_are_shown_and_come_back_as_a_sheet(size, signed_in, request,
         page.get_by_role("link", name="下载更正表").click()
     assert download.value.suggested_filename == "名册（更正表）.xlsx"
     assert Path(download.value.path()).read_bytes().startswith(b"PK")
-    page.get_by_role("button", name="放弃这个文件").click()
+    page.get_by_role("button", name="不导入了").click()
     expect(page.get_by_text("未导入任何内容").first).to_be_visible()
 
 

@@ -8,6 +8,7 @@ from typing import Any
 
 from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.imports.cells import describe_table
+from taizhang.domain.orgs.imports.directory import KnownOrganization
 from taizhang.domain.orgs.imports.district.plan import DistrictPlan
 from taizhang.domain.orgs.imports.division_plan import TreePlan
 from taizhang.domain.orgs.imports.members import MemberChange, RosterPlan
@@ -106,7 +107,7 @@ def _person_cells(row: RosterRow, change: MemberChange | None) -> dict[str, Prev
     """Return what a row says of a person as it was understood, beside what it replaces."""
     texts = {key: _day(row.said, key) for key in DAY_COLUMNS if key in row.said}
     if row.branch is not None:
-        texts["branch"] = row.branch.name
+        texts["branch" if "branch" in row.table.head.columns else "branch_code"] = row.branch.name
     cells = {key: PreviewCell(text) for key, text in texts.items()}
     for key, before in (change.before if change else {}).items():
         column = key if key in row.table.head.columns else COLUMNS_OF.get(key, key)
@@ -141,7 +142,7 @@ def _listed_rows(plan: DistrictPlan) -> defaultdict[int, dict[int, ShownRow]]:
         (UNCHANGED, plan.organizations.unchanged),
     ):
         for organization in listed:
-            cells = {}
+            cells = _name_code(organization.list.table, organization.row.number, "parent", organization.one.above)
             for key, before in organization.before.items():
                 column = key if key in organization.list.table.head.columns else "kind"
                 cells[column] = PreviewCell(_written(organization.list.table, organization.row.number, column), before)
@@ -154,7 +155,14 @@ def _listed_rows(plan: DistrictPlan) -> defaultdict[int, dict[int, ShownRow]]:
         row.state = CHANGED if row.state == UNCHANGED else row.state
         text = _written(nominee.list.table, nominee.row.number, nominee.key)
         row.cells[nominee.key] = PreviewCell(text, nominee.before)
+        row.cells |= _name_code(nominee.list.table, nominee.row.number, "organization", nominee.at)
     return rows
+
+
+def _name_code(table: Table, number: int, key: str, organization: KnownOrganization | None) -> dict[str, PreviewCell]:
+    """Return the name of an organisation for a cell that has only its code."""
+    is_code = organization is not None and organization.code and _written(table, number, key) == organization.code
+    return {key: PreviewCell(organization.name)} if organization and is_code else {}
 
 
 def _join(*labels: str) -> str:

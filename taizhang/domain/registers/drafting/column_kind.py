@@ -18,6 +18,7 @@ class ColumnKind(StrEnum):
     IDENTITY = "identity"
     CHOICE = "choice"
     FLAG = "flag"
+    PERSON = "person"  # a member; never guessed, as people of any office may be meant
     STEP = "step"  # the days on which a deadline of another column was met
     MONTHLY = "monthly"  # a column for each month: its cells are dated rows below the entries
     NONE = "none"  # not part of the register

@@ -13,6 +13,7 @@ from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.drafting.column_kind import ColumnKind
+from taizhang.domain.registers.drafting.words import pattern
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, TEN_YEARS, Place, read_values
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import CellError, cell_text
@@ -34,6 +35,7 @@ _TYPES: Mapping[ColumnKind, FieldType] = {
     ColumnKind.MONTH: FieldType.MONTH,
     ColumnKind.FLAG: FieldType.FLAG,
     ColumnKind.CHOICE: FieldType.CHOICE,
+    ColumnKind.PERSON: FieldType.PERSON,
 }
 
 
@@ -85,6 +87,8 @@ class Column:
 
     def accepts_first(self, kind: ColumnKind, most: int) -> bool:
         """Return the same of the first different cells."""
+        if kind is ColumnKind.PERSON:  # who they are, the import finds out
+            return all(map(pattern("person").fullmatch, self.texts[:most]))
         if kind not in _TYPES:
             return max(map(len, self.texts), default=0) <= LONGEST_LONG_TEXT
         options = (

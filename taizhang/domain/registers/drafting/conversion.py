@@ -45,6 +45,7 @@ def convert_workbook(
     """
     given: dict[str, Any] = {"run": run, "where": where, "by": by, "fictional": fictional}
     register = publish_register(definition=definition, by=by)
+    run.answers = {}  # what was answered for another register says nothing about this one
     try:
         import_runs.answer(answers={**answers, "register": register.code}, **given)
         if run.refused:

@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from itertools import chain, count
 from typing import Any
 
 import yaml
@@ -27,24 +28,27 @@ KEEPERS = ("district", "street", "unit", "community")
 MONTHLY = {ColumnKind.MONEY: "monthly_money", ColumnKind.NUMBER: "monthly_number"}
 
 
-def write_definition(draft: Draft, document: str, today: date) -> str:
-    """Return the text of a definition with a field for each column that is kept, and a code that no register has."""
+def write_definition(draft: Draft, document: str, today: date, ends_on: date | None = None) -> str:
+    """Return the text of a definition with a field for each column that is kept, and a code that no register has.
+
+    It is valid from the beginning of this year, by default until its end.
+    """
     monthly = [column.column for column in draft.columns if column.kind is ColumnKind.MONTHLY]
     kept = [column for column in draft.columns if column.is_field or column.column.place == draft.key]
-    codes = _make_codes(column.column.heading for column in kept)
+    codes = make_codes(column.column.heading for column in kept)
     key = codes[[column.column.place for column in kept].index(draft.key)]
     content: dict[str, Any] = {
         "register": find_free_code("-".join(syllables(draft.title))),
         "version": 1,
         "title": {"zh": draft.title},
         "basis": {"document": document},
-        "valid": {"from": f"{today.year}-01-01", "to": f"{today.year}-12-31"},
+        "valid": {"from": f"{today.year}-01-01", "to": (ends_on or date(today.year, 12, 31)).isoformat()},
         "of": "organization",
         "kept_by": list(KEEPERS),
         "key": key,
         "fields": {
-            code: {"label": {"zh": name}, **_write_type(column, is_key=code == key)}
-            for code, name, column in zip(codes, _make_labels(kept), kept, strict=True)
+            code: {"label": {"zh": name}, **write_type(column, is_key=code == key)}
+            for code, name, column in zip(codes, make_labels(kept), kept, strict=True)
         },
     }
     if draft.private:
@@ -53,11 +57,15 @@ def write_definition(draft: Draft, document: str, today: date) -> str:
         content["steps"] = steps
     if monthly:
         content["logs"] = {"monthly": _write_log(monthly)}
-    text = yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120, default_flow_style=False, indent=2)
-    return text.replace(" ''\n", "\n")
+    return dump_definition(content).replace(" ''\n", "\n")
 
 
-def _write_type(drafted: DraftColumn, *, is_key: bool) -> dict[str, Any]:
+def dump_definition(content: Mapping[str, Any]) -> str:
+    """Return the content of a definition as the text of its file."""
+    return yaml.safe_dump(content, allow_unicode=True, sort_keys=False, width=120, default_flow_style=False, indent=2)
+
+
+def write_type(drafted: DraftColumn, *, is_key: bool = False) -> dict[str, Any]:
     """Write the type of a field; whatever the key holds, entries are called by its words, or by a masked number."""
     if is_key:
         kind = FieldType.IDENTITY if drafted.kind is ColumnKind.IDENTITY else FieldType.TEXT
@@ -85,7 +93,7 @@ def _write_log(columns: Sequence[Column]) -> dict[str, Any]:
     for column in columns:
         groups.setdefault(column.monthly or "", []).append(column)
     fields = {}
-    for code, (words, months) in zip(_make_codes(groups), groups.items(), strict=True):
+    for code, (words, months) in zip(make_codes(groups), groups.items(), strict=True):
         cells = tuple(cell for month in months for cell in month.cells)
         together = replace(months[0], heading=words, cells=cells, monthly=None)
         kind = guess_kind(together)
@@ -94,20 +102,23 @@ def _write_log(columns: Sequence[Column]) -> dict[str, Any]:
     return {"label": {"zh": added_word("monthly")}, "every": "month", "fields": fields}
 
 
-def _make_codes(headings: Iterable[str]) -> list[str]:
-    """Return a name for each column that formulas can use."""
+def make_codes(headings: Iterable[str], taken: Iterable[str] = ()) -> list[str]:
+    """Return a free name for each column that formulas can use."""
     codes: list[str] = []
+    used = {*taken, *RESERVED, *RESERVED_IN_LOGS}
     for heading in headings:
         letters = "_".join(syllables(plain_heading(heading)))
         code = "".join(letter for letter in letters if letter.isascii() and (letter.isalnum() or letter == "_"))[
             :LONGEST_CODE
         ]
         code = code.strip("_").lower() if code[:1].isalpha() else f"field_{len(codes) + 1}"
-        codes.append(code if code not in (*codes, *RESERVED, *RESERVED_IN_LOGS) else f"{code}_{len(codes) + 1}")
+        numbered = (f"{code}_{number}" for number in count(len(codes) + 1))
+        codes.append(next(name for name in chain([code], numbered) if name not in used))
+        used.add(codes[-1])
     return codes
 
 
-def _make_labels(columns: Iterable[DraftColumn]) -> list[str]:
+def make_labels(columns: Iterable[DraftColumn]) -> list[str]:
     """Return the headings with the unit in which values are stored; those that read the same are numbered."""
     labels: list[str] = []
     seen: dict[str, int] = {}

@@ -51,6 +51,10 @@ class MonthRows:
         for entry, log, on, values in rows.values_list("entry_id", "log", "on", "values"):
             self._stored[entry][log, on] = values
 
+    def find_stored(self, entry: UUID, log: str, first: date) -> Mapping[str, Any]:
+        """Return the values that an entry has for a month."""
+        return self._stored[entry].get((log, first), {})
+
     def find_new(self, matter: Matter) -> dict[str, list[LogInput]]:
         """Return the rows to add by log; a cell that is empty leaves what there is."""
         inputs: defaultdict[str, list[LogInput]] = defaultdict(list)

@@ -51,6 +51,7 @@ class EntryPlan:
     unchanged: list[tuple[EntryRow, Entry]] = field(default_factory=list)
     gone: Sequence[Entry] = ()  # that the last file had, and this one lacks
     units: Units | None = None
+    months: MonthRows | None = None
     by_column: bool = False  # whether a column says whose entry a row is
 
 
@@ -68,7 +69,7 @@ def plan_entries(reading: EntryReading, where: ImportScope, by: Actor, _lock: bo
     if any(matter.entry is None for matter in matters):
         reading.ask(ask_required_columns(reading.tables[0], definition, reading.answers))
     steps = DatedSteps(reading, rows.stored, where, by.on, matters)
-    months = MonthRows(reading, definition, rows.units, by.on, matters)
+    months = plan.months = MonthRows(reading, definition, rows.units, by.on, matters)
     for matter in matters:
         _compare(plan, matter, steps.find_new(matter), months.find_new(matter), cleared.get(id(matter), ()))
     said = (note for table in reading.tables for note in describe_cells(table, by_column=plan.by_column))

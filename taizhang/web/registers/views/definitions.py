@@ -23,9 +23,9 @@ from taizhang.domain.registers.supplied import find_demo_document
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import decode_text
 from taizhang.packs import REGISTERS
-from taizhang.web.imports.lookups import get_own_import
+from taizhang.web.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.lookups import PUBLISH, VIEW, find_readable_entries, get_register, note_look
-from taizhang.web.registers.views.drafts import answer_for_office, import_rights
+from taizhang.web.registers.views.drafts import answer_for_office
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 

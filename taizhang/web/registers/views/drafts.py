@@ -4,7 +4,6 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.conf import settings
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
@@ -19,7 +18,7 @@ from taizhang.domain.registers.drafting.writing import write_definition
 from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
 from taizhang.domain.registers.repetition import find_hints
 from taizhang.kernel.errors import Refused
-from taizhang.web.imports.lookups import get_own_import, import_scope
+from taizhang.web.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.draft_forms import DraftForm
 from taizhang.web.registers.lookups import PUBLISH, find_keepers
 from taizhang.web.ui.forms import add_refusal
@@ -33,8 +32,8 @@ def draft(request: PageRequest, key: UUID) -> HttpResponse:
     run = get_own_import(request, key)
     if run.state != ImportState.PREVIEWED:
         return see_other(reverse("imports_one", args=[run.pk]))
-    found = draft_register(storage.stored(run), run.file_name, request.today)
-    form = DraftForm(found, request.POST or None)
+    drafted = draft_register(storage.stored(run), run.file_name, request.today)
+    form = DraftForm(drafted, request.today, request.POST or None)
     faults: tuple[Any, ...] = ()
     if request.method == "POST" and form.is_valid():
         try:
@@ -44,23 +43,23 @@ def draft(request: PageRequest, key: UUID) -> HttpResponse:
             add_refusal(form, refused)
         except Refused as refused:
             add_refusal(form, refused)
-    context = {"form": form, "draft": found, "run": run, "faults": faults}
-    context |= {"text": write_definition(found, "", request.today), "hints": _list_hints(found, request.today)}
+    context = {"form": form, "draft": drafted, "run": run, "faults": faults}
+    context |= {"text": write_definition(drafted, "", request.today), "hints": _list_hints(drafted, request.today)}
     return render_page(request, "registers/draft.html", context, status=422 if form.errors else 200)
 
 
-def _list_hints(found: Draft, today: date) -> list[str]:
+def _list_hints(drafted: Draft, today: date) -> list[str]:
     """Say which register looks like the same list, and which form asks for it already."""
-    text = write_definition(found, found.title, today)
+    text = write_definition(drafted, drafted.title, today)
     try:
-        return [hint.sentence(gettext) for hint in find_hints(parse_definition(text.encode(), found.title), today)]
+        return [hint.sentence(gettext) for hint in find_hints(parse_definition(text.encode(), drafted.title), today)]
     except RegisterFileRefused:  # too many columns: said when the register is made
         return []
 
 
 def _convert(request: PageRequest, run: ImportRun, form: DraftForm) -> HttpResponse:
     """Make the register; open it, or the page on which its import asks what is unclear."""
-    text = write_definition(form.chosen(), form.cleaned_data["document"], request.today)
+    text = write_definition(form.chosen(), form.cleaned_data["document"], request.today, form.cleaned_data["ends_on"])
     definition = parse_definition(text.encode(), gettext("definition"))
     answers = {**answer_for_office(request, definition), "unit": form.cleaned_data.get("unit", "")}
     register = convert_workbook(run=run, definition=definition, answers=answers, **import_rights(request))
@@ -77,8 +76,3 @@ def answer_for_office(request: PageRequest, definition: RegisterDefinition) -> d
     """Say whose rows are in a workbook: those of the person's own office, whatever units its columns name."""
     keepers = find_keepers(request, definition)
     return {"organization": keepers[0][0] if keepers else "", "keeper": "file"}
-
-
-def import_rights(request: PageRequest) -> dict[str, Any]:
-    """Return who imports, and where."""
-    return {"where": import_scope(request), "by": request.by, "fictional": settings.DEMO}

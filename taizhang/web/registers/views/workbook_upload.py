@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.http import HttpResponse
 from django.urls import reverse
@@ -13,7 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.registers.supplied import find_example
 from taizhang.kernel.errors import Refused
-from taizhang.web.imports.lookups import import_scope
+from taizhang.web.imports.lookups import import_rights
 from taizhang.web.registers.forms import FileForm
 from taizhang.web.registers.lookups import get_register, require_keepers
 from taizhang.web.ui.forms import add_refusal
@@ -38,7 +37,7 @@ def upload(request: PageRequest, code: str) -> HttpResponse:
     form = FileForm(request.POST or None, _read_files(request) if request.method == "POST" else None)
     if request.method == "POST" and form.is_valid():
         file = form.cleaned_data["file"]
-        given: dict[str, Any] = {"where": import_scope(request), "by": request.by, "fictional": settings.DEMO}
+        given = import_rights(request)
         answers = {"register": code, "organization": request.POST.get("organization", "")}
         try:
             run = import_runs.preview(kind="register", file=file, name=file.name, **given).run

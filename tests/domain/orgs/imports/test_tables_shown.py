@@ -66,3 +66,12 @@ def test_lists_of_a_district_show_new_organisations_and_posts():
     assert [row.state for row in first.rows] == ["added", "changed"]
     assert first.rows[1].cells[2].before == "Streets and communities"
     assert [row.state for row in second.rows] == ["added", "unchanged"]
+
+
+def test_organisations_that_a_list_gives_by_their_codes_are_shown_by_name(cast):
+    organizations = sheet([["党组织名称", "上级"], ["新支部", cast.street.code]])
+    posts = sheet([["单位", "姓名", "职务"], [cast.first.code, "王师傅", "副书记"]])
+    file = pack_files([("组织.xlsx", organizations), ("职务.xlsx", posts)])
+    first, second = import_runs.preview(kind="district", file=file, name="表", where=WholeTree(), by=SEED).tables
+    assert texts(first)[0][1][1] == "中共二七区五里堡街道工作委员会"
+    assert texts(second)[0][1][0] == "汇金社区第一支部"

@@ -47,7 +47,7 @@ def test_old_values_stand_beside_new_ones_and_gone_entries_below(cast):
     table = shown(offer(workbook(["单位：万元"], HEADS, *june), cast.street))
     first, second, gone = table["rows"]
     assert [each["before"] for each in first["cells"]] == [None, None, "1.5", "85", None, None, None]
-    assert [each["before"] for each in second["cells"]] == [None, None, None, None, "", None, ""]
+    assert [each["before"] for each in second["cells"]] == [None, None, None, None, "", None, "4"]
     assert (gone["state"], gone["number"], gone["cells"][1]["text"]) == ("gone", 0, "南井")
 
 

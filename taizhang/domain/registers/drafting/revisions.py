@@ -1,0 +1,208 @@
+"""Write the next version of a definition from single changes; what they do not touch stays as it is."""
+
+import re
+from collections.abc import Collection, Mapping
+from copy import deepcopy
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.domain.duties.packfile.syntax import ProblemLog, parse_yaml
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import Interval
+from taizhang.domain.registers.drafting.writing import dump_definition, make_codes
+from taizhang.domain.registers.reader.files import RegisterFileRefused, parse_definition
+from taizhang.domain.registers.reader.steps import UNITS
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.formulas import Formula
+from taizhang.kernel.tables.vocabulary import plain_heading
+
+DAYS = "days"
+LATE = re.compile(r"\s*late\(\s*days\s*=\s*(\d+)\s*\)\s*")
+
+
+@dataclass(frozen=True, slots=True)
+class Duration:
+    """A number of days, working days or months."""
+
+    amount: int
+    unit: str = DAYS
+
+
+@dataclass(frozen=True, slots=True)
+class StepInput:
+    """What a page says of a step: it is due on the day in the field `due`, else `within` a time after another step."""
+
+    label: str
+    within: Duration | None = None
+    due: str = ""
+    closes: bool = False
+
+
+def read_duration(interval: Interval | None) -> Duration | None:
+    """Return a time as one number with its unit; nothing for one that is made of several."""
+    if interval is None:
+        return None
+    parts = [Duration(amount, unit) for unit in UNITS if (amount := getattr(interval, unit))] or [Duration(0)]
+    return parts[0] if len(parts) == 1 else None
+
+
+def read_days_late(light: Formula | None) -> int | None:
+    """Return after how many days of delay a light comes on; nothing for one that looks at anything else."""
+    match = LATE.fullmatch(light.text) if light else None
+    return int(match[1]) if match else None
+
+
+class Revision:
+    """A definition while it is changed."""
+
+    def __init__(self, earlier: RegisterDefinition) -> None:
+        self.earlier = earlier
+        item = parse_yaml(earlier.text.encode(), ProblemLog(earlier.code, kind=RegisterFileRefused.kind))
+        self._original: Any = item.plain() if item else {}
+        self._content: dict[str, Any] = deepcopy(self._original)
+        self._steps: dict[str, dict[str, Any]] = self._content.get("steps") or {}
+
+    @property
+    def basis(self) -> tuple[str, str]:
+        """The document on which the register rests, and its clause."""
+        basis = self._content["basis"]
+        return str(basis["document"]), str(basis.get("clause") or "")
+
+    @property
+    def has_changes(self) -> bool:
+        """Whether anything differs from the earlier version."""
+        return list(self._steps) != list(self.earlier.steps) or self._content != self._original
+
+    def describe(self, *, title: str, document: str, clause: str, ends_on: date) -> None:
+        """Set its name, what it rests on, and its last day."""
+        _rename(self._content, "title", title)
+        if (document, clause) != self.basis:
+            self._content["basis"] = {"document": document, **({"clause": clause} if clause else {})}
+        if ends_on != self.earlier.ends_on:
+            self._content["valid"]["to"] = ends_on.isoformat()
+
+    def rename_field(self, code: str, label: str) -> None:
+        """Give a field another label; its values stay."""
+        _rename(self._content["fields"][code], "label", label)
+
+    def list_fields(self, codes: Collection[str]) -> None:
+        """Say which fields the list shows; those that it showed keep their order."""
+        if set(codes) != set(self.earlier.columns):
+            ordered = dict.fromkeys((*self.earlier.columns, *self._content["fields"]))
+            self._content["columns"] = [code for code in ordered if code in codes]
+
+    def add_field(self, label: str, written: Mapping[str, Any]) -> str:
+        """Add a field, which the list shows; return its code."""
+        _refuse_double(label, self._content["fields"])
+        code = self._make_code(label)
+        self._content["columns"] = [*(self._content.get("columns") or self.earlier.columns), code]
+        self._content["fields"][code] = {"label": {"zh": label}, **written}
+        return code
+
+    def add_step(self, step: StepInput, before: str = "") -> None:
+        """Add a step before another one, or as the last."""
+        _refuse_double(step.label, self._steps)
+        code, items = self._make_code(step.label), list(self._steps.items())
+        position = list(self._steps).index(before) if before in self._steps else len(items)
+        items.insert(position, (code, {"label": {"zh": step.label}}))
+        self._steps = self._content["steps"] = dict(items)
+        self.change_step(code, step)
+
+    def change_step(self, code: str, step: StepInput) -> None:
+        """Set the name and the deadline of a step, and whether it ends an entry."""
+        written, earlier = self._steps[code], self.earlier.steps.get(code)
+        if earlier and step.label != earlier.label.zh:
+            _refuse_double(step.label, {key: other for key, other in self._steps.items() if key != code})
+        _rename(written, "label", step.label)
+        _put(written, "due", step.due)
+        _put(written, "closes", step.closes)
+        if step.within != read_duration(earlier.within if earlier else None):
+            _put(written, "within", step.within and self._write_interval(code, step.within))
+
+    def remove_step(self, code: str) -> None:
+        """Remove a step, unless the deadline of another one counts from it."""
+        label = self._steps.pop(code)["label"]["zh"]
+        for other in self._steps.values():
+            if (other.get("within") or {}).get("after") == code:
+                raise Refused(
+                    N_("The deadline of “{other}” counts from “{step}”."),
+                    N_("Clear that deadline first, or keep the step."),
+                    code="registers.counted-from",
+                    other=other["label"]["zh"],
+                    step=label,
+                )
+        _put(self._content, "steps", self._steps)
+
+    def set_light(self, colour: str, days: int | None) -> None:
+        """Let a light come on when a step is more than so many days late, or never."""
+        if days == read_days_late(self.earlier.lights.get(colour)):
+            return
+        if days is not None and not any(step.get("within") or step.get("due") for step in self._steps.values()):
+            raise Refused(
+                N_("No step has a deadline, so this light could never come on."),
+                N_("Give a step a deadline first."),
+                code="registers.light",
+            )
+        lights = self._content.get("lights") or {}
+        _put(lights, colour, days is not None and {"if": f"late(days={days})"})
+        _put(self._content, "lights", lights)
+
+    def build(self) -> RegisterDefinition:
+        """Return the next version; refuse one that contradicts itself, without speaking of lines of its file."""
+        text = dump_definition({**self._content, "version": self.earlier.version + 1})
+        try:
+            return parse_definition(text.encode(), self.earlier.code)
+        except RegisterFileRefused as refused:
+            raise Refused(
+                N_("This does not agree with the other settings of the register: {reason}"),
+                N_("Nothing was changed."),
+                code="registers.revision",
+                reason=refused.problems[0].refused.sentence(gettext),
+            ) from refused
+
+    def _make_code(self, label: str) -> str:
+        taken = (*self._content["fields"], *self._steps, *self.earlier.steps, *self.earlier.logs)
+        return make_codes([label], taken)[0]
+
+    def _write_interval(self, code: str, duration: Duration) -> dict[str, Any]:
+        """Write a time that counts from the step that it counted from, else from the one before."""
+        kept = {key: value for key, value in (self._steps[code].get("within") or {}).items() if key not in UNITS}
+        before = list(self._steps)[: list(self._steps).index(code)]
+        in_line = [key for key in before if not (self._steps[key].get("between") or self._steps[key].get("closes"))]
+        if not (kept or in_line):
+            raise Refused(
+                N_("No step comes before “{step}” from which its days could count."),
+                N_("Leave its days empty, or add a step before it."),
+                code="registers.first-step",
+                step=self._steps[code]["label"]["zh"],
+            )
+        return {**(kept or {"after": in_line[-1]}), duration.unit: duration.amount}
+
+
+def _rename(owner: dict[str, Any], key: str, label: str) -> None:
+    """Set a Chinese text; the English one would no longer say the same."""
+    if str(owner[key]["zh"]).strip() != label:
+        owner[key] = {"zh": label}
+
+
+def _put(owner: dict[str, Any], key: str, value: Any) -> None:
+    """Set a value, or take out the one that there is."""
+    if value:
+        owner[key] = value
+    elif key in owner and (owner[key] or isinstance(value, dict)):
+        del owner[key]
+
+
+def _refuse_double(label: str, others: Mapping[str, Mapping[str, Any]]) -> None:
+    """Refuse a name that the headings of a workbook could not tell from another."""
+    for other in (str(part["label"]["zh"]) for part in others.values()):
+        if plain_heading(other) == plain_heading(label):
+            raise Refused(
+                N_("The register has “{other}” already."),
+                N_("Choose a name that differs by more than its brackets."),
+                code="registers.same-name",
+                other=other,
+            )

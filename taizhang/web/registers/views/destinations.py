@@ -1,0 +1,69 @@
+"""Take a workbook without asking for its register, and let its preview lead it elsewhere or widen the register."""
+
+from uuid import UUID
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.orgs.imports import storage
+from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.registers.drafting.additions import add_column
+from taizhang.domain.registers.drafting.drafts import draft_register
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.imports.lookups import get_own_import, import_rights
+from taizhang.web.registers.destinations import direct_workbook, may_publish, recognize_registers
+from taizhang.web.registers.draft_forms import KIND_LABELS
+from taizhang.web.registers.forms import FileForm
+from taizhang.web.registers.lookups import IMPORT, PUBLISH, get_register
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page
+
+
+@page(IMPORT, methods=("POST",))
+def recognition(request: PageRequest) -> HttpResponse:
+    """Preview a workbook in the register that has its columns; if none has, draft one from it."""
+    form = FileForm(request.POST, request.FILES)
+    if not form.is_valid():
+        raise Refused(N_("No file was chosen."), N_("Choose the file and send it again."), code="registers.no-file")
+    file = form.cleaned_data["file"]
+    run = import_runs.preview(kind="register", file=file, name=file.name, **import_rights(request)).run
+    try:
+        return see_other(_place_workbook(request, run))
+    except Refused:
+        import_runs.cancel(run=run, by=request.by)
+        raise
+
+
+def _place_workbook(request: PageRequest, run: ImportRun) -> str:
+    """Say what a file was taken for, and return the address at which it goes on."""
+    fitting = recognize_registers(request, run)
+    titles = {"titles": gettext(", ").join(definition.title.zh for definition in fitting)}
+    if len(fitting) == 1:
+        direct_workbook(request, run, fitting[0])
+        show_message(request, gettext("By its headings, this file belongs to “%(titles)s”.") % titles)
+    elif fitting:
+        show_message(request, gettext("Its headings fit several registers: %(titles)s.") % titles)
+    elif may_publish(request):
+        draft_register(storage.stored(run), run.file_name, request.today)  # refuses a file without a table
+        return reverse("registers:draft", args=[run.pk])
+    return reverse("imports_one", args=[run.pk])
+
+
+@page(IMPORT, methods=("POST",))
+def destination(request: PageRequest, key: UUID) -> HttpResponse:
+    """Read a waiting workbook for another register."""
+    run = get_own_import(request, key)
+    direct_workbook(request, run, get_register(request, request.POST.get("register", "")).definition)
+    return see_other(reverse("imports_one", args=[run.pk]))
+
+
+@page(PUBLISH, methods=("POST",))
+def new_column(request: PageRequest, key: UUID) -> HttpResponse:
+    """Add a column of a waiting workbook to its register."""
+    run, title = get_own_import(request, key), request.POST.get("title", "")
+    added = add_column(run=run, title=title, **import_rights(request))
+    words = gettext("The register now has the column “%(title)s” (%(kind)s). Its values are written when you confirm.")
+    show_message(request, words % {"title": title, "kind": KIND_LABELS[added.kind]})
+    return see_other(reverse("imports_one", args=[run.pk]))

@@ -1,0 +1,116 @@
+"""Steps, lights and columns are added and changed on the page of a register, without its file."""
+
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.drafting.revisions import Revision
+from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.reader.files import load_definition
+from taizhang.packs import REGISTERS
+from taizhang.web.registers.revision_forms import RevisionForm
+from taizhang.web.ui.merging import build_data
+from tests.factories.registers import entry, register, step_taken
+from tests.web.district import browser_of
+from tests.web.editing.tabs import Tab
+from tests.web.registers.test_views import at
+
+SITES = """
+register: sites
+version: 1
+title: {zh: 建筑工地}
+basis: {document: 工地管理办法}
+valid: {from: 2018-01-01, to: 2018-12-31}
+of: organization
+kept_by: [district, street]
+key: name
+fields:
+  name: {type: text, required: true, label: {zh: 工地名称}}
+  due: {type: day, label: {zh: 完工期限}}
+"""
+STEPS = "steps: {begun: {label: {zh: 开工}}, done: {label: {zh: 验收}, within: {after: begun, days: 30}, closes: true}}"
+
+
+def open_settings(town) -> Tab:
+    return Tab(browser_of(town.district_officer), at("settings", "sites"), "title")
+
+
+def latest():
+    return Register.objects.filter(code="sites").first().definition
+
+
+def list_owed() -> list[date]:
+    return list(Duty.objects.filter(source_id__isnull=False, waiver=None).values_list("due_on", flat=True))
+
+
+@pytest.mark.django_db
+def test_steps_and_lights_are_added_by_name_and_days_and_deadlines_follow_each_change(town):
+    site = entry(register(text=SITES), town.street, date(2018, 3, 1), name="一号工地")
+    steps = {"new-step0-label": "开工", "new-step1-label": "验收", "new-step1-amount": 30, "new-step1-closes": "on"}
+    assert open_settings(town).save({**steps, "light-yellow": 0, "light-red": 60}).status_code == 303
+    step_taken(Entry.objects.get(), "kai_gong", date(2018, 3, 1))
+    assert list_owed() == [date(2018, 3, 31)]
+    assert load_states([Entry.objects.get(pk=site.pk)], date(2018, 5, 18))[0].light == "yellow"
+
+    tab = open_settings(town)
+    saved = tab.save({"step-yan_shou-amount": 3, "step-yan_shou-unit": "months", "new-step0-label": "封顶"})
+    assert [step.label.zh for step in latest().steps.values()] == ["开工", "封顶", "验收"]
+    assert list_owed() == [date(2018, 6, 1)]
+
+    undo = at("settings_undoing", "sites", 3)
+    assert undo in tab.client.get(saved.url).content.decode()
+    for _twice in range(2):
+        tab.client.post(undo)
+    assert (latest().version, list_owed()) == (2, [date(2018, 3, 31)])
+
+    open_settings(town).save({"step-yan_shou-amount": ""})
+    assert list_owed() == []
+
+
+@pytest.mark.django_db
+def test_columns_are_renamed_added_and_taken_off_the_list_and_values_stay(town):
+    entry(register(text=SITES), town.street, name="一号工地", due="2018-09-01")
+    changes = {"column-due-label": "竣工期限", "column-due-listed": [], "ends_on": "2019-12-31"}
+    open_settings(town).save({**changes, "new-column-label": "造价（万元）", "new-column-kind": "money"})
+    assert [field.label.zh for field in latest().fields.values()] == ["工地名称", "竣工期限", "造价（元）"]
+    assert (latest().columns, latest().ends_on) == (("name", "zao_jia"), date(2019, 12, 31))
+    assert Entry.objects.get().values["due"] == "2018-09-01"
+    open_settings(town).save()
+    assert latest().version == 2
+
+
+@pytest.mark.django_db
+def test_what_cannot_be_is_said_in_the_words_of_the_page_and_changes_nothing(town):
+    step_taken(entry(register(text=SITES + STEPS), town.street, name="一号工地"), "begun")
+    for changes, said in (
+        ({"step-begun-amount": 5}, "“开工”前面没有环节"),
+        ({"step-begun-removed": "on"}, "“验收”的期限从“开工”算起"),
+        ({"step-begun-removed": "on", "step-done-amount": ""}, "已有事项登记了“开工”"),
+        ({"new-step0-label": "验收"}, "已经有“验收”"),
+        ({"new-step0-amount": 5}, "请填写这个环节的名称"),
+        ({"light-yellow": 9, "light-red": 3}, "红灯的天数要比黄灯多"),
+        ({"light-red": 3, "step-done-amount": ""}, "不会亮"),
+        ({"new-column-label": "身份证号"}, "个人信息"),
+        ({"column-due-label": "工地名称"}, "工地名称"),
+        ({"ends_on": "2017-12-31"}, "十年"),
+    ):
+        tab = open_settings(town)
+        assert tab.save(changes).status_code == 422, changes
+        assert said in tab.page.xpath("//*[@role='alert']")[0].text_content()
+    assert latest().version == 1
+
+
+@pytest.mark.parametrize("path", sorted(REGISTERS.glob("*.yaml")), ids=lambda path: path.stem)
+def test_a_new_last_day_changes_nothing_else_in_a_supplied_register(path):
+    definition, today = load_definition(path), date(2018, 5, 31)
+    shown = build_data({bound.name: bound.initial for bound in RevisionForm(Revision(definition), today)})
+    shown["ends_on"] = "2020-06-30"
+    form = RevisionForm(Revision(definition), today, shown)
+    assert form.is_valid(), form.errors
+    revised = form.revise().build()
+    assert (revised.version, revised.ends_on) == (definition.version + 1, date(2020, 6, 30))
+    kept = {name: getattr(definition, name) for name in ("version", "ends_on", "text", "sha256")}
+    assert replace(revised, **kept) == definition
