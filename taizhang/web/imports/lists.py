@@ -6,7 +6,6 @@ from taizhang.web.imports.labels import kind_label, state_badge
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
 
-PAGE_SIZE = 20
 RUNS = Table(
     (
         Column("file_name", _("File"), by=("file_name",), width="wide"),
@@ -20,8 +19,9 @@ RUNS = Table(
         Column("offered_at", _("Offered on"), by=("offered_at",)),
     ),
     order=("-offered_at", "-id"),
+    phone=("kind", "offered_at"),
 )
-LISTING = Listing(_("Imports"), RUNS, "imports/list.html", PAGE_SIZE)
+LISTING = Listing(_("Imports"), RUNS, "imports/list.html")
 FAULTS = (
     Column("sheet", _("File or sheet")),
     Column("row", _("Row number"), width="narrow"),
