@@ -119,9 +119,19 @@ def list_answers(sheet: Sheet) -> list[str] | None:
         pairs = [pair for row in rows for pair in zip(row[::2], row[1::2], strict=False) if pair[0].isdecimal()]
         pairs = sorted(pairs, key=lambda pair: int(pair[0])) if any(head[2:]) else pairs  # columns side by side
         return _write_items(pairs) if pairs else None
-    across = [(numbers, answers) for numbers, answers in pairwise(rows) if _is_row_of_numbers(numbers)]
+    across = [(numbers, answers) for numbers, answers in pairwise(rows) if _is_key(numbers, answers)]
     pairs = [pair for numbers, answers in across for pair in zip(numbers, answers, strict=False) if pair[0].isdecimal()]
     return _write_items(pairs) if across else None
+
+
+def _is_key(numbers: Sequence[str], answers: Sequence[str]) -> bool:
+    """Return whether a row numbers the answers below it; figures above figures do so only under a heading."""
+    is_headed = any(cell in NUMBER_HEADINGS for cell in numbers if cell)
+    return _is_row_of_numbers(numbers) and (is_headed or not _is_figures(answers))
+
+
+def _is_figures(row: Sequence[str]) -> bool:
+    return any(row) and all(cell[0].isdigit() for cell in row if cell)
 
 
 def _is_row_of_numbers(row: Sequence[str]) -> bool:

@@ -9,6 +9,7 @@ from itertools import pairwise, takewhile
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.questions.answers import other_kind_error, settle
+from taizhang.kernel.questions.figures import write_figures
 from taizhang.kernel.questions.keys import HEADING, ITEM, Section, give_answers, is_key_line, list_answers, read_key
 from taizhang.kernel.questions.lines import Line, Styles
 from taizhang.kernel.questions.marks import (
@@ -89,6 +90,8 @@ def _list_lines(parts: Sequence[str | Sheet]) -> Iterator[Line | Sheet]:
             yield part
         elif any(word in part.name for word in NOTES):
             continue
+        elif not part.name and (figures := write_figures(part.rows)):
+            yield from map(Line, figures)
         else:
             yield from [Line(part.name)] if KIND_LINE.fullmatch(part.name) else []
             yield from (line for row in part.rows for cell in list_row_lines(row) for line in split_line(cell))

@@ -24,6 +24,13 @@ class Percent(float):
     __slots__ = ()
 
 
+class ShownFraction(float):
+    """A number that the sheet shows as a fraction, with that text: 2/3."""
+
+    __slots__ = ("text",)
+    text: str
+
+
 class ShownMonth(date):
     """A day of which the sheet shows the year and month only; it is the first of that month."""
 
@@ -76,12 +83,8 @@ def cell_text(cell: Any) -> str:
         raise _failed_cell(cell)
     if isinstance(cell, bool):
         return "是" if cell else "否"
-    if isinstance(cell, Percent):
-        return f"{float(cell) * 100:.15g}%"
     if isinstance(cell, float):
-        if abs(cell) >= LONGEST_NUMBER:
-            raise _lost_digits()
-        return show_number(cell)
+        return _number_text(cell)
     if isinstance(cell, ShownMonth):
         return f"{cell:%Y-%m}"
     return "" if cell is None else str(cell)
@@ -93,6 +96,16 @@ def readable_text(cell: Any) -> str:
         return cell_text(cell)
     except Refused:
         return ""
+
+
+def _number_text(cell: float) -> str:
+    if isinstance(cell, Percent):
+        return f"{float(cell) * 100:.15g}%"
+    if isinstance(cell, ShownFraction):
+        return cell.text
+    if abs(cell) >= LONGEST_NUMBER:
+        raise _lost_digits()
+    return show_number(cell)
 
 
 def _plain_text(cell: str) -> str:
