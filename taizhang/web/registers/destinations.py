@@ -52,11 +52,12 @@ def describe_destination(request: PageRequest, run: ImportRun, tables: Sequence[
     definition = register.readable if register else None
     keepers = find_keepers(request, definition, IMPORT) if definition else []
     unread = (column["title"] for table in tables for column in table["columns"] if not column["meaning"])
+    asked = {value for question in run.open_questions for value, _words in question["options"]}  # perhaps renamed
     return {
         "register": register,
         "registers": list(Register.objects.on(request.today).values_list("code", "title_zh")),
         "keepers": keepers,
         "office": dict(keepers).get(run.answers.get("organization", ""), ""),
-        "lacking": list_lacking(unread, definition) if definition else [],
+        "lacking": [title for title in list_lacking(unread, definition) if title not in asked] if definition else [],
         "may_publish": may_publish(request),
     }

@@ -53,9 +53,9 @@ class RevisionForm(BasisForm):
         initial = {"title": self._definition.title.zh, "document": document, "clause": clause}
         super().__init__(today, data, initial={**initial, "ends_on": self._definition.ends_on})
         steps = self._definition.steps.values()
-        self.steps = [self._add_step(f"step-{step.code}", step) for step in steps]
+        self.steps = [self._add_step(f"step-{step.code}", step, is_first=not place) for place, step in enumerate(steps)]
         empty_rows = range(FURTHER_STEPS if steps else FIRST_STEPS)
-        self.new_steps = [self._add_step(f"{NEW}step{number}") for number in empty_rows]
+        self.new_steps = [self._add_step(f"{NEW}step{number}", is_first=not (steps or number)) for number in empty_rows]
         self.columns = [self._add_column(code) for code in self._definition.fields]
         label = forms.CharField(label=_("Add a column"), max_length=LONGEST_LABEL, required=False)
         kinds = [(kind.value, KIND_LABELS[kind]) for kind in NEW_KINDS]
@@ -71,7 +71,7 @@ class RevisionForm(BasisForm):
         """Refuse a deadline without the name of its step, and a red light that comes before the yellow one."""
         for row in self.new_steps:
             values = self._read(row)
-            if not values["label"] and (values["amount"] is not None or values.get("due")):
+            if not values["label"] and (values.get("amount") is not None or values.get("due")):
                 self.add_error(row["label"].name, gettext("Enter the name of this step."))
         days = self._read(self.lights)
         if days.get("yellow") is not None and days.get("red") is not None and days["red"] <= days["yellow"]:
@@ -122,13 +122,13 @@ class RevisionForm(BasisForm):
         }
         return self._add_row(f"column-{code}", fields)
 
-    def _add_step(self, prefix: str, step: StepDefinition | None = None) -> Row:
+    def _add_step(self, prefix: str, step: StepDefinition | None = None, *, is_first: bool) -> Row:
         name = step.label.zh if step else ""
         fields: dict[str, forms.Field] = {
             "label": forms.CharField(
                 label=_("Name of the step"), max_length=LONGEST_LABEL, initial=name, required=bool(step)
             ),
-            **_build_time(step),
+            **({} if is_first else _build_time(step)),  # nothing comes before the first
             "closes": _tick(_("Ends the entry"), bool(step and step.closes)),
         }
         days = [

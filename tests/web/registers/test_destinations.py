@@ -55,13 +55,16 @@ def test_next_months_file_finds_its_register_and_every_change_stands_as_old_and_
     assert "共 15 行：10 行有变化 · 5 行没变。" in page and "另有5行没有变化" in page
 
 
-def test_a_column_that_the_register_lacks_is_added_with_its_unit_but_not_personal_details(officer):
+def test_a_column_that_the_register_lacks_is_added_with_its_unit_but_not_personal_details(
+    officer, django_assert_max_num_queries
+):
     rows = [[*row, 1.5, "因病致困"] for row in ROWS[:2]]
     assert read(drop(officer, [*HEADS, "总投资（万元）", "困难原因"], *rows)).count("加上这一列") == 2
     address, page = at("new_column", last_run().pk), f"/imports/{last_run().pk}/"
     for title, said in (("困难原因", "个人信息"), ("没有的列", "没有的列"), ("总投资（万元）", "已加上")):
         assert said in read(officer.post(address, {"title": title}, follow=True, headers={"Referer": page}))
-    assert read(officer.get(page)).count("加上这一列") == 1
+    with django_assert_max_num_queries(15):
+        assert read(officer.get(page)).count("加上这一列") == 1
     confirm()
     assert Register.objects.first().version == 2
     assert Entry.objects.get(name="1号井").values["zong_tou_zi"] == "15000"
@@ -78,6 +81,7 @@ def test_a_file_that_fits_two_registers_is_asked_about_unless_its_name_says_whic
 
 def test_another_list_becomes_a_draft_for_who_may_publish_and_a_question_for_others(town, officer):
     rows = [["机井名称", "管护人", "管护时段", "报酬"], ["东井", "甲", "上午", 5]]
+    assert "表头下面一行内容也没有" in read(drop(officer, HEADS))
     assert "建好台账并导入这1行" in read(drop(officer, *rows))
     page = read(drop(browser_of(town.street_officer), *rows))
     assert "哪本台账" in page and "建成新台账" not in page
@@ -87,7 +91,8 @@ def test_of_several_offices_that_keep_a_register_none_is_guessed(town):
     other = organization(Kind.STREET, town.district, code="410103011", name="建中街街道工委", short_name="建中街街道")
     register(text=WELLS.replace("[district, street, unit]", "[street]"))
     officer = browser_of(town.district_officer)
-    assert "确认，写入" not in read(drop(officer, HEADS, *ROWS[:2]))
+    page = read(drop(officer, HEADS, *ROWS[:2]))
+    assert "没写是哪个单位的" in page and "确认，写入" not in page
     answer = {"key": "organization", "answer": other.code}
     page = read(officer.post(f"/imports/{last_run().pk}/answers/", answer, follow=True))
     assert "算建中街街道工委的" in page and "确认，写入 2 项" in page

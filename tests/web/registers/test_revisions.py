@@ -86,7 +86,7 @@ def test_columns_are_renamed_added_and_taken_off_the_list_and_values_stay(town):
 def test_what_cannot_be_is_said_in_the_words_of_the_page_and_changes_nothing(town):
     step_taken(entry(register(text=SITES + STEPS), town.street, name="一号工地"), "begun")
     for changes, said in (
-        ({"step-begun-amount": 5}, "“开工”前面没有环节"),
+        ({"new-step0-label": "立项", "new-step0-amount": 5, "new-step0-before": "begun"}, "“立项”前面没有环节"),
         ({"step-begun-removed": "on"}, "“验收”的期限从“开工”算起"),
         ({"step-begun-removed": "on", "step-done-amount": ""}, "已有事项登记了“开工”"),
         ({"new-step0-label": "验收"}, "已经有“验收”"),

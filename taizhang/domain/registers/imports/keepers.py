@@ -159,6 +159,12 @@ def _require_one(text: str, organizations: Found) -> KnownOrganization:
 
 
 def _unknown(text: str) -> Refused:
+    if not text:
+        return Refused(
+            N_("Nothing says whose entry this row is."),
+            N_("Choose the organisation of rows that name none, or add a column 所属组织."),
+            code="registers.place",
+        )
     return Refused(
         N_("There is no organisation “{name}” among those you manage."),
         N_("Enter its full name or its code."),
