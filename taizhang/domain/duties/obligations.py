@@ -1,4 +1,4 @@
-"""Plan and forecast which duties each organisation has, and explain why others do not apply."""
+"""Plan which duties each organisation has, and explain why others do not apply."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -11,9 +11,7 @@ from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack, find_validities, load_rules
 from taizhang.domain.orgs.calendar import load_calendar
-from taizhang.domain.orgs.facts import get_facts_at_placement, get_organization_facts
-from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.kernel.period_kind import Kind
+from taizhang.domain.orgs.facts import get_facts_by_day
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.recurrence import Every, Occurrence
 from taizhang.kernel.workdays import Calendar
@@ -118,26 +116,40 @@ class DutyPlanner:
 
 def load_obliged(on: date, organizations: Iterable[UUID] | None = None) -> list[ObligedOrganization]:
     """Load organisations that exist on a day (of those given) with that day's facts; the query count is constant."""
-    facts = get_organization_facts(organizations, on)
-    founded = Organization.objects.filter(pk__in=facts).values_list("pk", "founded_on")
-    return [
-        ObligedOrganization(pk, day, facts[pk].elected_on, facts[pk].values()) for pk, day in founded.order_by("pk")
-    ]
+    return load_obliged_by_day([on], organizations)[on]
+
+
+def load_obliged_by_day(
+    days: Sequence[date], organizations: Iterable[UUID] | None = None
+) -> dict[date, list[ObligedOrganization]]:
+    """Load the same for each of some days; one query."""
+    return {
+        day: [
+            ObligedOrganization(key, founded_on, facts.elected_on, facts.values())
+            for key, (founded_on, facts) in sorted(of_day.items())
+        ]
+        for day, of_day in get_facts_by_day(organizations, days).items()
+    }
 
 
 def load_rulings(span: Span) -> list[Ruling]:
     """Load the packs that may judge an occurrence of some days, earliest first; it may have begun before them."""
-    found = [(pack, days) for pack, days in find_validities() if days.first <= span.last]
     standards: dict[UUID, dict[str, UUID]] = {}
     for pack_id, code, pk in Standard.objects.values_list("pack_id", "code", "pk"):
         standards.setdefault(pack_id, {})[code] = pk
+    return list_rulings(span, standards)
+
+
+def list_rulings(span: Span, standards: Mapping[UUID, Mapping[str, UUID]]) -> list[Ruling]:
+    """List the same packs, given the identifiers of the standards of each."""
+    begun = [(pack, days) for pack, days in find_validities() if days.first <= span.last]
     return [
         Ruling(load_rules(pack), standards[pack.pk], days, first_of_all=place == 0)
-        for place, (pack, days) in enumerate(found)
+        for place, (pack, days) in enumerate(begun)
     ]
 
 
-def calendar_around(period: Period) -> Calendar:
+def calendar_around(period: Period | Span) -> Calendar:
     """Load the working days of a period's year and of the years before and after, into which due days may move."""
     return load_calendar(date(period.first.year - 1, 1, 1), date(period.last.year + 1, 12, 31))
 
@@ -180,45 +192,3 @@ def _explain_exclusion(rule: InstitutionRule, ower: ObligedOrganization, planner
     year = in_words(planner.period)
     rhythm = in_words(rule.rhythm_for(ower.facts))
     return localized(zh=f"{year}没有到期的次数（{rhythm}）", en=f"nothing falls due in {year} ({rhythm})")
-
-
-def forecast_duties(place: Placement, period: Period, on: date) -> list[Duty]:
-    """Return the duties due within a period that begin after the current month, by the rules and facts of a day.
-
-    They are not saved: every night the duties of the current month are issued, and none of a later one.
-    """
-    running = Period.containing(on, Kind.MONTH)
-    if period.last <= running.last:
-        return []
-    duties = _planned(place, period, on)
-    return [duty for duty in duties if duty.first_on > running.last and duty.due_on <= period.last]
-
-
-def _planned(place: Placement, period: Period, on: date) -> Iterator[Duty]:
-    organization, facts = place.organization, get_facts_at_placement(place, on).values()
-    ower = ObligedOrganization(organization.pk, organization.founded_on, organization.elected_on, facts)
-    planner = DutyPlanner(period, on, calendar_around(period))
-    for pack, days in find_validities():
-        ruling = Ruling(load_rules(pack), {}, days)
-        for rule in ruling.rules.institutions if days.overlaps(period.span) else ():
-            if rule.applies.holds(facts):
-                needed = rule.rhythm_for(facts).times
-                yield from (
-                    _duty(ower, rule.code, occurrence, needed) for occurrence in planner.judged(ruling, rule, ower)
-                )
-
-
-def _duty(ower: ObligedOrganization, institution: str, occurrence: Occurrence, needed: int) -> Duty:
-    return Duty(
-        organization_id=ower.organization_id,
-        institution=institution,
-        occurrence=occurrence.key,
-        first_on=occurrence.span.first,
-        last_on=occurrence.span.last,
-        starts_on=occurrence.starts_on,
-        warn_on=occurrence.warn_on,
-        due_on=occurrence.due_on,
-        grace_until=occurrence.grace_until,
-        closes_on=occurrence.closes_on,
-        needed=needed,
-    )

@@ -1,12 +1,14 @@
 """Count what rules ask about organisations."""
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, fields
 from datetime import date
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Count, Q, Value
+from django.db.models import Count, Q, QuerySet, Value
+from django.db.models.functions import JSONObject
 
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS, KIND_RULES
 from taizhang.domain.orgs.kinds import Kind, PostKind
@@ -14,7 +16,6 @@ from taizhang.domain.orgs.models import Exemption, Group, Membership, Placement,
 from taizhang.domain.orgs.models.person import Registration, Standing
 
 LEAST_COMMITTEE = 3  # a branch committee has three to five members, at most seven (rules.md 1.1)
-FactRows = Iterable[Mapping[str, Any]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,18 +44,28 @@ class OrganizationFacts:
         return {field.name: getattr(self, field.name) for field in fields(self)}
 
 
+class FactsOfDay(NamedTuple):
+    """The facts of an organisation on a day, and since when it exists."""
+
+    founded_on: date
+    facts: OrganizationFacts
+
+
 def get_organization_facts(organizations: Iterable[UUID] | None, on: date) -> dict[UUID, OrganizationFacts]:
     """Return the facts of each organisation that exists on a day; None means all."""
-    only = None if organizations is None else list(organizations)
-    counts: dict[UUID, dict[str, Any]] = {}
-    for query in (_count_members, _count_posts_and_groups):
-        for row in map(dict, query(_only_chosen(only), on)):
-            counts.setdefault(row.pop("organization_id"), {}).update(row)
-    places = Placement.objects.on(on).filter(_only_chosen(only))
-    forms = places.values_list("organization_id", "category", "kind", "organization__elected_on")
+    return {key: known.facts for key, known in get_facts_by_day(organizations, [on])[on].items()}
+
+
+def get_facts_by_day(organizations: Iterable[UUID] | None, days: Sequence[date]) -> dict[date, dict[UUID, FactsOfDay]]:
+    """Return the same for each of some days; one query, however many the days are."""
+    chosen = Q() if organizations is None else Q(organization_id__in=list(organizations))
+    first, *others = (rows for day in days for rows in _select_facts(chosen, day))
+    values: dict[date, dict[UUID, dict[str, Any]]] = {day: defaultdict(dict) for day in days}
+    for key, day, part in first.union(*others, all=True):
+        values[day][key] |= part
     return {
-        key: _build_facts(category, Kind(kind), elected_on, on, counts.get(key, {}))
-        for key, category, kind, elected_on in forms
+        day: {key: _build_facts(day, **row) for key, row in of_day.items() if "kind" in row}
+        for day, of_day in values.items()
     }
 
 
@@ -68,65 +79,49 @@ def term_ends_in(elected_on: date | None, term_years: int, year: int) -> bool:
     return elected_on is not None and elected_on.year + term_years == year
 
 
-def get_facts_at_placement(place: Placement, on: date) -> OrganizationFacts:
-    """Return the facts of one organisation whose place is already loaded; two queries."""
-    counts: dict[str, Any] = {}
-    for query in (_count_members, _count_posts_and_groups):
-        for row in query(_only_chosen([place.organization_id]), on):
-            counts |= {name: count for name, count in row.items() if name != "organization_id"}
-    return _build_facts(place.category, Kind(place.kind), place.organization.elected_on, on, counts)
-
-
-def _only_chosen(only: list[UUID] | None) -> Q:
-    return Q() if only is None else Q(organization_id__in=only)
-
-
 def _build_facts(
-    category: str, kind: Kind, elected_on: date | None, on: date, counts: dict[str, Any]
-) -> OrganizationFacts:
-    form = KIND_RULES[kind]
-    committee = counts.get("committee_members", 0)
-    return OrganizationFacts(
+    on: date, *, category: str, kind: str, founded_on: str, elected_on: str | None, **counts: Any
+) -> FactsOfDay:
+    form, elected = KIND_RULES[Kind(kind)], date.fromisoformat(elected_on) if elected_on else None
+    facts = OrganizationFacts(
         category=category,
         level=form.level.value,
-        kind=kind.value,
-        has_committee=committee >= LEAST_COMMITTEE,
-        elected_on=elected_on,
+        kind=kind,
+        has_committee=counts.get("committee_members", 0) >= LEAST_COMMITTEE,
+        elected_on=elected,
         term_years=form.term_years,
-        term_ends_within_year=term_ends_in(elected_on, form.term_years, on.year),
+        term_ends_within_year=term_ends_in(elected, form.term_years, on.year),
         **counts,
     )
+    return FactsOfDay(date.fromisoformat(founded_on), facts)
 
 
-def _count_members(chosen: Q, on: date) -> FactRows:
-    """Members of each organisation by standing, and those who are floating, exempt or leading cadres."""
+def _select_facts(chosen: Q, on: date) -> Iterator[QuerySet[Any, Any]]:
+    """Select rows of organisation, day and some facts; somebody with two posts of the committee counts once."""
+    place = {name: f"organization__{name}" for name in ("founded_on", "elected_on")}
+    posts = Post.objects.on(on).filter(kind__in=COMMITTEE_POSTS)
+    parts: list[tuple[QuerySet[Any, Any], JSONObject]] = [
+        (Placement.objects.on(on), JSONObject(category="category", kind="kind", **place)),
+        (Membership.objects.on(on), _count_members(on)),
+        (posts, JSONObject(committee_members=Count("person_id", distinct=True))),
+        (Group.objects.on(on), JSONObject(group_count=Count("id"))),
+    ]
+    for rows, facts in parts:
+        grouped = rows.filter(chosen).order_by().values("organization_id").annotate(day=Value(on), facts=facts)
+        yield grouped.values_list("organization_id", "day", "facts")
+
+
+def _count_members(on: date) -> JSONObject:
+    """Count members by standing, and those who are floating, exempt or leading cadres."""
     cadres = Post.objects.on(on).filter(kind=PostKind.COUNTY_CADRE).values("person_id")
     exempt = Exemption.objects.on(on).values("person_id")
     formal = Q(standing=Standing.FORMAL)
-    return (
-        Membership.objects.on(on)
-        .filter(chosen)
-        .values("organization_id")
-        .annotate(
-            members=Count("id"),
-            formal_members=Count("id", filter=formal),
-            probationary_members=Count("id", filter=Q(standing=Standing.PROBATIONARY)),
-            voters=Count("id", filter=formal & Q(person__registration=Registration.NORMAL)),
-            floating_members=Count("id", filter=Q(person__floating_since__lte=on)),
-            exempt_members=Count("id", filter=Q(person_id__in=exempt)),
-            leading_cadres=Count("id", filter=Q(person_id__in=cadres)),
-        )
-        .order_by()
+    return JSONObject(
+        members=Count("id"),
+        formal_members=Count("id", filter=formal),
+        probationary_members=Count("id", filter=Q(standing=Standing.PROBATIONARY)),
+        voters=Count("id", filter=formal & Q(person__registration=Registration.NORMAL)),
+        floating_members=Count("id", filter=Q(person__floating_since__lte=on)),
+        exempt_members=Count("id", filter=Q(person_id__in=exempt)),
+        leading_cadres=Count("id", filter=Q(person_id__in=cadres)),
     )
-
-
-def _count_posts_and_groups(chosen: Q, on: date) -> FactRows:
-    """Count the people with a post of the committee (one with two posts counts once), and the groups."""
-    posts = Post.objects.on(on).filter(chosen, kind__in=COMMITTEE_POSTS)
-    groups = Group.objects.on(on).filter(chosen)
-    committees = posts.values("organization_id", fact=Value("committee_members"))
-    rows = committees.annotate(count=Count("person_id", distinct=True)).order_by()
-    both = rows.union(
-        groups.values("organization_id", fact=Value("group_count")).annotate(count=Count("id")).order_by(), all=True
-    )
-    return ({"organization_id": row["organization_id"], row["fact"]: row["count"]} for row in both)

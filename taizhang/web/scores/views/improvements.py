@@ -15,8 +15,8 @@ from django_stubs_ext import StrPromise
 
 from taizhang.core.language import active_language, in_words, localized
 from taizhang.domain.assessments.scores import OrganizationScore, calculate_live_score, find_scheme_version
+from taizhang.domain.duties.forecast import forecast_duties
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.obligations import forecast_duties
 from taizhang.domain.duties.packs import PackRules, find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
@@ -249,10 +249,7 @@ def _open_duties(request: PageRequest, place: Placement, period: Period) -> list
     """List the duties of a period that may still be met: those issued, and those of the months to come."""
     rows = Duty.objects.known(request.on).filter(organization=place.organization_id, standard__isnull=False)
     issued: list[Any] = list(rows.in_period(period).order_by("due_on", "institution", "pk"))
-    known = {(each.institution, each.occurrence) for each in issued}
-    later = [
-        each for each in forecast_duties(place, period, request.on) if (each.institution, each.occurrence) not in known
-    ]
+    later = forecast_duties([place.organization_id], period, request.on)
     return [*(each for each in issued if not each.stood and each.closes_on >= request.on), *later]
 
 
