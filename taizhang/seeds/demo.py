@@ -43,6 +43,7 @@ from taizhang.seeds import (
     exams,
     findings,
     learning,
+    planning,
     registers,
     reports,
     surveys,
@@ -263,6 +264,7 @@ def load_second_part(*, in_use: bool) -> Steps:
             *exams.list_steps(),
             *elections.list_steps(),
             *surveys.list_steps(),
+            *planning.list_steps(),
         ],
         in_use=in_use,
     )

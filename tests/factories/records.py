@@ -15,6 +15,7 @@ from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.actions.decisions import close_decision
 from taizhang.domain.records.actions.drafts import check_in as say_here
 from taizhang.domain.records.actions.drafts import save_draft
+from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import BallotEntry, DecisionEntry, RecordEntry
@@ -29,9 +30,11 @@ from taizhang.domain.records.models import (
     Decision,
     Draft,
     Evidence,
+    GatheringPlan,
     Mention,
     PaperUpload,
 )
+from taizhang.domain.records.planning import PlanEntry
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.factories import duties, policies
@@ -148,6 +151,13 @@ def closing() -> Closing:
     where = branch()
     owed = duties.decision_duty(where.place, decided_on=DAY)
     return close_decision(duty=owed, done_on=DAY, words="已修好", by=where.recorder)
+
+
+def gathering_plan(of: Organization | None = None, *institutions: str, **changes: Any) -> GatheringPlan:
+    """The theme day of June, planned."""
+    values = {"day": date(2018, 6, 16), "starts_at": time(9), "place": "社区二楼", "theme": "重温入党誓词", **changes}
+    entry = PlanEntry(institutions=institutions or ("L05",), **values)
+    return plan_gathering(organization=of or branch().place.organization, entry=entry, by=duties.actor())
 
 
 def ballot() -> Ballot:

@@ -21,7 +21,8 @@ from taizhang.domain.feeds.models import Feed
 from taizhang.domain.inspections.models import Visit, secret
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import Activity, GatheringPlan
+from taizhang.domain.records.planning import find_member_plans, list_fixed_codes, name_kinds
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span, days_in_month
@@ -60,7 +61,7 @@ class EntryRequest:
     gatherings: frozenset[UUID]
     visits: frozenset[UUID]
     assignee: UUID | None = None  # of decisions
-    member_of: UUID | None = None  # for the activity day
+    member_of: UUID | None = None  # for the activity day and the plans
     names: Mapping[UUID, str] = field(default_factory=dict)
 
     def at(self, organization_id: UUID) -> str:
@@ -103,14 +104,21 @@ def add_place(text: str, at: str) -> str:
     return f"{text} · {at}" if at else text
 
 
-def list_activity_days(asked: EntryRequest) -> list[Entry]:
-    """List the fixed days within the span, for members of a branch and those who keep its records; no query."""
+def list_activity_days(asked: EntryRequest, plans: Iterable[GatheringPlan] = ()) -> list[Entry]:
+    """List the fixed days within the span, for members of a branch and those who keep its records; no query.
+
+    A plan for what is held on that day takes its place, unless the calendar is of several organisations.
+    """
     if asked.rules is None or not (asked.member_of or asked.duties):
         return []
+    is_single = len({*asked.gatherings, asked.member_of} - {None}) == 1
+    fixed = set(list_fixed_codes(asked.rules)) if is_single else set()
+    planned_months = {plan.day.replace(day=1) for plan in plans if fixed & set(plan.institutions)}
     stamp = datetime.combine(asked.rules.valid_from, time(), UTC)
     return [
         Entry(uid=f"activity-day-{day}", summary=write_activity_day(), day=day, stamp=stamp)
         for day in find_fixed_days(asked.rules, asked.span.first, asked.span.last)
+        if day.replace(day=1) not in planned_months
     ]
 
 
@@ -186,7 +194,36 @@ def _name_duty(duty: Duty, entry_request: EntryRequest) -> str:
         for rule in (entry_request.rules.institutions if entry_request.rules else ())
         if rule.code == duty.institution
     ]
-    return in_words(rules[0].name) if rules else localized(zh=standard.name_zh, en=standard.name_en)
+    return in_words(rules[0].everyday_name) if rules else localized(zh=standard.name_zh, en=standard.name_en)
+
+
+def find_plans(asked: EntryRequest) -> list[Any]:
+    """Find the plans of the organisations, and those that concern the member; one query."""
+    whose = Q(organization__in=asked.gatherings)
+    if asked.member_of and asked.assignee:
+        whose |= Q(pk__in=find_member_plans(asked.assignee, asked.rules, asked.on).values("pk"))
+    return list(GatheringPlan.objects.filter(whose, day__range=(asked.span.first, asked.span.last)).with_record())
+
+
+def list_plans(asked: EntryRequest, plans: Iterable[Any]) -> list[Entry]:
+    """List the plans, but for those whose record is in the calendar."""
+    shown = (plan for plan in plans if not (plan.record_id and plan.organization_id in asked.gatherings))
+    return [build_plan_entry(plan, asked.rules, asked.at(plan.organization_id)) for plan in shown]
+
+
+def build_plan_entry(plan: GatheringPlan, rules: PackRules | None, at: str = "") -> Entry:
+    """Build the entry of a planned gathering; a change or a cancellation replaces it in the calendar."""
+    kinds = name_kinds(plan.institutions, rules)
+    return Entry(
+        uid=f"plan-{plan.pk}",
+        summary=add_place(gettext("Cancelled: %(kinds)s") % {"kinds": kinds} if plan.cancelled_at else kinds, at),
+        day=plan.day,
+        stamp=plan.changed_at,
+        starts_at=plan.starts_at,
+        note=" · ".join(filter(None, (plan.place, plan.theme))),
+        sequence=plan.revision,
+        cancelled=plan.cancelled_at is not None,
+    )
 
 
 def list_meetings(asked: EntryRequest) -> list[Entry]:
@@ -262,10 +299,12 @@ def _find_last_change(visit: Any) -> datetime:
 def collect_entries(feed: Feed, *, on: date) -> list[Entry]:
     """Collect the entries of a feed on a day; refuse if its person left or may see nothing of its organisation."""
     entry_request = _build_request(feed, _find_account(feed), on)
+    plans = find_plans(entry_request)
     with override(feed.language):
         parts = (
             list_duties(entry_request),
-            list_activity_days(entry_request),
+            list_activity_days(entry_request, plans),
+            list_plans(entry_request, plans),
             list_meetings(entry_request),
             list_visits(entry_request),
         )

@@ -8,13 +8,14 @@ from django.apps import apps
 from django.contrib.postgres.fields import ArrayField
 from django.contrib.postgres.indexes import GinIndex
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django_stubs_ext import WithAnnotations
 
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import State
 
@@ -146,6 +147,58 @@ class Draft(BaseModel):
 
     def __str__(self) -> str:
         return str(self.body.get("title", ""))
+
+
+class GatheringPlanQuerySet(PlacedQuerySet["GatheringPlan"]):
+    """Sets of plans."""
+
+    def standing(self) -> Self:
+        """Find those that are not cancelled."""
+        return self.filter(cancelled_at=None)
+
+    def with_record(self) -> Self:
+        """Add `record_id`: the record entered from the plan, or of its day and kind in any other way."""
+        is_reserved = Exists(
+            GatheringPlan.objects.filter(organization=OuterRef("organization"), reserved_id=OuterRef("pk"))
+        )
+        records = Activity.objects.filter(
+            Q(pk=OuterRef("reserved_id")) | Q(~is_reserved, held_on=OuterRef("day")),
+            organization=OuterRef("organization"),
+            institutions__overlap=OuterRef("institutions"),
+        ).exclude(submission__state=State.WITHDRAWN)
+        return self.annotate(record_id=Subquery(records.values("pk")[:1]))
+
+    def unrecorded(self) -> Self:
+        """Find those that stand and have no record yet."""
+        return self.standing().with_record().filter(Q(record_id=None))
+
+
+class GatheringPlan(BaseModel):
+    """A gathering that a branch has announced to its members. It is no duty, and counts nowhere."""
+
+    organization = models.ForeignKey(Organization, models.PROTECT, related_name="gathering_plans", db_index=False)
+    institutions = ArrayField(models.CharField(max_length=8))
+    day = models.DateField()
+    starts_at = models.TimeField(null=True, blank=True)
+    place = models.CharField(max_length=120, blank=True)
+    theme = models.CharField(max_length=200, blank=True)  # in the branch's own words
+    reserved_id = models.UUIDField(default=uuid7)  # of its record, so that two recorders enter it once
+    revision = models.PositiveIntegerField(default=0)  # calendar programs replace an event by a higher one
+    changed_at = models.DateTimeField()
+    cancelled_at = models.DateTimeField(null=True)
+
+    objects = GatheringPlanQuerySet.as_manager()
+
+    class Meta:
+        ordering = ("day", "starts_at", "id")
+        indexes = [models.Index(fields=["organization", "day"], name="gathering_plan_of_organization")]
+
+    def __str__(self) -> str:
+        return f"{self.day} {self.theme}".strip()
+
+    def is_for(self, duty: Duty) -> bool:
+        """Check whether the gathering would count for a duty."""
+        return duty.institution in self.institutions and self.day in duty.span
 
 
 class Presence(models.TextChoices):

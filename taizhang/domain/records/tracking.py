@@ -5,3 +5,4 @@ from taizhang.domain.records import models
 from taizhang.kernel.errors import N_
 
 track(N_("duty"), models.Closing)
+track(N_("planned gathering"), models.GatheringPlan)

@@ -40,6 +40,8 @@ class CalendarEntry:
     state: str
     sign: str  # an icon
     note: str = ""
+    count: int | None = None  # of organisations
+    planning_url: str = ""
 
 
 Lines = list[tuple[date, CalendarEntry]]

@@ -89,7 +89,7 @@ PAIRED_VERBS = ("orgs.describe",)
 # Verbs whose details have other names for old and new: the changed item, and the keys of its two values.
 NAMED_CHANGES: Mapping[str, tuple[str, str, str]] = {"orgs.rename": ("name", "old", "name")}
 # Labels of items of other models than organisations, people and records.
-MORE_LABELS: Mapping[str, str] = {}
+MORE_LABELS: Mapping[str, str] = {"day": "Day"}
 VERBS_WITH_CHANGES = ("orgs.describe", "orgs.rename")  # part of the sentence itself
 PEOPLE_FIELDS = ("chair", "absent", "came_uncounted", "guests", "decisions")
 

@@ -80,6 +80,7 @@ SUBJECT_KINDS: Mapping[str, SubjectKind] = {
     "decision": SubjectKind(P.RECORDS_VIEW, model="records.Decision", of="activity_id"),
     "ballot": SubjectKind(P.RECORDS_VIEW, model="records.Ballot", of="activity_id"),
     "evidence": SubjectKind(P.RECORDS_VIEW, "", "records.Evidence"),
+    "gatheringplan": SubjectKind(P.RECORDS_VIEW, "/calendar/plans/{key}/", "records.GatheringPlan"),
     "paperupload": SubjectKind(P.PAPER_ENTER, "/paper/uploads/{key}/", "records.PaperUpload", own="offered_by_id"),
     "submission": SubjectKind(P.RECORDS_VIEW, "/reviews/{key}/", "reviews.Submission"),
     "pointentry": SubjectKind(P.POINTS_VIEW, "/points/{key}/", "points.PointEntry", own="person_id", dated=True),

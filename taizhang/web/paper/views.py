@@ -16,6 +16,8 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.policy import Scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.cost import RECORDS_SOURCE, SECONDS_PER_INPUT, Work, add_efforts
+from taizhang.domain.duties.forecast import build_forecast_id
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
@@ -73,6 +75,11 @@ class SheetSelection:
         found = dict.fromkeys([*likely, self.period])
         return [(str(period), in_words(period)) for period in found]
 
+    @property
+    def next_month(self) -> Period:
+        """The month after the running one."""
+        return Period.containing(self.request.today, Kind.MONTH).next
+
     @cached_property
     def gatherings(self) -> list[PlannedGathering]:
         """The gatherings still owed in the period."""
@@ -100,7 +107,7 @@ class SheetSelection:
         gatherings = [
             gathering
             for gathering in self.gatherings
-            if not only or any(str(duty.pk) == only for duty in gathering.duties)
+            if not only or any(_is_named(duty, only) for duty in gathering.duties)
         ]
         if not gatherings:
             raise Refused(
@@ -149,6 +156,11 @@ def sheets(request: PageRequest) -> HttpResponseBase:
     write_workbook(file, build_empty_sheets(blanks))
     file.seek(0)
     return FileResponse(file, as_attachment=True, filename=file_name(f"{chosen.name}.xlsx"), content_type=XLSX_TYPE)
+
+
+def _is_named(duty: Duty, key: str) -> bool:
+    """Check whether an address means a duty; it may have been copied before the duty was issued."""
+    return key in map(str, (duty.pk, build_forecast_id(duty.organization_id, duty.institution, duty.occurrence)))
 
 
 def _list_latest_uploads(request: PageRequest) -> list[PaperUpload]:

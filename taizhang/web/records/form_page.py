@@ -40,11 +40,12 @@ from taizhang.domain.records.attendance import (
     load_roll,
 )
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, RecordEntry, Shares, find_shares
-from taizhang.domain.records.models import Activity, Ballot, Decision, Draft, Evidence, Mention, Presence
+from taizhang.domain.records.models import Activity, Ballot, Decision, Draft, Evidence, GatheringPlan, Mention, Presence
 from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, find_usual_chair
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
+from taizhang.web.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records import labels
 from taizhang.web.records.attendance import AttendanceRows, NameList, find_guests, name_lists
 from taizhang.web.records.forms import FormData, parse_identifiers
@@ -314,10 +315,15 @@ def _roll_of_another_pack(place: Placement, codes: Sequence[str], day: date) -> 
 
 
 def suggest_values(
-    place: Placement, pack: PackFile | None, owed: Sequence[Duty], wanted: Duty | None, on: date
+    place: Placement,
+    pack: PackFile | None,
+    owed: Sequence[Duty],
+    wanted: Duty | None,
+    on: date,
+    plan: GatheringPlan | None = None,
 ) -> dict[str, list[Any]]:
-    """Suggest values for an untouched form; `wanted` is the duty from which the recorder came."""
-    day = _day(pack, [wanted] if wanted else owed, on)
+    """Suggest values for an untouched form; `wanted` is the duty from which the recorder came, `plan` the plan."""
+    day = plan.day if plan else _day(pack, [wanted] if wanted else owed, on)
     last = _load_defaults(place.organization_id, day)
     values: dict[str, list[Any]] = {
         "held_on": [day.isoformat()],
@@ -330,7 +336,7 @@ def suggest_values(
     if wanted is not None:
         values["institutions"] = [wanted.institution] if wanted.standard_id else []
         values["duties"] = [wanted.pk] if not wanted.standard_id or wanted.grace_until < day else []
-    return values
+    return values | list_planned_values(plan) if plan else values
 
 
 def _suggest_absences(organization_id: UUID, day: date, leaves: Sequence[Mapping[str, str]]) -> dict[str, list[Any]]:
@@ -358,9 +364,10 @@ def _load_defaults(organization_id: UUID, day: date) -> Mapping[str, Any]:
 
 
 def blank_form(sheet: FormPage, duty: str, institution: str = "") -> FormData:
-    """Create a form prefilled with likely values, optionally for one duty or one institution."""
+    """Create a form prefilled with likely values, optionally for one duty, one institution or a plan."""
     chosen_duty = next((_duty(sheet, key) for key in parse_identifiers([duty])), None)
-    values = suggest_values(sheet.place, sheet.pack, sheet.owed, chosen_duty, sheet.request.today)
+    plan = find_named_plan(sheet.request, sheet.place)
+    values = suggest_values(sheet.place, sheet.pack, sheet.owed, chosen_duty, sheet.request.today, plan)
     if sheet.pack and any(rule.code == institution for rule in sheet.pack.institutions):
         values |= {"institutions": [institution], "held_on": [sheet.request.today.isoformat()]}
     return FormData.of(values)

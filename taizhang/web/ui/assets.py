@@ -45,6 +45,7 @@ STYLE_SHEETS = (
         "year",
         "office",
         "calendar",
+        "coming",
         "visits",
         "checklist",
         "pack",

@@ -26,6 +26,7 @@ from tests.domain.records.test_evidence import picture
 from tests.factories import appraisal, committees, experts, inspections, registers
 from tests.factories.orgs import SEED, branch
 from tests.factories.orgs import person as member
+from tests.factories.records import gathering_plan
 from tests.people import Cast
 from tests.web.api.banked import bank_bodies, bank_places
 from tests.web.api.courses import course_bodies, course_places
@@ -55,6 +56,12 @@ APPRAISING: dict[str, Any] = {
     "appraisal_opening": {"year": 2018},
     "appraisal_grading": {"lines": []},
     "appraisal_correction": {"grade": "qualified", "because": BECAUSE},
+}
+PLANNING: dict[str, Any] = {
+    "gathering_planning": {"institutions": ["L05"], "day": "2018-07-16"},
+    "gathering_plan_change": {"institutions": ["L05"], "day": "2018-06-15", "starts_at": "14:30"},
+    "gathering_plan_cancellation": {},
+    "gathering_plan_restoration": {},
 }
 KEEPING: dict[str, Any] = {
     "register_entry_creation": {"organization": "410103010", "values": {"name": "物流园", "tier": "district"}},
@@ -107,6 +114,7 @@ def everything() -> Everything:
         | surveyed(cast)
         | appraised(cast)
         | {"committee-meetings": {"key": str(committees.resolution(committees.held(cast.street)).entry_id)}}
+        | {"gathering-plans": {"key": str(gathering_plan(cast.first).pk)}}
         | logged(cast),
         asked=questions(person.pk),
         sent=election_bodies
@@ -224,7 +232,7 @@ def bodies(cast: Cast, waits: Activity) -> dict[str, Any]:
         "organization_appointment": {"person": on_roll, "kind": "deputy_secretary", "starts_on": f"{TODAY}"},
         "organization_secretary_change": {"person": str(cast.member.person_id), "starts_on": f"{TODAY}"},
         "organization_group_members": {"people": [on_roll]},
-        **(SURVEYING | STAFFING | IMPORTING | APPRAISING | KEEPING),
+        **(SURVEYING | STAFFING | IMPORTING | APPRAISING | PLANNING | KEEPING),
     }
     return {
         **{name: {"id": new(), **body} for name, body in {**said, **about_findings(cast), **REPORTS}.items()},

@@ -24,7 +24,7 @@ REASONS = {
         statistics:keeping supervision:new_group supervision:new_version experts:new experts:joining
         learning:member_hours learning:new_course learning:new_session learning:new_invitations
         exams:new_bank exams:supplied_bank exams:new_question exams:new-paper
-        committees:new committees:deciding
+        committees:new committees:deciding calendar:planning
         experts:convening experts:diagnosis experts:following
     """,
     "adds a version or a dated setting; the earlier ones stay, and are shown": """
@@ -68,6 +68,7 @@ REASONS = {
         supervision:withdrawal supervision:abandonment experts:ending experts:withdrawal experts:entrusting
         appraisal:codes appraisal:closing appraisal:count appraisal:announcement appraisal:removal appraisal:step
         appraisal:note_removal appraisal:member_score appraisal:objection_withdrawal
+        calendar:plan_cancellation calendar:plan_restoration duties:assigned duties:assigned_reopening
         committees:holding committees:withdrawal committees:closing committees:reopening
         experts:removal
     """,

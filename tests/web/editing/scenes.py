@@ -84,6 +84,7 @@ plain("registers:settings", OFFICER, "title", other={"step-found-label": "捡到
 plain("exams:bank_renaming", OFFICER, "name")
 plain("exams:paper_renaming", OFFICER, "title")
 plain("exams:question_change", OFFICER, "text", other={"clause": "第十一条"})
+plain("calendar:plan_change", "secretary", "place", other={"theme": "重温入党誓词"})
 plain("committees:changing", OFFICER, "place", other={"chair": "周书记"})
 plain("experts:findings", OFFICER, "findings", page="experts:conference")
 

@@ -180,7 +180,7 @@ def test_a_choice_that_cannot_be_is_a_sentence(cast, signed_in, address):
 @pytest.mark.parametrize("address", ["/paper/?organization=HJ1&period=", "/paper/sheets/?organization=HJ1&period="])
 def test_pages_ask_as_often_for_a_year_as_for_a_month(cast, signed_in, address):
     client = signed_in("secretary")
-    assert asked(client, f"{address}2018") <= asked(client, f"{address}2018-M05") <= 15
+    assert asked(client, f"{address}2018") <= asked(client, f"{address}2018-M06") <= 15
 
 
 def test_the_page_of_what_was_sent_asks_little(cast, signed_in):

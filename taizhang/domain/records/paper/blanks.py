@@ -1,18 +1,20 @@
 """Build blank record forms for an organisation's due gatherings."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from uuid import UUID
 
-from django.db.models import Count, Q
+from django.db.models import Count, Q, Subquery
+from django.db.models.functions import Coalesce
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words, localized
+from taizhang.domain.duties.forecast import forecast_duties, is_forecast
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.models import Organization, Placement, Post
 from taizhang.domain.records.attendance import (
     NAME_LIST_LABELS,
     RecordRequirements,
@@ -23,8 +25,8 @@ from taizhang.domain.records.attendance import (
 )
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import describe_codes
-from taizhang.domain.records.models import STANDING_STATES, Activity
-from taizhang.domain.records.queries import find_usual_chair
+from taizhang.domain.records.models import STANDING_STATES, Activity, GatheringPlan
+from taizhang.domain.records.queries import CHAIRS
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
@@ -133,13 +135,13 @@ class BlankSheet:
 
 
 def find_usual_values(organization_id: UUID, meeting_place: str, on: date) -> dict[str, str]:
-    """Find the last gathering's place and the usual chair: the secretary or a deputy; two queries."""
+    """Find the last gathering's place and the usual chair: the secretary or a deputy; one query."""
     activities = Activity.objects.filter(organization_id=organization_id).exclude(place="").order_by("-held_on", "-id")
-    chair = find_usual_chair(organization_id, on)
-    return {
-        "place.place": activities.values_list("place", flat=True).first() or meeting_place,
-        "chair": str(chair or ""),
-    }
+    posts = Post.objects.on(on).filter(organization_id=organization_id)
+    chair = Coalesce(*(Subquery(posts.filter(kind=kind).values("person_id")[:1]) for kind in CHAIRS))
+    usual = Organization.objects.values_list(Subquery(activities.values("place")[:1]), chair)
+    place, chair_id = usual.get(pk=organization_id)
+    return {"place.place": place or meeting_place, "chair": str(chair_id or "")}
 
 
 def fill_usual_chair(usual: Mapping[str, str], roll: Roll) -> dict[str, str]:
@@ -176,6 +178,11 @@ class PlannedGathering:
         """The first day by which one of its duties is due."""
         return min(duty.due_on for duty in self.duties)
 
+    @property
+    def is_forecast(self) -> bool:
+        """Whether none of its duties is issued yet."""
+        return all(is_forecast(duty.pk) for duty in self.duties)
+
     def takes(self, duty: Duty, pack: PackFile) -> bool:
         """Return whether it may also meet a duty of the same month and people."""
         month = self.duties[0].due_on
@@ -197,12 +204,14 @@ def build_single_blank(place: Placement, codes: Sequence[str], day: date) -> Bla
     key = place.organization_id
     roll = Rosters.load([key], day, day).roll(key, day, committee=is_committee_meeting(pack, codes))
     usual = fill_usual_chair(find_usual_values(key, place.organization.meeting_place, day), roll)
-    return BlankSheet(place, pack, rules, roll, day=day, usual=usual)
+    plan = GatheringPlan.objects.standing().filter(organization=key, day=day, institutions__overlap=list(codes)).first()
+    return _fill_in_plan(BlankSheet(place, pack, rules, roll, day=day, usual=usual), plan)
 
 
 def plan_gatherings(place: Placement, period: Period, on: date, *, apart: bool = False) -> list[PlannedGathering]:
-    """Plan the gatherings still due in a period, combined as usual or each apart; two queries."""
-    return _combine_duties(find_owed_duties(place, period), PacksByDay.load(), on, apart)[:MAX_SHEETS]
+    """Plan the gatherings still due in a period, also in months to come, combined as usual or each apart."""
+    coming = [duty for duty in forecast_duties([place.organization_id], period, on) for _time in range(duty.needed)]
+    return _combine_duties([*find_owed_duties(place, period), *coming], PacksByDay.load(), on, apart)[:MAX_SHEETS]
 
 
 def build_blanks(place: Placement, gatherings: Sequence[PlannedGathering], on: date) -> list[BlankSheet]:
@@ -212,7 +221,9 @@ def build_blanks(place: Placement, gatherings: Sequence[PlannedGathering], on: d
     days, key = [gathering.on for gathering in gatherings], place.organization_id
     rosters = Rosters.load([key], min(days), max(days))
     usual = find_usual_values(key, place.organization.meeting_place, on)
-    return [_blank(place, gathering, rosters, usual) for gathering in gatherings]
+    plans = list(GatheringPlan.objects.filter(organization=key, day__gte=min(on, *days)).unrecorded())
+    blanks = (_blank(place, gathering, rosters, usual) for gathering in gatherings)
+    return [_fill_in_plan(blank, _take_plan(plans, blank)) for blank in blanks]
 
 
 def find_owed_duties(place: Placement, period: Period) -> list[Duty]:
@@ -254,3 +265,19 @@ def _fixed(pack: PackFile, duty: Duty) -> bool:
 def _blank(place: Placement, each: PlannedGathering, rosters: Rosters, usual: dict[str, str]) -> BlankSheet:
     roll = rosters.roll(place.organization_id, each.on, committee=is_committee_meeting(each.pack, each.codes))
     return BlankSheet(place, each.pack, each.rules, roll, tuple(each.duties), usual=fill_usual_chair(usual, roll))
+
+
+def _take_plan(plans: list[GatheringPlan], blank: BlankSheet) -> GatheringPlan | None:
+    """Take from the list the first plan for one of a sheet's duties."""
+    plan = next((plan for plan in plans if any(map(plan.is_for, blank.duties))), None)
+    if plan is not None:
+        plans.remove(plan)
+    return plan
+
+
+def _fill_in_plan(blank: BlankSheet, plan: GatheringPlan | None) -> BlankSheet:
+    """Print the day, the hour and the place that were planned."""
+    if plan is None:
+        return blank
+    planned = {"place.place": plan.place, "when.starts_at": f"{plan.starts_at:%H:%M}" if plan.starts_at else ""}
+    return replace(blank, day=plan.day, usual={**blank.usual, **{key: text for key, text in planned.items() if text}})

@@ -13,6 +13,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_words
+from taizhang.domain.duties.forecast import build_forecast_id, is_forecast
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.orgs.imports.cells import ImportScope
@@ -104,7 +105,6 @@ class RegisterData:
         keys = [sheet.identity.key for sheet in sheets]
         codes = {sheet.identity.organization for sheet in sheets}
         places = Placement.objects.on(on).filter(organization__code__in=codes).select_related("organization")
-        duty_ids = {duty for sheet in sheets for duty in sheet.identity.duties}
         files: dict[UUID, list[UUID]] = {}
         evidence = Evidence.objects.filter(Q(draft_id__in=keys) | Q(activity_id__in=keys))
         for key, draft, activity in evidence.values_list("pk", "draft_id", "activity_id"):
@@ -112,12 +112,27 @@ class RegisterData:
         return cls(
             places={place.organization.code: place for place in places},
             records={each.pk: each for each in Activity.objects.filter(pk__in=keys).select_related("submission")},
-            duties=Duty.objects.filter(pk__in=duty_ids).unfinished().in_bulk(),
+            duties=_load_duties(sheets),
             files=files,
             packs=PacksByDay.load(),
             often=Counter(keys),
             where=where,
         )
+
+
+def _load_duties(sheets: Sequence[FilledSheet]) -> dict[UUID, Duty]:
+    """Load the unfinished duties that sheets name, also by the identifier that they had before they were issued."""
+    keys = {key for sheet in sheets for key in sheet.identity.duties}
+    ahead = [sheet.identity for sheet in sheets if any(map(is_forecast, sheet.identity.duties))]
+    issued_since = Q(
+        organization__code__in={identity.organization for identity in ahead},
+        institution__in={code for identity in ahead for code in identity.institutions},
+    )
+    return {
+        key: duty
+        for duty in Duty.objects.filter(Q(pk__in=keys) | issued_since).unfinished()
+        for key in (duty.pk, build_forecast_id(duty.organization_id, duty.institution, duty.occurrence))
+    }
 
 
 def preview_sheets(sheets: Sequence[FilledSheet], where: ImportScope, by: Actor) -> list[SheetPreview]:

@@ -17,6 +17,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import named_under
 from taizhang.web.calendar import days
+from taizhang.web.calendar.coming import count_forecast_below, find_own_forecast, find_plans, may
 from taizhang.web.calendar.days import VIEWS, CalendarQuery, PageDays, find_page_days
 from taizhang.web.calendar.entries import (
     count_duties_below,
@@ -53,16 +54,21 @@ def calendar(request: PageRequest) -> HttpResponse:
     context |= {"filters": shown.fields(**options), "tabs": _tabs(shown, broad, part, request.on)}
     context["may_set"] = policy.may(request.account, Permission.CALENDAR_SET, on=request.today)
     context["missing"] = find_missing_year(request.today) if context["may_set"] else None
+    context["may_plan"] = not many and may(query, Permission.RECORDS_WRITE)
     return render_page(request, "calendar/calendar.html", context)
 
 
 def _fill(found: list[days.Day], query: CalendarQuery, many: bool) -> None:
     """Put every kind of entry that is asked for on its days."""
+    if query.wants("meetings") and not many:
+        days.fill(found, find_plans(query))
     if query.wants("due") or (many and query.kind == "starts"):
         days.fill(found, count_duties_below(query) if many else find_own_duties(query))
+    if query.wants("due"):
+        days.fill(found, count_forecast_below(query) if many else find_own_forecast(query))
     if query.wants("starts") and not many:
         days.fill(found, find_beginning_duties(query))
-    if query.wants("meetings"):
+    if query.wants("meetings") and query.span.first <= query.request.today:  # nothing is recorded ahead
         days.fill(found, count_gatherings_below(query) if many else find_gatherings(query))
     if query.wants("visits"):
         days.fill(found, count_visits_below(query) if many else find_visits(query))

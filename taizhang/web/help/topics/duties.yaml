@@ -47,6 +47,9 @@
   answer:
     zh: "[/calendar/]按月列出任务的到期日、党员活动日和会议；节假日和调休按国务院公布的日历算。"
     en: "[/calendar/] shows the due dates, the Party member activity day and the meetings of each month. Public holidays and make-up working days follow the official State Council calendar."
+  steps:
+    - {zh: "以后几个月的任务按现在的规则和名册算出，灰色显示，到当月1日才下达；记录表可以提前打印。", en: "Duties of later months are calculated from today's rules and register and shown in grey. They are issued on the first of their month, and you can print their sheets ahead."}
+    - {zh: "点“{Plan a gathering}”填时间、地点和主题，就有一条可发到群里的通知；党员在自己的页面看到，可以请假；当天首页出现填好的记录。安排与否不考核、不统计。", en: "Press “{Plan a gathering}” and enter time, place and theme to get a notice for the chat group. Members see it on their own page and can ask for leave. On the day, the home page offers the record, filled in. Planning is neither assessed nor counted."}
 
 - code: ledger
   pages: [/ledger/, /me/ledger/, /summary/]

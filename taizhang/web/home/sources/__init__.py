@@ -1,14 +1,17 @@
 """What the core puts into the inbox and onto the homes; modules add theirs in the same way (web/additions.py)."""
 
 from taizhang.web.additions import home_page
+from taizhang.web.calendar.lines import list_plans_to_record
 from taizhang.web.home.sources import cases, decisions, findings, notices, records, shortcuts, visits
 
 
 def register_sources() -> None:
     """Register the sources of the core."""
     home_page.register("returned", records.list_returned_records, order=1)
+    home_page.register("plans", list_plans_to_record, order=2)
     home_page.register("help", cases.list_offers_of_help, order=2)
     home_page.register("decisions", decisions.list_decisions, order=3)
+    home_page.register("assigned", decisions.list_assigned_decisions, order=3)
     home_page.register("explanations", records.list_explanations, order=4)
     home_page.register("findings", findings.list_findings, order=5)
     home_page.register("cases", cases.list_cases, order=6)

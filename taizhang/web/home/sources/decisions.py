@@ -1,4 +1,4 @@
-"""Decisions that an organisation has still to carry out."""
+"""Decisions that an organisation, or the reader, has still to carry out."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
@@ -6,6 +6,7 @@ from datetime import date
 from functools import partial
 from uuid import UUID
 
+from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.duties.explanations import accounted_for
@@ -35,11 +36,28 @@ def list_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(duties.order_by("due_on", "id"), OpenDecision, partial(_describe, may_record(request, desk)))
 
 
+def list_assigned_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield those that were given to the reader in another organisation than that of a branch's desk."""
+    if request.on == request.today:
+        duties = Duty.objects.filter(assignee=request.account.person_id).unfinished().order_by()
+        elsewhere = duties.exclude(organization=desk.place.organization_id) if desk.view is View.OWN else duties
+        yield Lookup(elsewhere, OpenDecision, _describe_assigned)
+
+
 def _describe(may_close: bool, duties: list[OpenDecision]) -> Iterator[ToDo]:
     for duty in duties:
-        note = gettext("Decision · %(name)s · %(when)s") % {
-            "name": duty.assignee__name or gettext("nobody named"),
-            "when": gettext("due by %(day)s") % {"day": format_day(duty.due_on, "short")},
-        }
         url, action = f"/duties/{duty.pk}/", gettext("Close it") if may_close else ""
-        yield ToDo(duty.title, note, url, "calendar", action, f"{url}#close", due_on=duty.due_on)
+        yield ToDo(duty.title, _write_note(duty), url, "calendar", action, f"{url}#close", due_on=duty.due_on)
+
+
+def _describe_assigned(duties: list[OpenDecision]) -> Iterator[ToDo]:
+    for duty in duties:
+        url = reverse("duties:assigned", args=[duty.pk])
+        yield ToDo(duty.title, _write_note(duty), url, "calendar", gettext("Close it"), due_on=duty.due_on)
+
+
+def _write_note(duty: OpenDecision) -> str:
+    return gettext("Decision · %(name)s · %(when)s") % {
+        "name": duty.assignee__name or gettext("nobody named"),
+        "when": gettext("due by %(day)s") % {"day": format_day(duty.due_on, "short")},
+    }

@@ -12,12 +12,12 @@ from taizhang.domain.access.models import Key
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.feeds.entries import Entry, write_activity_day
 from taizhang.domain.feeds.ical import write_calendar
 from taizhang.domain.leaves.actions import ask_for_leave, withdraw_leave
 from taizhang.domain.orgs.models import Exemption, Membership, Post
 from taizhang.domain.records.models import Attendance, Presence
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.calendar.next_gatherings import choose_gathering, list_next_gatherings
 from taizhang.web.duties.labels import describe_duty, institution_choices
 from taizhang.web.feeds.views.reading import MEDIA_TYPE, find_site
 from taizhang.web.help.topics import MEMBER
@@ -25,7 +25,7 @@ from taizhang.web.help.views import get_offered_tour
 from taizhang.web.me.cards import list_lines
 from taizhang.web.me.forms import LEAVE_REASONS, LeaveForm
 from taizhang.web.me.lists import build_attendance_table, find_attendances
-from taizhang.web.me.overview import find_membership, find_next_gathering, list_point_lines, list_task_lines
+from taizhang.web.me.overview import find_membership, list_point_lines, list_task_lines
 from taizhang.web.me.personal_data import count_looks
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.lists.filters import Filter
@@ -53,7 +53,7 @@ def me(request: PageRequest) -> HttpResponse:
     context = {
         "person": person,
         "membership": membership,
-        "next": find_next_gathering(membership, request.on),
+        "gatherings": list_next_gatherings(membership, request.on),
         "lines": [*list_task_lines(membership), *list_lines(request, OWN_LINES)],
         "looks": count_looks(person, request.on),
         "tour": get_offered_tour(request, MEMBER),
@@ -81,29 +81,28 @@ def more(request: PageRequest) -> HttpResponse:
 
 @page(signed_in=True)
 def next_date(request: PageRequest) -> HttpResponse:
-    """Hand the next activity day to the calendar of a phone."""
-    gathering = find_next_gathering(find_membership(request), request.on)
+    """Hand a gathering to come to the calendar of a phone."""
+    gathering = choose_gathering(list_next_gatherings(find_membership(request), request.on), request.GET)
     if gathering is None:
         return see_other(reverse("me:me"))
-    day, name = gathering.day, write_activity_day()
-    entry = Entry(f"activity-day-{day}", name, day, request.by.at, gathering.starts_at, note=gathering.venue)
-    response = HttpResponse(write_calendar([entry], name=name, site=find_site(request)), content_type=MEDIA_TYPE)
+    calendar = write_calendar([gathering.build_entry(request.by.at)], name=gathering.name, site=find_site(request))
+    response = HttpResponse(calendar, content_type=MEDIA_TYPE)
     response.headers["Content-Disposition"] = 'inline; filename="activity-day.ics"'
     return response
 
 
 @page(signed_in=True, methods=("GET", "POST"))
 def leave(request: PageRequest) -> HttpResponse:
-    """Ask for leave for the next activity day, or withdraw it."""
-    gathering, person = find_next_gathering(find_membership(request), request.on), request.account.person
-    if gathering is None:
-        return see_other(reverse("me:me"))
+    """Ask for leave for a gathering to come, or withdraw it."""
+    gatherings, person = list_next_gatherings(find_membership(request), request.on), request.account.person
+    gathering = choose_gathering(gatherings, request.POST or request.GET)
     if request.method != "POST":
-        return render_page(request, "me/leave.html", {"next": gathering, "reasons": LEAVE_REASONS})
+        context = {"next": gathering, "reasons": LEAVE_REASONS}
+        return render_page(request, "me/leave.html", context) if gathering else see_other(reverse("me:me"))
     form = LeaveForm(request.POST)
-    if not form.is_valid() or form.cleaned_data["day"] != gathering.day:
-        rule, remedy = N_("Leave can be asked for the next activity day only."), N_("Check the day, and tap a reason.")
-        raise Refused(rule, remedy, code="leaves.day")
+    if not form.is_valid() or gathering is None:
+        rule = N_("Leave can be asked only for a gathering that stands on your own page.")
+        raise Refused(rule, N_("Check the day, and tap a reason."), code="leaves.day")
     if reason := form.cleaned_data["reason"]:
         ask_for_leave(person=person, day=gathering.day, reason=reason)
     else:

@@ -17,9 +17,9 @@ from taizhang.domain.records.evidence import keep, served
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import gathering_page, read_lines
+from taizhang.web.calendar.plans import choose_draft
 from taizhang.web.records import labels
 from taizhang.web.records.attendance import add_suggestions
 from taizhang.web.records.detail import RecordDetail, find_next_steps
@@ -67,8 +67,8 @@ def new(request: PageRequest) -> HttpResponse:
         )
     key = request.GET.get("draft", "")
     if not (named and key):
-        whole = change_query(request.GET.copy(), {"organization": code, "draft": key or str(uuid7())})
-        return HttpResponseRedirect(request.path + whole)
+        changes = {"organization": code, **({} if key else choose_draft(request, place))}
+        return HttpResponseRedirect(request.path + change_query(request.GET.copy(), changes))
     return _open(request, place, read_id(request.GET, "draft"))
 
 

@@ -1,6 +1,6 @@
 """A village secretary's month on paper: typed into real workbooks by another program, handed in, and everything met."""
 
-from datetime import date, time
+from datetime import UTC, date, datetime, time
 
 import pytest
 
@@ -143,6 +143,20 @@ def test_a_sheet_made_for_last_month_still_meets_last_months_duty_when_it_was_he
     enter(book, branch)
     found = Activity.objects.get().duties.get(institution="L05")
     assert found.occurrence == "2018-M04" and found.grace_until < date(2018, 5, 16)
+
+
+@pytest.mark.parametrize("held_on", [date(2018, 6, 16), date(2018, 7, 2)])
+def test_a_sheet_printed_before_its_month_meets_that_months_duty_even_after_the_grace(branch, held_on):
+    [june] = [blank for blank in booklet(branch.place, MAY.next, MAY.last) if "L05" in codes(blank)]
+    book, [hand] = hands(june)
+    for month in (MAY.next, MAY.next.next):
+        issue_duties(period=month, on=month.first, by=duties.actor(), organizations=[branch.id])
+    hand.put("日期", held_on)
+    hand.put("议题1", "学习")
+    by = branch.recorder.later(datetime(2018, 7, 2, 9, tzinfo=UTC))
+    upload = paper.upload_sheets(uploads=[sent(book)], where=WholeTree(), by=by)
+    paper.submit_sheets(upload=upload, where=WholeTree(), by=by)
+    assert Activity.objects.get().duties.get(institution="L05").occurrence == "2018-M06"
 
 
 def test_a_tick_taken_away_is_an_institution_it_was_not(branch):

@@ -1,0 +1,135 @@
+"""Plan a gathering, change the plan, cancel it and restore it."""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Q
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.inputs import find_input_problems, read_inputs, serialize_inputs
+from taizhang.domain.duties.actions.issue import AHEAD
+from taizhang.domain.duties.packs import pack_in_force
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.names import placement
+from taizhang.domain.records.actions.records import compare_snapshots
+from taizhang.domain.records.models import GatheringPlan
+from taizhang.domain.records.planning import PlanEntry, name_kinds
+from taizhang.kernel.errors import N_, Refused
+
+
+@action
+def plan_gathering(*, organization: Organization, entry: PlanEntry, by: Actor) -> GatheringPlan:
+    """Announce a gathering to the members of an organisation; sending it twice is harmless."""
+    Organization.objects.select_for_update(no_key=True).get(pk=organization.pk)
+    existing = GatheringPlan.objects.filter(pk=entry.id).first()
+    if existing is not None and existing.organization_id == organization.pk:
+        return existing
+    plan = GatheringPlan(organization=organization, changed_at=by.at)
+    if existing is None:
+        plan.id = entry.id
+    _fill(plan, entry)
+    _check_day(plan.day, by)
+    _check_kinds(plan)
+    plan.save()
+    note(Note("gatherings.plan", plan, by))
+    return plan
+
+
+@action
+def change_plan(*, plan: GatheringPlan, entry: PlanEntry, by: Actor) -> GatheringPlan:
+    """Change a plan that stands. Leave that was asked for stays with its day."""
+    plan = _lock_unrecorded(plan)
+    if plan.cancelled_at is not None:
+        raise Refused(N_("This gathering was cancelled."), N_("Restore it first."), code="plans.cancelled")
+    before, day = _take_snapshot(plan), plan.day
+    _fill(plan, entry)
+    if _take_snapshot(plan) != before:
+        if plan.day != day:
+            _check_day(plan.day, by)
+        _check_kinds(plan)
+        _save(plan, "gatherings.change", by, compare_snapshots(before, _take_snapshot(plan)))
+    return plan
+
+
+@action
+def cancel_plan(*, plan: GatheringPlan, by: Actor) -> GatheringPlan:
+    """Call a gathering off; members see that until its day. Twice is harmless."""
+    plan = _lock_unrecorded(plan)
+    if plan.cancelled_at is None:
+        plan.cancelled_at = by.at
+        _save(plan, "gatherings.cancel", by, {})
+    return plan
+
+
+@action
+def restore_plan(*, plan: GatheringPlan, by: Actor) -> GatheringPlan:
+    """Let a cancelled gathering take place after all. Twice is harmless."""
+    plan = _lock_unrecorded(plan)
+    if plan.cancelled_at is not None:
+        plan.cancelled_at = None
+        _check_kinds(plan)
+        _save(plan, "gatherings.restore", by, {})
+    return plan
+
+
+def _lock_unrecorded(plan: GatheringPlan) -> GatheringPlan:
+    """Return a plan as it is now; its organisation is locked, as its plans must not repeat each other."""
+    Organization.objects.select_for_update(no_key=True).get(pk=plan.organization_id)
+    current: Any = GatheringPlan.objects.with_record().get(pk=plan.pk)
+    if current.record_id is not None:
+        raise Refused(
+            N_("This gathering has been recorded already."), N_("Correct its record instead."), code="plans.recorded"
+        )
+    locked: GatheringPlan = current
+    return locked
+
+
+def _fill(plan: GatheringPlan, entry: PlanEntry) -> None:
+    for problem in find_input_problems(entry, "plans.text"):
+        raise problem
+    plan.institutions = list(dict.fromkeys(entry.institutions))
+    for name, value in read_inputs(PlanEntry, entry).items():
+        setattr(plan, name, value)
+
+
+def _check_day(day: date, by: Actor) -> None:
+    if not by.on <= day <= by.on + AHEAD:
+        raise Refused(
+            N_("A gathering cannot be planned for {day}."),
+            N_("Choose today or a day within a year. What was held already is recorded, not planned."),
+            code="plans.day",
+            day=day,
+        )
+
+
+def _check_kinds(plan: GatheringPlan) -> None:
+    """Refuse what the organisation could not record on that day, and what is planned for that hour already."""
+    if not plan.institutions:
+        raise Refused(
+            N_("The kind of gathering is missing."), N_("Choose at least one requirement."), code="plans.nothing"
+        )
+    placement(plan.organization_id, plan.day)  # refuses one that does not exist then
+    rules = pack_in_force(plan.day)
+    for code in plan.institutions:
+        rules.institution(code)
+    same_hour = Q(starts_at=plan.starts_at) | Q(starts_at=None) if plan.starts_at else Q()
+    others = GatheringPlan.objects.standing().filter(same_hour, organization=plan.organization_id, day=plan.day)
+    if other := others.filter(institutions__overlap=plan.institutions).exclude(pk=plan.pk).first():
+        raise Refused(
+            N_("“{kinds}” is already planned for {day}."),
+            N_("Change that plan, or give each its own time."),
+            code="plans.twice",
+            kinds=name_kinds(other.institutions, rules),
+            day=other.day,
+        )
+
+
+def _take_snapshot(plan: GatheringPlan) -> dict[str, Any]:
+    return {"institutions": plan.institutions, **serialize_inputs(PlanEntry, plan)}
+
+
+def _save(plan: GatheringPlan, verb: str, by: Actor, details: dict[str, Any]) -> None:
+    plan.revision, plan.changed_at = plan.revision + 1, by.at
+    plan.save()
+    note(Note(verb, plan, by, details=details))

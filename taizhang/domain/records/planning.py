@@ -1,0 +1,61 @@
+"""What is entered of a planned gathering, how it is called, and which plans concern a member."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from datetime import date, time
+from typing import Annotated
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, Q
+from django.utils.translation import gettext
+
+from taizhang.core.inputs import Day, Hour, Line
+from taizhang.core.language import in_words
+from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
+from taizhang.domain.orgs.models import Membership, Post
+from taizhang.domain.records.attendance import ROLL, is_committee_meeting
+from taizhang.domain.records.models import GatheringPlan, GatheringPlanQuerySet
+from taizhang.kernel.errors import N_
+from taizhang.kernel.ids import uuid7
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class PlanEntry:
+    """What will be held, when, where and on what; the sender creates `id`."""
+
+    institutions: tuple[str, ...]
+    day: Annotated[date, Day(N_("Day"))]
+    starts_at: Annotated[time | None, Hour(N_("Starts at"))] = None
+    place: Annotated[str, Line(N_("Place"), 120)] = ""
+    theme: Annotated[str, Line(N_("Theme of the gathering"), 200)] = ""
+    id: UUID = field(default_factory=uuid7)
+
+
+def name_kinds(institutions: Sequence[str], rules: PackRules | None) -> str:
+    """Name what a gathering is: 主题党日、党课."""
+    names = {rule.code: in_words(rule.short) for rule in rules.institutions} if rules else {}
+    return gettext(", ").join(names.get(code, code) for code in institutions)
+
+
+def list_fixed_codes(rules: PackRules | None) -> list[str]:
+    """List the institutions that are held on the activity day of every month."""
+    return [rule.code for rule in rules.institutions if rule.rhythm.on_day and not rule.rhythm.months] if rules else []
+
+
+def find_member_plans(person_id: UUID, rules: PackRules | None, on: date) -> GatheringPlanQuerySet:
+    """Find the plans of a member's branch, cancelled ones too; a meeting of the committee only for its members."""
+    branches = Membership.objects.on(on).filter(person=person_id).values("organization")
+    seats = Post.objects.on(on).filter(
+        person=person_id, organization=OuterRef("organization"), kind__in=COMMITTEE_POSTS
+    )
+    closed = Q(institutions__overlap=_list_roll_codes(rules, committee=True))
+    public = Q(institutions__overlap=_list_roll_codes(rules, committee=False))
+    return GatheringPlan.objects.filter(~closed | public | Exists(seats), organization__in=branches)
+
+
+def _list_roll_codes(rules: PackRules | None, *, committee: bool) -> list[str]:
+    if rules is None:
+        return []
+    with_roll = (rule.code for rule in rules.institutions if rule.asks == ROLL)
+    return [code for code in with_roll if is_committee_meeting(rules, [code]) == committee]

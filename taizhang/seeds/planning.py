@@ -1,0 +1,30 @@
+"""Let the demo's first branch plan its theme day of June."""
+
+from datetime import date, datetime, time
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.models import Account
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.records.actions.planning import plan_gathering
+from taizhang.domain.records.models import GatheringPlan
+from taizhang.domain.records.planning import PlanEntry
+from taizhang.kernel.errors import N_
+from taizhang.seeds.gatherings import ZONE
+from taizhang.seeds.steps import Step
+
+SECRETARY = "liuzhen"
+PLANNED_AT = datetime(2018, 5, 31, 8, tzinfo=ZONE)
+DAY, HOUR = date(2018, 6, 16), time(9)
+PLACE, THEME = "社区党群服务中心二楼", "迎七一，重温入党誓词"
+
+
+def list_steps() -> list[Step]:
+    """List the one step."""
+    return [Step("planning", N_("Plan a gathering"), GatheringPlan.objects.all(), _create)]
+
+
+def _create() -> None:
+    person = Account.objects.get(username=SECRETARY).person
+    branch = Membership.objects.on(PLANNED_AT.date()).get(person=person).organization
+    entry = PlanEntry(institutions=("L05",), day=DAY, starts_at=HOUR, place=PLACE, theme=THEME)
+    plan_gathering(organization=branch, entry=entry, by=Actor(person.name, PLANNED_AT, person.pk))

@@ -1,0 +1,146 @@
+"""Planned gatherings, and the duties of months to come; both of one organisation, as plans are counted nowhere."""
+
+from collections.abc import Callable
+from datetime import date, time
+from typing import Annotated, Any
+from uuid import UUID
+
+from ninja import Schema
+from pydantic import Field
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.forecast import forecast_duties
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.records.actions.planning import cancel_plan, change_plan, plan_gathering, restore_plan
+from taizhang.domain.records.models import GatheringPlan as Planned
+from taizhang.domain.records.planning import PlanEntry
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.web.api.endpoint import TEXT, get, post
+from taizhang.web.api.idempotency import refuse_used_identifier, run_once
+from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
+from taizhang.web.api.schemas import OrganizationRef, Sent, Word, build_body, organization_of, read_body
+from taizhang.web.calendar.plans import PlanSummary, find_plan
+from taizhang.web.ui.pages import PageRequest, find_organization
+
+VIEW, WRITE = Permission.RECORDS_VIEW, Permission.RECORDS_WRITE
+MOST_INSTITUTIONS = 40
+PERIOD = {"period": {**TEXT, "description": "2018-M06, 2018-Q3 or 2018; by default next month"}}
+
+
+class GatheringPlan(Schema):
+    """A gathering that was announced to the members."""
+
+    id: UUID
+    organization: OrganizationRef
+    institutions: list[str]
+    day: date
+    starts_at: time | None
+    place: str
+    theme: str
+    cancelled: bool
+    activity: str = Field(description="Its record; empty until there is one")
+    href: str
+    page: str
+
+
+class GatheringPlanSent(build_body(PlanEntry, Sent)):  # type: ignore[misc]
+    """What will be held, when, where and on what; a change sends all of it."""
+
+    institutions: Annotated[list[Word], Field(min_length=1, max_length=MOST_INSTITUTIONS)]
+
+
+class ComingDuty(Schema):
+    """A duty that a later month will issue, by the rules and the register as they are now."""
+
+    institution: str
+    occurrence: str
+    needed: int
+    starts_on: date
+    due_on: date
+    grace_until: date
+
+
+@get("organizations/{code}/forecast", "organization_forecast", Permission.DUTIES_VIEW, Items[ComingDuty], more=PERIOD)
+def forecast(request: PageRequest, code: str) -> Items[ComingDuty]:
+    """List the duties due in a period that are not issued yet, up to a year ahead."""
+    text, key = request.GET.get("period", ""), find_organization(request, code).organization_id
+    period = Period.parse(text) if text else Period.containing(request.today, Kind.MONTH).next
+    return Items(items=[ComingDuty.from_orm(duty) for duty in forecast_duties([key], period, request.today)])
+
+
+@get("organizations/{code}/gathering-plans", "gathering_plans", VIEW, Page[GatheringPlan])
+def plans(request: PageRequest, code: str) -> Page[GatheringPlan]:
+    """List the plans of an organisation, the latest day first."""
+    rows = Planned.objects.filter(organization=find_organization(request, code).organization_id).with_record()
+    placed = rows.placed(request.on).select_related("organization")
+    return paginate(request, placed, ("-day", "-id"), lambda page: [_describe(row) for row in page])
+
+
+@post("organizations/{code}/gathering-plans", "gathering_planning", WRITE, GatheringPlan)
+def planning(request: PageRequest, code: str, body: GatheringPlanSent) -> GatheringPlan | Created:
+    """Plan a gathering."""
+    organization = find_organization(request, code).organization
+    with run_once(request, body) as before:
+        if not before:
+            refuse_used_identifier(Planned.objects.filter(pk=body.id))
+            plan_gathering(organization=organization, entry=_read_entry(body), by=request.by)
+    return plan(request, body.id) if before else Created(plan(request, body.id))
+
+
+@get("gathering-plans/{uuid:key}", "gathering_plan", VIEW, GatheringPlan)
+def one_plan(request: PageRequest, key: UUID) -> GatheringPlan:
+    """Return one plan."""
+    return plan(request, key)
+
+
+@post("gathering-plans/{uuid:key}/change", "gathering_plan_change", WRITE, GatheringPlan, matched=True)
+def change(request: PageRequest, key: UUID, body: GatheringPlanSent) -> GatheringPlan | Created:
+    """Change a plan that stands and has no record."""
+    return _act(request, key, body, change_plan, entry=_read_entry(body))
+
+
+@post("gathering-plans/{uuid:key}/cancellation", "gathering_plan_cancellation", WRITE, GatheringPlan, matched=True)
+def cancellation(request: PageRequest, key: UUID, body: Sent) -> GatheringPlan | Created:
+    """Call a gathering off."""
+    return _act(request, key, body, cancel_plan)
+
+
+@post("gathering-plans/{uuid:key}/restoration", "gathering_plan_restoration", WRITE, GatheringPlan, matched=True)
+def restoration(request: PageRequest, key: UUID, body: Sent) -> GatheringPlan | Created:
+    """Let a cancelled gathering take place after all."""
+    return _act(request, key, body, restore_plan)
+
+
+def plan(request: PageRequest, key: UUID) -> GatheringPlan:
+    """Return a plan within reach."""
+    return _describe(find_plan(request, key))
+
+
+def _act(
+    request: PageRequest, key: UUID, body: Sent, act: Callable[..., object], **values: Any
+) -> GatheringPlan | Created:
+    stored = find_plan(request, key)
+    with run_once(request, body) as before:
+        if before:
+            return plan(request, key)
+        Organization.objects.select_for_update(no_key=True).get(pk=stored.organization_id)  # as the actions do
+        require_match(request, plan(request, key))
+        act(plan=stored, **values, by=request.by)
+    return Created(plan(request, key))
+
+
+def _read_entry(body: GatheringPlanSent) -> PlanEntry:
+    return PlanEntry(id=body.id, institutions=tuple(body.institutions), **read_body(PlanEntry, body))
+
+
+def _describe(row: Any) -> GatheringPlan:
+    return GatheringPlan(
+        id=row.pk,
+        organization=organization_of(row),
+        **{name: getattr(row, name) for name in ("institutions", "day", "starts_at", "place", "theme")},
+        cancelled=row.cancelled_at is not None,
+        activity=api_address(f"activities/{row.record_id}") if row.record_id else "",
+        href=api_address(f"gathering-plans/{row.pk}"),
+        page=PlanSummary.of(row).url,
+    )

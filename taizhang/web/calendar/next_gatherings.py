@@ -1,0 +1,133 @@
+"""Find the next gatherings of a member: those that the branch has planned, and the activity day."""
+
+from dataclasses import dataclass, fields
+from datetime import date, datetime, time, timedelta
+from functools import cache
+from typing import Any
+from uuid import UUID
+
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import OuterRef, Subquery
+from django.db.models.functions import JSONObject
+from pydantic import TypeAdapter
+
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.feeds.entries import Entry, build_plan_entry, find_fixed_days, write_activity_day
+from taizhang.domain.leaves.models import Leave
+from taizhang.domain.records.models import Activity, GatheringPlan
+from taizhang.domain.records.planning import find_member_plans, list_fixed_codes, name_kinds
+
+HORIZON = timedelta(days=62)  # holds a fixed day of the next month
+MAX_GATHERINGS = 3
+
+
+@dataclass(frozen=True, slots=True)
+class PlanRow:
+    """The columns of a plan that are read with the membership."""
+
+    pk: UUID
+    institutions: list[str]
+    day: date
+    starts_at: time | None
+    place: str
+    theme: str
+    cancelled_at: datetime | None
+
+
+@dataclass(frozen=True, slots=True)
+class NextGathering:
+    """A gathering to come. Without a plan it is the activity day, with the hour and the venue of the last one."""
+
+    day: date
+    starts_at: time | None
+    venue: str
+    leave: str  # the code of the reason, if the member has asked for leave
+    plan: PlanRow | None = None
+
+    @property
+    def name(self) -> str:
+        """What it is."""
+        return name_kinds(self.plan.institutions, find_pack(self.day)) if self.plan else write_activity_day()
+
+    @property
+    def is_cancelled(self) -> bool:
+        """Whether it was called off."""
+        return self.plan is not None and self.plan.cancelled_at is not None
+
+    @property
+    def query_string(self) -> str:
+        """What names it in an address."""
+        return f"?plan={self.plan.pk}" if self.plan else f"?day={self.day}"
+
+    def build_entry(self, at: datetime) -> Entry:
+        """Build its entry for the calendar of a phone, the same as in a feed."""
+        if self.plan:
+            return build_plan_entry(GatheringPlan.objects.get(pk=self.plan.pk), find_pack(self.day))
+        return Entry(f"activity-day-{self.day}", self.name, self.day, at, self.starts_at, note=self.venue)
+
+
+def select_gathering_columns(person_id: UUID, on: date) -> dict[str, Any]:
+    """Select with a membership what `list_next_gatherings` needs, so that it costs no query."""
+    held = Activity.objects.standing().filter(organization=OuterRef("organization"), held_on__lte=on)
+    last = held.filter(institutions__overlap=list_fixed_codes(find_pack(on))).order_by("-held_on", "-pk")
+    plans = find_member_plans(person_id, find_pack(on), on).filter(
+        day__gte=on.replace(day=1)
+    )  # one that is past may have been for the fixed day
+    leaves = Leave.objects.filter(person=person_id, day__gte=on)
+    return {
+        **{f"last_{name}": Subquery(last.values(name)[:1]) for name in ("held_on", "starts_at", "place")},
+        "plans": ArraySubquery(plans.values(row=JSONObject(**{item.name: item.name for item in fields(PlanRow)}))),
+        "leaves": ArraySubquery(leaves.values(row=JSONObject(day="day", reason="reason"))),
+    }
+
+
+def list_next_gatherings(membership: Any, on: date) -> list[NextGathering]:
+    """List the next few, soonest first; a cancelled one stays until its day, unless another took its place."""
+    if membership is None:
+        return []
+    plans = _build_reader().validate_python(membership.plans)
+    leaves = {date.fromisoformat(leave["day"]): leave["reason"] for leave in membership.leaves}
+    gatherings = [
+        NextGathering(plan.day, plan.starts_at, plan.place, leaves.get(plan.day, ""), plan)
+        for plan in plans
+        if plan.day >= on and not (plan.cancelled_at and any(_replaces(other, plan) for other in plans))
+    ]
+    if day := _find_unplanned_day(membership, plans, on):
+        venue = membership.last_place or membership.organization.meeting_place
+        gatherings.append(NextGathering(day, membership.last_starts_at, venue, leaves.get(day, "")))
+    return sorted(gatherings, key=lambda gathering: gathering.day)[:MAX_GATHERINGS]
+
+
+def choose_gathering(gatherings: list[NextGathering], query: Any) -> NextGathering | None:
+    """Choose the one that an address or a form names by `plan` or `day`, else the next that takes place."""
+    plan, day = query.get("plan", ""), query.get("day", "")
+    standing = (gathering for gathering in gatherings if not gathering.is_cancelled)
+    named = (
+        gathering
+        for gathering in standing
+        if plan in ("", str(gathering.plan and gathering.plan.pk)) and day in ("", str(gathering.day))
+    )
+    return next(named, None)
+
+
+@cache
+def _build_reader() -> TypeAdapter[list[PlanRow]]:
+    return TypeAdapter(list[PlanRow])
+
+
+def _replaces(plan: PlanRow, cancelled: PlanRow) -> bool:
+    is_same_month = plan.day.replace(day=1) == cancelled.day.replace(day=1)
+    return plan.cancelled_at is None and is_same_month and set(cancelled.institutions) <= set(plan.institutions)
+
+
+def _find_unplanned_day(membership: Any, plans: list[PlanRow], on: date) -> date | None:
+    """Find the next fixed day of a month whose gathering is not past, unless the branch has a plan for it."""
+    rules = find_pack(on)
+    days = find_fixed_days(rules, on, on + HORIZON) if rules else []
+    fixed = set(list_fixed_codes(rules))
+    planned = [
+        plan.day for plan in plans if fixed & set(plan.institutions) and (plan.day >= on or not plan.cancelled_at)
+    ]
+    past = {day.replace(day=1) for day in (membership.last_held_on, *(day for day in planned if day < on)) if day}
+    day = next((day for day in days if day.replace(day=1) not in past), None)
+    return None if day is None or any(other.replace(day=1) == day.replace(day=1) for other in planned) else day

@@ -1,0 +1,74 @@
+"""The form in which a gathering is planned, and the values that it begins with."""
+
+from collections.abc import Collection
+from datetime import date, timedelta
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.duties.packs import find_pack, pack_in_force
+from taizhang.domain.feeds.entries import find_fixed_days
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.planning import PlanEntry, list_fixed_codes
+from taizhang.kernel.ids import uuid7
+from taizhang.web.ui.forms import EntryForm, parse_day
+from taizhang.web.ui.pages import PageRequest
+
+Choices = list[tuple[str, str]]
+A_MONTH = timedelta(days=31)
+
+
+class PlanForm(EntryForm):
+    """What, when, where and on what."""
+
+    entry_class = PlanEntry
+    id = forms.UUIDField(widget=forms.HiddenInput)
+    institutions = forms.MultipleChoiceField(
+        label=_("Type of activity"),
+        widget=forms.CheckboxSelectMultiple,
+        error_messages={"required": _("Choose at least one requirement.")},
+    )
+
+    def __init__(self, *args: Any, kinds: Choices, **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.kinds = self.fields["institutions"].choices = kinds  # type: ignore[attr-defined]
+
+    @property
+    def chosen_names(self) -> list[str]:
+        """The names of the kinds that are ticked."""
+        chosen = self["institutions"].value() or ()
+        return [name for code, name in self.kinds if code in chosen]
+
+    @property
+    def entry(self) -> PlanEntry:
+        """The plan for the actions."""
+        data = self.cleaned_data
+        return PlanEntry(id=data["id"], institutions=tuple(data["institutions"]), **self.entry_values)
+
+
+def list_kinds(place: Placement, day: date, chosen: Collection[str] = ()) -> Choices:
+    """List what an organisation of this level and category may hold, and what it has chosen before."""
+    rules = pack_in_force(day).in_forms
+    fitting = (rule for rule in rules if rule.code in chosen or rule.is_for(place.level, place.category))
+    return [(rule.code, in_words(rule.short)) for rule in fitting]
+
+
+def suggest_plan(request: PageRequest, place: Placement) -> dict[str, Any]:
+    """Suggest kind and day of the address, else the next activity day; hour and place are those of the last such."""
+    today, rules = request.today, find_pack(request.today)
+    fixed_codes, institution = list_fixed_codes(rules), request.GET.get("institution", "")
+    codes = [institution] if institution else fixed_codes
+    fixed_days = find_fixed_days(rules, today, today + A_MONTH) if rules and set(codes) & set(fixed_codes) else []
+    day = parse_day(request.GET["day"]) if request.GET.get("day") else next(iter(fixed_days), today)
+    held = Activity.objects.standing().filter(organization=place.organization_id)
+    last = (held.filter(institutions__overlap=codes) if codes else held).values("starts_at", "place").first()
+    return {
+        "id": uuid7(),
+        "institutions": codes,
+        "day": max(day, today),
+        "starts_at": f"{last['starts_at']:%H:%M}" if last and last["starts_at"] else "",
+        "place": (last and last["place"]) or place.organization.meeting_place,
+    }

@@ -1,0 +1,154 @@
+"""Find a planned gathering, put it into words, and fill in the form of its record."""
+
+from dataclasses import dataclass
+from datetime import date, time, timedelta
+from typing import Any
+from urllib.parse import urlencode
+from uuid import UUID
+
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.attendance import ROLL
+from taizhang.domain.records.models import Activity, Draft, GatheringPlan, GatheringPlanQuerySet
+from taizhang.domain.records.planning import name_kinds
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.web.records.forms import parse_identifiers
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest, within_or_past
+
+OFFERED_FOR = timedelta(days=14)  # after its day; a plan is no duty, so it is then left alone
+
+
+@dataclass(frozen=True, slots=True)
+class PlanSummary:
+    """A plan as it is announced; the fields are columns, so that it can be read within another query."""
+
+    pk: UUID
+    institutions: list[str]
+    day: date
+    starts_at: time | None
+    place: str
+    theme: str
+
+    @classmethod
+    def of(cls, plan: GatheringPlan) -> "PlanSummary":
+        """Summarise a stored plan."""
+        return cls(plan.pk, plan.institutions, plan.day, plan.starts_at, plan.place, plan.theme)
+
+    @property
+    def kinds(self) -> str:
+        """What it is: 主题党日、党课."""
+        return name_kinds(self.institutions, find_pack(self.day))
+
+    @property
+    def hour(self) -> str:
+        """When it begins, if that is settled."""
+        return f"{self.starts_at:%H:%M}" if self.starts_at else ""
+
+    @property
+    def when(self) -> str:
+        """Day, weekday and hour."""
+        return f"{format_day(self.day, 'week')} {self.hour}".strip()
+
+    @property
+    def details(self) -> str:
+        """Hour, place and theme, as far as they are settled."""
+        return " · ".join(filter(None, (self.hour, self.place, self.theme)))
+
+    @property
+    def url(self) -> str:
+        """Its own page."""
+        return reverse("calendar:plan", args=[self.pk])
+
+    def record_url(self, code: str) -> str:
+        """Return the address of the form of its record; `code` is that of the organisation."""
+        return f"{reverse('records:new')}?{urlencode({'organization': code, 'plan': self.pk})}"
+
+
+def find_plan(request: PageRequest, key: UUID, permission: Permission | None = None) -> Any:
+    """Find a plan within reach, with its place and its `record_id`; else 404, whether it exists or not."""
+    plans = GatheringPlan.objects.with_record().select_related("organization")
+    plan = within_or_past(request, plans, permission).filter(pk=key).first()
+    if plan is None:
+        raise Refused(
+            N_("This plan does not exist or you do not have access to it."),
+            N_("Find it in the calendar of its organisation."),
+            code="plans.unknown",
+        )
+    return plan
+
+
+def find_plans_to_record(organization_id: UUID, today: date) -> GatheringPlanQuerySet:
+    """Find the plans whose day has come, lately, and that have no record."""
+    plans = GatheringPlan.objects.filter(organization=organization_id, day__range=(today - OFFERED_FOR, today))
+    return plans.unrecorded()
+
+
+def is_plannable(rule: InstitutionRule) -> bool:
+    """Check whether members come together for it, so that planning it is worth offering."""
+    return rule.asks == ROLL
+
+
+def build_planning_url(code: str, duty: Duty) -> str:
+    """Build the address at which the gathering for a duty is planned."""
+    query = {"organization": code, "institution": duty.institution, "day": duty.due_on}
+    return f"{reverse('calendar:planning')}?{urlencode(query)}"
+
+
+def write_notice(plan: Any, site: str) -> str:
+    """Write the notice for the chat group; it names no member."""
+    summary = PlanSummary.of(plan)
+    values = {"name": plan.org_name or plan.organization.code, "kinds": summary.kinds, "when": summary.when}
+    if plan.cancelled_at:
+        return gettext("[Cancelled] %(name)s: %(kinds)s, planned for %(when)s, will not take place.") % values
+    head = gettext("[Changed] %(name)s: %(kinds)s") if plan.revision else gettext("[Notice] %(name)s: %(kinds)s")
+    facts = ((gettext("Time"), summary.when), (gettext("Place"), plan.place), (gettext("Theme"), plan.theme))
+    lines = [f"{label}{gettext(': ')}{value}" for label, value in facts if value]
+    leave = gettext("If you cannot come, you can ask for leave here: %(address)s") % {
+        "address": site + reverse("me:me")
+    }
+    return "\n".join([head % values, *lines, leave])
+
+
+def choose_draft(request: PageRequest, place: Placement) -> dict[str, str]:
+    """Choose the identifier of a new record, and the plan that fills it in: the one named, or that for the duty."""
+    plan = _find_wanted_plan(request, place)
+    if plan is None:
+        return {"draft": str(uuid7())}
+    others = Draft.objects.filter(pk=plan.reserved_id).exclude(person=request.account.person_id)
+    if plan.record_id is None and (others.exists() or Activity.objects.filter(pk=plan.reserved_id).exists()):
+        return {"draft": str(uuid7()), "plan": str(plan.pk)}
+    return {"draft": str(plan.record_id or plan.reserved_id), "plan": str(plan.pk)}
+
+
+def find_named_plan(request: PageRequest, place: Placement) -> Any:
+    """Find the plan that `?plan=` names, if it stands and its day has come; no query without one."""
+    keys = list(parse_identifiers([request.GET.get("plan", "")]))
+    plans = GatheringPlan.objects.standing().filter(organization=place.organization_id, day__lte=request.today)
+    return plans.with_record().filter(pk__in=keys).first() if keys else None
+
+
+def list_planned_values(plan: GatheringPlan) -> dict[str, list[Any]]:
+    """List the inputs of the record form that a plan fills in."""
+    summary = PlanSummary.of(plan)
+    values: dict[str, list[Any]] = {"institutions": list(plan.institutions)}
+    values |= {"starts_at": [summary.hour], "ends_at": [""]} if plan.starts_at else {}
+    texts = {"place": plan.place, "title": plan.theme, "topics": plan.theme}
+    return values | {name: [text] for name, text in texts.items() if text}
+
+
+def _find_wanted_plan(request: PageRequest, place: Placement) -> Any:
+    keys = list(parse_identifiers([request.GET.get("duty", "")]))
+    duty = Duty.objects.filter(pk__in=keys, organization=place.organization_id).first() if keys else None
+    if duty is None:
+        return find_named_plan(request, place)
+    return next(
+        (plan for plan in find_plans_to_record(place.organization_id, request.today) if plan.is_for(duty)), None
+    )
