@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from operator import attrgetter
 from uuid import UUID
 
 from django.db.models import Q
@@ -39,7 +40,11 @@ class Planned:
 class Open:
     """A decision that is not carried out."""
 
-    due_on: date
+    pk: UUID
+    text: str
+    owner: str
+    duty__organization: UUID
+    duty__due_on: date
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,8 +63,7 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     planned = planned.order_by("meeting_sheet__planned_on")[:MOST_MEETINGS]
     yield Lookup(planned, Planned, partial(_describe_planned, request.today))
     concerning = Resolution.objects.filter(Q(entry__organization=own) | Q(duty__organization=own))
-    duties = Duty.objects.filter(pk__in=concerning.values("duty")).unfinished().order_by("due_on")
-    yield Lookup(duties, Open, _describe_open)
+    yield Lookup(concerning.filter(duty__fulfilment=None, duty__waiver=None), Open, partial(_describe_open, own))
 
 
 def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:
@@ -70,11 +74,30 @@ def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:
         yield ToDo(what, note, reverse("committees:meeting", args=[meeting.pk]), "calendar")
 
 
-def _describe_open(duties: list[Open]) -> Iterator[ToDo]:
-    if duties:
-        what = ngettext("%(n)s decision of a committee is open", "%(n)s decisions of committees are open", len(duties))
-        note = gettext("The first is due on %(day)s.") % {"day": format_day(duties[0].due_on, "short")}
-        yield ToDo(what % {"n": len(duties)}, note, reverse("committees:resolutions") + "?state=open", "flag")
+def _describe_open(own: UUID, resolutions: list[Open]) -> Iterator[ToDo]:
+    """Offer to close each that the office owes itself, and count those that it gave to others.
+
+    They are sorted here: to do it, PostgreSQL would walk through all duties of the district.
+    """
+    given = []
+    for resolution in sorted(resolutions, key=attrgetter("duty__due_on", "pk")):
+        if resolution.duty__organization == own:
+            yield _describe_own(resolution)
+        else:
+            given.append(resolution)
+    if given:
+        what = ngettext("%(n)s decision of a committee is open", "%(n)s decisions of committees are open", len(given))
+        note = gettext("The first is due on %(day)s.") % {"day": format_day(given[0].duty__due_on, "short")}
+        yield ToDo(what % {"n": len(given)}, note, reverse("committees:resolutions") + "?state=open", "flag")
+
+
+def _describe_own(resolution: Open) -> ToDo:
+    note = gettext("Decision · %(name)s · %(when)s") % {
+        "name": resolution.owner or gettext("nobody named"),
+        "when": gettext("due by %(day)s") % {"day": format_day(resolution.duty__due_on, "short")},
+    }
+    url = reverse("committees:resolution", args=[resolution.pk])
+    return ToDo(resolution.text, note, url, "calendar", gettext("Close it"), due_on=resolution.duty__due_on)
 
 
 def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:
