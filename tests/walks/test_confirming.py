@@ -27,13 +27,16 @@ def visit(screen: Page, live: str, found: Entry, account: Account | None = None,
 
 def take(screen: Page, step: str, on: date = MAY, words: str = "") -> None:
     """Take a step on the page of its entry, unfolding it if it may never come."""
-    form = screen.locator("form", has=screen.locator(f"button:text-is('{step}'), button :text-is('{step}')")).first
+    form = screen.locator("form", has=screen.locator("button", has_text=f"登记“{step}”")).first
     if not form.is_visible():
         screen.locator("summary", has_text=step).first.click()
     form.locator("[name=on]").fill(on.isoformat())
-    form.locator("[name=words]").fill(words)
+    if words:
+        if not form.locator("[name=words]").is_visible():
+            form.locator("summary").click()
+        form.locator("[name=words]").fill(words)
     with screen.expect_navigation():
-        form.get_by_role("button", name=step, exact=True).click()
+        form.get_by_role("button", name=f"登记“{step}”", exact=True).click()
 
 
 def test_a_centre_is_graded_paid_and_corrected(district, live, screen, photograph):
@@ -69,7 +72,8 @@ def test_a_centre_is_graded_paid_and_corrected(district, live, screen, photograp
 
 def pay(screen: Page, live: str, centre: Entry, offices: Offices) -> None:
     visit(screen, live, centre, offices.district)
-    screen.get_by_text("添加明细").last.click()
+    screen.locator("summary", has_text="填写“奖补拨付”").click()
+    screen.locator("summary", has_text="一次填多行").last.click()
     screen.locator("[name=payments-pasted]").fill("2018-05-17\t720000")
     screen.locator("form", has=screen.locator("[name=payments-pasted]")).get_by_role("button").click()
     take(screen, "奖补到位")

@@ -31,9 +31,9 @@ def workbook(*rows) -> dict[str, object]:
 def take(screen: Page, live: str, found: Entry, step: str, on: date) -> None:
     """Take the next step of an entry on its page."""
     screen.goto(f"{live}/registers/entries/{found.pk}/")
-    screen.get_by_label("日期", exact=True).first.fill(on.isoformat())
-    press(screen, step)
-    expect(screen.get_by_role("button", name=f"撤销“{step}”")).to_have_count(0)
+    screen.get_by_label("办理日期", exact=True).first.fill(on.isoformat())
+    press(screen, f"登记“{step}”")
+    expect(screen.locator("summary", has_text=f"撤销“{step}”")).to_be_visible()
 
 
 def confirm(screen: Page, live: str, found: Entry, above: Account, below: Account) -> None:
@@ -63,7 +63,7 @@ def test_an_office_makes_a_register_of_its_workbook_and_next_month_updates_it(di
     screen.goto(f"{live}/registers/")
     screen.get_by_role("link", name="建筑工地").first.click()
     photograph("register-of-a-workbook")
-    expect(screen.get_by_text("总投资（元）").first).to_be_attached()
+    expect(screen.get_by_text("总投资（万元）").first).to_be_attached()
     if screen.viewport_size["width"] > 1000:  # each cell stands below its heading
         row = screen.locator("#list tbody tr").first
         assert row.evaluate("row => new Set([...row.cells].map(cell => cell.offsetTop)).size") == 1
@@ -80,7 +80,7 @@ def test_a_project_passes_its_gates_and_its_light_changes(district, live, screen
     screen.goto(f"{live}/registers/entries/{project.pk}/")
     expect(screen.locator("main")).to_contain_text("红")
     photograph("project-red")
-    screen.get_by_text("再填一行").first.click()
+    screen.get_by_text("一次填多行").first.click()
     screen.locator("[name=progress-pasted]").fill("2018-05-01\t100\t98")
     press(screen, "保存")
     expect(screen.locator("main")).to_contain_text("绿")

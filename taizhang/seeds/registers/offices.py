@@ -52,6 +52,7 @@ INDUSTRY = (
     "特色商业街区",
 )
 INDUSTRY_SUMS = (120, 110, 95, 90, 85, 75, 65, 50)  # hundred million yuan, 69 thousand million in total
+NOTHING_YET = {"planned": 0, "actual": 0}  # the month of a project that has not started
 WORKS = (
     "道路改造",
     "学校新建",
@@ -155,7 +156,9 @@ def _projects(random: Random) -> Histories:
             "tier": "district",
             "investment": hundred_millions * 10**8,
         }
-        yield EntryHistory(entry_of(of, **values), {"signed": date(2018, 3 + place % 3, 10 + place)})
+        signed_on = date(2018, 3 + place % 3, 10 + place)
+        reported = [LogInput(max(signed_on, date(2018, 4, 1)), NOTHING_YET)]  # most still owe May
+        yield EntryHistory(entry_of(of, **values), {"signed": signed_on}, {"progress": reported})
     tiers = ["provincial"] * 12 + ["municipal"] * 9 + ["district"] * 44
     for place, tier in enumerate(tiers):
         of, street = streets[place % len(streets)]
@@ -176,6 +179,7 @@ def _projects(random: Random) -> Histories:
             LogInput(date(2018, month, 1), {"planned": monthly, "actual": monthly * (share - 5 + month) // 100})
             for month in (range(1, 6) if started else ())
         ]
+        progress = progress or [LogInput(date(2018, 5, 1), NOTHING_YET)]
         yield EntryHistory(entry_of(of, **project), steps_on(codes, days), {"progress": progress})
 
 
@@ -249,6 +253,7 @@ def _apartments(_random: Random) -> Histories:
         steps = {"built": date(2018, 1 + place // 200, 20)}
         if place < 260:
             values["unit"], steps["allotted"] = units[place % len(units)], date(2018, 5, 10)
+            values["let_until"] = date(2019, 5, 9) if place % 20 else date(2018, 6, 9)  # a few stay for a month
         yield EntryHistory(entry_of(district, **values), steps)
 
 

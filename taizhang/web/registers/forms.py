@@ -18,6 +18,7 @@ from taizhang.domain.registers.limits import write_limit
 from taizhang.domain.registers.mentions import AmbiguousRefused
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
 from taizhang.web.people.forms import DisclosureForm
+from taizhang.web.registers.quantities import Quantity, find_quantity
 from taizhang.web.registers.revealing import MaskedItem
 from taizhang.web.ui.forms import DayField, DayInput, FilesField
 
@@ -31,6 +32,7 @@ _HELP = {
     FieldType.PERCENT: _("In percent, such as 85."),
     **dict.fromkeys(PROTECTED, _("Stored encrypted and shown masked. Enter the whole number.")),
 }
+_IN_YUAN = _("A number without a unit counts as yuan.")
 _LIMITS = {  # by whether there is a least and a most
     (True, True): _("From %(least)s to %(most)s."),
     (True, False): _("At least %(least)s."),
@@ -167,6 +169,7 @@ class LogForm(ValuesForm):
 
     def __init__(self, definition: LogDefinition, data: Any = None, **options: Any) -> None:
         super().__init__(definition.typed_fields.values(), data, **options)
+        self.definition = definition
         if definition.every is not None:
             self.fields["on"] = forms.CharField(
                 label=pgettext_lazy("log", "Period"), required=False, help_text=_("Such as 2018-05.")
@@ -174,6 +177,10 @@ class LogForm(ValuesForm):
         for code in self.codes:  # one of the two ways is used; the action asks for what is missing
             self.fields[code].required = False
         self.order_fields(["on", *self.codes, "pasted"])
+
+    def is_wanted(self, name: str) -> bool:
+        """Return whether a single row needs a field; rows that are pasted bring their own."""
+        return name == "on" or self.definition.fields[name].required
 
 
 class ReasonForm(forms.Form):
@@ -241,5 +248,8 @@ def _write_help(field: FieldDefinition) -> str:
     limits = _LIMITS.get((field.least is not None, field.most is not None), "")
     if field.least is not None and field.least == field.most:
         limits = _("Exactly %(least)s.")
+    if find_quantity(field) is Quantity.YUAN:
+        limits = "" if field.least == 0 and field.most is None else limits
+        limits = f"{_IN_YUAN} {limits}"
     said = limits % {"least": write_limit(field.least), "most": write_limit(field.most)}
     return f"{_HELP.get(field.type, '')} {said}".strip()

@@ -1,162 +1,82 @@
-"""The list of a register: its filter and columns are built from the definition."""
+"""The list of a register: its columns and chips are built from the definition."""
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, make_dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from decimal import Decimal
 from typing import Any
 
-from django.db.models import Q
 from django.utils.translation import gettext
-from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import active_language, in_words
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, FieldDefinition
+from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
-from taizhang.domain.registers.measures import keep
-from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.domain.registers.past import VALUES_THEN
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.outlook import WARNINGS, find_outlook, has_deadlines, is_watched
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.sealing import find_sealed_versions
-from taizhang.domain.registers.searching import match_text
-from taizhang.domain.registers.stored_forms import cast_readable
-from taizhang.web.registers.numbers import NUMBER, EntryNumbers
+from taizhang.web.registers.filters import COLOURS, DEADLINES, LATE, NOT_BEGUN, PREFIX, list_stages
+from taizhang.web.registers.quantities import Quantity, find_quantity, label_without_unit
+from taizhang.web.registers.selection import EntrySelection
 from taizhang.web.registers.workbook_columns import KINDS
-from taizhang.web.ui import clock
-from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition, match_number
-from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Count, Table
-from taizhang.web.ui.lists.views import Bar, Listing, Summary
+from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.tables import ALWAYS, ASKED, FILE, Column, Table
+from taizhang.web.ui.lists.views import Listing
 
-PREFIX = "field_"  # of the parameters that name a field of the register
-NOT_BEGUN = "-"  # the state of an entry without any step
-COLOURS = (("red", _("Red")), ("yellow", _("Yellow")), ("green", _("Green")))
+MOST_CHIPS = 6  # for the steps of a register, or the options of a field
 
 
-def _search(rows: Any, words: str) -> Any:
-    """Search by name or number."""
-    return rows.filter(match_number(words) or Q(name_then__icontains=words))
-
-
-def _at_step(rows: Any, step: str) -> Any:
-    return rows.filter(step_then="" if step == NOT_BEGUN else step)
-
-
-@dataclass(frozen=True)
-class EntryFilter(Filter):
-    """What every register can be filtered by."""
-
-    q: str = condition(_("Name or number"), _search, default="", type="search")
-    organization: str = condition(_("Organisation"), applied_by_view, default="")
-    step: str = condition(_("Step"), _at_step, default="")
-    light: str = condition("", applied_by_view, default="", type="carried")
-    view: str = condition("", applied_by_view, default="", type="carried")
-    measure: str = condition(_("Counted for"), applied_by_view, default="")
-
-
-def build_filter(definition: RegisterDefinition) -> type[EntryFilter]:
-    """Build the filter of a register, with one condition for each field that people fill in."""
-    fields = (
-        (code, field_definition) for code, field_definition in definition.typed_fields.items() if code != definition.key
-    )
-    found = [(f"{PREFIX}{code}", str, _condition(field_definition)) for code, field_definition in fields]
-    if definition.lights:
-        found.append(("light", str, condition(_("Light"), applied_by_view, default="", options=COLOURS)))
-    return make_dataclass("RegisterFilter", found, bases=(EntryFilter,), frozen=True)
-
-
-def _condition(field: FieldDefinition) -> Any:
-    """Return the condition for a field, by its type."""
-    label, column = in_words(field.label), f"{VALUES_THEN}__{field.code}"
-    if field.type in CHOICE_TYPES or field.type is FieldType.FLAG:
-        return condition(label, _equals(field), default="", options=_options(field))
-    if field.type in NUMBERS:
-        at_least = gettext("%(field)s at least") % {"field": label}
-        return condition(at_least, _at_least(field), default="", type="text")
-    if field.type is FieldType.DAY:
-        since = gettext("%(field)s since") % {"field": label}
-        return condition(since, f"{column}__gte", default="", type="date")
-    return condition(
-        label,
-        lambda rows, text: rows.filter(match_text(field, text, clock.today(), VALUES_THEN)),
-        default="",
-        type="text",
-    )
-
-
-def _options(field: FieldDefinition) -> Options:
-    if field.type is FieldType.FLAG:
-        return [("true", gettext("Yes")), ("false", gettext("No"))]
-    return [(code, in_words(label)) for code, label in field.options.items()]
-
-
-def _equals(field: FieldDefinition) -> Callable[[Any, str], Any]:
-    """Return a condition that the index over the values can answer."""
-
-    def apply(rows: Any, text: str) -> Any:
-        value = {"true": True, "false": False}.get(text, text) if field.type is FieldType.FLAG else text
-        sought = {field.code: [value] if field.type is FieldType.CHOICES else value}
-        return rows.filter(values_then__contains=sought)
-
-    return apply
-
-
-def _at_least(field: FieldDefinition) -> Callable[[Any, str], Any]:
-    def apply(rows: Any, text: str) -> Any:
-        number = text.replace(",", "").strip()
-        if not number.replace(".", "", 1).isdecimal():
-            return rows.none()
-        return rows.annotate(number_sought=cast_readable(field, NUMBER, VALUES_THEN)).filter(
-            number_sought__gte=Decimal(number)
-        )
-
-    return apply
-
-
-def build_listing(
-    definition: RegisterDefinition, on: date, numbers: EntryNumbers, asked: EntryFilter, shown: list[Entry]
-) -> Listing:
-    """Build the table of a register: number, fields, step, deadline and light; `shown` collects its sealed rows."""
-    fields = [
-        _column(field_definition, shown=code in definition.columns)
-        for code, field_definition in definition.fields.items()
-    ]
-    names = {code: in_words(step.label) for code, step in definition.steps.items()}
-    columns = [
-        Column("number", _("Number"), by=("year", "serial")),
-        *fields,
-        Column("org_short", _("Organisation")),
-    ]
-    if definition.steps:
-        columns.append(Column("step", _("Step"), lambda row: names.get(row.step_then, ""), by=("step_then",)))
-        columns.append(Column("due", _("Next deadline"), lambda row: min(row.state.deadlines, default=None)))
-    if definition.lights:
-        columns.append(Column("light", _("Light"), lambda row: row.state.light))
+def build_listing(selection: EntrySelection, order: tuple[str, ...], shown: list[Entry]) -> Listing:
+    """Build the table of a register; `shown` collects its sealed rows."""
+    definition, request = selection.definition, selection.request
 
     def load(rows: Sequence[Any]) -> None:
-        states = load_states(rows, on)
-        names = find_names(definition.fields.values(), [state.entry.values for state in states], on)
+        states = selection.load_states(rows)
+        names = find_names(definition.fields.values(), [state.entry.values for state in states], request.on)
         for row, state in zip(rows, states, strict=True):
-            row.state, row.names = state, names
+            row.state, row.names, row.outlook = state, names, find_outlook(state)
         sealed = find_sealed_versions()
         shown.extend(row for row in rows if row.register_id in sealed)
 
-    table = Table(tuple(columns), order=("-year", "-serial"), head=definition.key, load=load)
-    summary = _summarize_steps(definition, numbers, asked)
-    count = Count(sum(numbers.steps.values()), False)
-    title = in_words(definition.title)
-    return Listing(
-        title, table, "registers/entries.html", summary=lambda _rows: summary, count=count, taken_by="register"
-    )
+    columns = _list_columns(definition, on_screen=not request.GET.get("format"))
+    keys = [column.key for column in columns if column.shown == ALWAYS and column.key != definition.key]
+    state = "light" if definition.lights else "step" if definition.steps else ""
+    phone = sorted((key for key in keys if key != state), key=lambda key: key not in ("due", "step"))[:2]
+    table = Table(columns, order=order, head=definition.key, load=load, phone=tuple(phone), state=state)
+    title, chips = in_words(definition.title), _list_chips(selection)
+    return Listing(title, table, "registers/entries.html", taken_by="register", chips=chips, cached=True)
 
 
-def _column(field: FieldDefinition, *, shown: bool) -> Column:
+def _list_columns(definition: RegisterDefinition, *, on_screen: bool) -> tuple[Column, ...]:
+    """Return number, fields, organisation, step, deadline and light; a screen spares what says little."""
+    names = {code: in_words(step.label) for code, step in definition.steps.items()}
+    columns = [
+        Column("number", gettext("Number"), by=("year", "serial"), shown=FILE if on_screen else ALWAYS),
+        *(_build_column(field, definition, on_screen=on_screen) for field in definition.fields.values()),
+        Column("org_short", gettext("Organisation")),
+    ]
+    if definition.steps:
+        shown = ALWAYS if has_deadlines(definition) else FILE
+        columns.append(Column("step", gettext("Step"), lambda row: names.get(row.step_then, ""), by=("step_then",)))
+        columns.append(Column("due", gettext("Next deadline"), "outlook.due_on", shown=shown))
+    if definition.lights:
+        columns.append(Column("light", gettext("Light"), "state.light"))
+    return tuple(columns)
+
+
+def _build_column(field: FieldDefinition, definition: RegisterDefinition, *, on_screen: bool) -> Column:
     def value(row: Any) -> Any:
         return _read_cell(field, row.state, row.names)
 
     align, kind = "end" if field.type in NUMBERS else "start", KINDS.get(field.type, "")
-    return Column(field.code, in_words(field.label), value, align=align, kind=kind, shown=ALWAYS if shown else ASKED)
+    shown = ALWAYS if field.code in definition.columns else ASKED
+    column = Column(field.code, in_words(field.label), value, align=align, kind=kind, shown=shown)
+    quantity = find_quantity(field, definition) if on_screen else Quantity.PLAIN
+    if quantity is Quantity.YUAN:
+        return replace(column, unit=gettext("yuan"))
+    return replace(column, label=label_without_unit(field.label, quantity))
 
 
 def _read_cell(field: FieldDefinition, state: EntryState, names: Mapping[str, str]) -> Any:
@@ -175,23 +95,24 @@ def _read_cell(field: FieldDefinition, state: EntryState, names: Mapping[str, st
     return "" if value is None else value if isinstance(value, date) else field.words(value, active_language(), names)
 
 
-def _summarize_steps(definition: RegisterDefinition, numbers: EntryNumbers, entry_filter: EntryFilter) -> Summary:
-    """Return the chart of how many entries are at which step; without steps it is empty."""
-    if not definition.steps:
-        return Summary("", [])
-    labels = {"": gettext("Not begun"), **{code: in_words(step.label) for code, step in definition.steps.items()}}
-    counts = ((code, label, numbers.steps.get(code, 0)) for code, label in labels.items())
-    bars = [
-        Bar(label, count, entry_filter.query_string(step=code or NOT_BEGUN)) for code, label, count in counts if count
-    ]
-    return Summary(gettext("By step"), bars)
+def _list_chips(selection: EntrySelection) -> tuple[Chip, ...]:
+    """Return what needs attention, else the steps; then the options of the field that sorts entries into kinds."""
+    definition, chips = selection.definition, list[Chip]()
+    if selection.ranking and has_deadlines(definition):
+        chips += [Chip(label, "due", code, alarm=code == LATE) for code, label in DEADLINES]
+    if selection.ranking:
+        lights = (light for light in COLOURS if light[0] in WARNINGS and light[0] in definition.lights)
+        chips[1:1] = [Chip(label, "light", code, alarm=code == "red") for code, label in lights]
+    if not is_watched(definition) and 1 < len(definition.steps) <= MOST_CHIPS:
+        chips += [Chip(label, "step", code or NOT_BEGUN) for code, label in list_stages(definition).items()]
+    if field := _find_kind(definition):
+        chips += [Chip(in_words(label), PREFIX + field.code, code) for code, label in field.options.items()]
+    return tuple(chips)
 
 
-def keep_light(rows: EntryQuerySet, definition: RegisterDefinition, colour: str, on: date) -> EntryQuerySet:
-    """Keep the entries with a light: the worse one hides the other."""
-    rules = definition.lights
-    for worse in rules:
-        if worse == colour:
-            return keep(rows, definition, rules[worse], on)
-        rows = rows.exclude(pk__in=keep(rows, definition, rules[worse], on).values("pk"))
-    return rows if colour == "green" else rows.none()
+def _find_kind(definition: RegisterDefinition) -> FieldDefinition | None:
+    """Return the first column with a few options, before all one that must be filled in."""
+    fields = (definition.fields[code] for code in definition.columns if code != definition.key)
+    choices = (field for field in fields if field.typed and field.type is FieldType.CHOICE)
+    few = (field for field in choices if len(field.options) <= MOST_CHIPS)
+    return min(few, key=lambda field: not field.required, default=None)

@@ -1,22 +1,32 @@
 """The logs of an entry as its page shows them."""
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
+from decimal import Decimal, InvalidOperation
 from typing import Any
 
 from django.utils import timezone
+from django.utils.translation import gettext, pgettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.log_rights import may_confirm
 from taizhang.domain.registers.models import LogRow
+from taizhang.domain.registers.pasted_rows import read_log_day
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.remarks import LONG_PAST
 from taizhang.domain.registers.rights import Rights
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.periods import Period
 from taizhang.web.registers.forms import LogForm
 from taizhang.web.registers.log_forms import find_locks
 from taizhang.web.registers.log_lookups import find_rights
+from taizhang.web.registers.quantities import Quantity, find_quantity, label_without_unit
+from taizhang.web.ui.formats import Scale, choose_scale
 from taizhang.web.ui.pages import PageRequest
 
 LATEST = 12  # rows of a log on the page at first
@@ -41,6 +51,32 @@ class LogCard:
     count: int
     waiting: Sequence[WaitingRow]
     form: LogForm | None
+    period: Period | None = None  # which the form proposes
+
+    @property
+    def is_filled(self) -> bool:
+        """Whether the proposed period has a row, which another one would replace."""
+        return self.period is not None and any(row.on == self.period.first for row in self.rows)
+
+    def find_scale(self, field: FieldDefinition) -> Scale | None:
+        """Return the larger unit in which a column of amounts loses nothing, if there is one."""
+        if find_quantity(field) is not Quantity.YUAN:
+            return None
+        try:
+            amounts = [Decimal(row.values[field.code]) for row in self.rows if row.values.get(field.code)]
+        except InvalidOperation:
+            return None
+        scale = choose_scale(amounts)
+        is_exact = all(scale.round(amount) * scale.size == amount for amount in amounts)
+        return scale if scale.size > 1 and is_exact else None
+
+    def name_column(self, field: FieldDefinition) -> str:
+        """Return the heading of a column, with the unit in which its amounts are written."""
+        scale = self.find_scale(field)
+        if scale is None:
+            return in_words(field.label)
+        words = {"name": label_without_unit(field.label, Quantity.YUAN), "unit": scale.name(gettext("yuan"))}
+        return pgettext("heading with its unit", "%(name)s (%(unit)s)") % words
 
     def find_late_day(self, row: LogRow) -> date | None:
         """Return the day on which a row was entered, if its own day or period was long past then."""
@@ -68,9 +104,28 @@ def list_logs(
     for code, log in logs.items():
         rows, locks = state.logs.get(code, ()), find_locks(log, rights, organization_id)
         fills = len(locks) < len(log.typed_fields) or rights.may_fill(log.filled_by, organization_id)
-        form = forms.get(code) or (LogForm(log, prefix=code, locked=locks) if fills else None)
-        cards.append(LogCard(log, rows[latest:], len(rows), [row for row in waiting if row.row.log == code], form))
+        own = [change for change in waiting if change.row.log == code]
+        period = _propose_period(log, [*rows, *(change.row for change in own)], request.today)
+        initial = {"on": _write_period(period, request.today) if period else request.today}
+        form = forms.get(code) or (LogForm(log, prefix=code, locked=locks, initial=initial) if fills else None)
+        cards.append(LogCard(log, rows[latest:], len(rows), own, form, period))
     return cards
+
+
+def _propose_period(log: LogDefinition, rows: Sequence[LogRow], today: date) -> Period | None:
+    """Return the period that has just ended if a log that has begun lacks it, else the present one."""
+    present = log.find_period(today)
+    if present is None or not rows:
+        return present
+    return present.previous if max(row.on for row in rows) < present.previous.first else present
+
+
+def _write_period(period: Period, today: date) -> str:
+    """Return a period in words if these can be read again, else its first day."""
+    with suppress(Refused):
+        if read_log_day(in_words(period), period.kind, today) == period.first:
+            return in_words(period)
+    return period.first.isoformat()
 
 
 def _list_waiting(request: PageRequest, state: EntryState, rights: Rights) -> list[WaitingRow]:

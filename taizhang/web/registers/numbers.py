@@ -1,4 +1,4 @@
-"""Count the entries of a list, add up their numbers, and write amounts."""
+"""Add up the numbers of a list, and write amounts."""
 
 import re
 from collections.abc import Iterator, Mapping
@@ -9,9 +9,8 @@ from decimal import Decimal, InvalidOperation
 from typing import Any
 
 from django.db import DataError, transaction
-from django.db.models import Count, DecimalField, Sum, Value
+from django.db.models import DecimalField, Sum, Value
 
-from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation import iterate_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, FieldDefinition
@@ -28,13 +27,17 @@ NOT_ADDED_AMOUNTS = re.compile(r"单价|均价|平均|[人户月日年]均|标�
 NOT_ADDED = re.compile(
     rf"[%％率]|比例|占比|比重|[年党工]龄|周岁|岁数|年份|年度$|排名|名次|序号|折扣|{NOT_ADDED_AMOUNTS.pattern}"
 )
+PERCENT_SIGN = re.compile(r"[%％]|百分")
+RATIO = re.compile(r"率|比例|占比|比重")
+UNIT_IN_LABEL = re.compile(r"\s*[（(](?:元|yuan|[^（(]*[%％])[)）]$")
+PLANNED = re.compile(r"计划|目标|预算")
+NAME_OF_A_PERSON = re.compile(r"姓名$")
 
 
 @dataclass(frozen=True, slots=True)
 class EntryNumbers:
-    """How many entries of a filter are at each step, what their numbers add up to, and why some do not."""
+    """What the numbers of some entries add up to, and why some do not."""
 
-    steps: Mapping[str, int]
     totals: Mapping[str, Decimal]
     faults: Mapping[str, Refused] = field(default_factory=dict)
 
@@ -52,11 +55,10 @@ def is_added(field: FieldDefinition) -> bool:
 
 
 def calculate_numbers(definition: RegisterDefinition, rows: EntryQuerySet, on: date) -> EntryNumbers:
-    """Count rows of `annotate_past` and add up their numbers; a field with an unreadable value has a reason instead."""
-    steps = dict(rows.order_by().values_list("step_then").annotate(count=Count("pk")))
+    """Add up the numbers of rows of `annotate_past`; a field with an unreadable value has a reason instead."""
     codes = [field_definition.code for field_definition in list_added(definition)]
     try:
-        return EntryNumbers(steps, _add_up(definition, rows, on, codes))
+        return EntryNumbers(_add_up(definition, rows, on, codes))
     except DataError:
         totals, faults = dict[str, Decimal](), dict[str, Refused]()
     for code in codes:
@@ -65,7 +67,7 @@ def calculate_numbers(definition: RegisterDefinition, rows: EntryQuerySet, on: d
         except DataError:
             if fault := explain_unfit(definition, rows, definition.fields[code]):
                 faults[code] = fault
-    return EntryNumbers(steps, totals, faults)
+    return EntryNumbers(totals, faults)
 
 
 def _add_up(definition: RegisterDefinition, rows: EntryQuerySet, on: date, codes: list[str]) -> dict[str, Decimal]:
@@ -85,16 +87,6 @@ def _add_up(definition: RegisterDefinition, rows: EntryQuerySet, on: date, codes
     ):  # a query that fails ends nothing else
         found: Mapping[str, Any] = next(iter(query), {})
     return {code: found.get(f"total_{code}") or Decimal(0) for code in codes}
-
-
-def describe_totals(definition: RegisterDefinition, numbers: EntryNumbers) -> list[tuple[str, str]]:
-    """Return the totals that are not zero, with the names of their fields."""
-    fields = definition.fields
-    return [
-        (in_words(fields[code].label), write_number(total, amount=fields[code].type is FieldType.MONEY))
-        for code, total in numbers.totals.items()
-        if total
-    ]
 
 
 def write_value(field: FieldDefinition, value: Any) -> str:

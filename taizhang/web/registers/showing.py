@@ -1,6 +1,7 @@
 """The values of entries as pages and forms show them."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from decimal import Decimal
 from typing import Any
 
 from django.urls import reverse
@@ -16,6 +17,8 @@ from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.queries import find_all_names
 from taizhang.kernel.identity import mask_numbers
 from taizhang.web.registers.numbers import write_value
+from taizhang.web.registers.quantities import Quantity, as_share, find_quantity, label_without_unit
+from taizhang.web.ui.formats import choose_scale, format_amount, format_day, format_percent
 
 
 def find_entry_names(state: EntryState) -> dict[str, str]:
@@ -35,6 +38,24 @@ def list_values(state: EntryState) -> list[tuple[FieldDefinition, Any]]:
     ]
 
 
+def list_facts(state: EntryState, show: Callable[[FieldDefinition, Any], str | None]) -> list[dict[str, Any]]:
+    """Return the fields for kit/facts.html: shares in percent, and large amounts as people say them, exactly below."""
+    facts = []
+    for field, value in list_values(state):
+        quantity, number = find_quantity(field, state.definition), state.value(field.code)
+        fact = {"name": in_words(field.label), "value": show(field, value) or explain_missing(state, field)}
+        if isinstance(number, Decimal) and quantity in (Quantity.PERCENT, Quantity.SHARE):
+            fact = {
+                "name": label_without_unit(field.label, quantity),
+                "value": format_percent(as_share(number, quantity), 2),
+            }
+        elif isinstance(number, Decimal) and quantity is Quantity.YUAN and choose_scale([number]).size > 1:
+            name, exact = label_without_unit(field.label, quantity), f"{fact['value']} {gettext('yuan')}"
+            fact = {"name": name, "value": format_amount(number, gettext("yuan")), "note": exact}
+        facts.append(fact)
+    return facts
+
+
 def explain_missing(state: EntryState, field: FieldDefinition) -> str | None:
     """Say what a calculated field still needs, or that it is too large."""
     if state.is_too_large(field.code):
@@ -49,6 +70,8 @@ def show_value(field: FieldDefinition, value: Any, names: Mapping[str, str]) -> 
         return None
     if field.type in NUMBERS:
         return write_value(field, value)
+    if field.type in (FieldType.DAY, FieldType.MONTH):
+        return format_day(value)
     if field.type is FieldType.ENTRY and str(value) in names:
         return format_html('<a href="{}">{}</a>', reverse("registers:entry", args=[value]), names[str(value)])
     return (

@@ -2,13 +2,13 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext
 
-from taizhang.domain.registers.calculation import EntryState, find_steps_ahead
+from taizhang.domain.registers.calculation import EntryState, find_end, find_steps_ahead
 from taizhang.domain.registers.closures import Closure, find_closures, list_offices
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
@@ -16,9 +16,11 @@ from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.progress import find_undoable
 from taizhang.domain.registers.remarks import list_remarks
 from taizhang.domain.registers.rights import Rights, not_yours
+from taizhang.domain.registers.values import missing_from
 from taizhang.web.registers.forms import StepForm
 from taizhang.web.ui.pages import PageRequest
 
+FRESH = timedelta(hours=1)
 Show = Callable[[FieldDefinition, Any], Any]
 
 
@@ -58,6 +60,22 @@ class StepCard:
         steps = state.definition.steps.values()
         shown = [step for step in steps if step.code in standing or (step in ahead and not step.between)]
         return [self._build_line(step, standing.get(step.code)) for step in shown]
+
+    def is_fresh(self, taken: StepTaken) -> bool:
+        """Return whether the reader has only just entered a step, and may want to undo it."""
+        return taken.by_person_id == self._request.account.person_id and self._request.by.at - taken.at < FRESH
+
+    def find_first_day(self, step: StepDefinition) -> date | None:
+        """Return the first day for a step, while it lies ahead."""
+        first = find_end(self._state, step.earliest)
+        return first if first and first > self._state.on else None
+
+    def list_missing(self, step: StepDefinition) -> list[FieldDefinition]:
+        """Return the empty fields without which a step cannot be taken."""
+        state = self._state
+        return missing_from(
+            state.definition.typed_fields.values(), state.entry.values, frozenset({*state.taken, step.code})
+        )
 
     def _build_line(self, step: StepDefinition, taken: StepTaken | None) -> StepLine:
         due = self._state.due_on(step)

@@ -1,87 +1,102 @@
 """Entries over time: when each step was taken, and when the next one is due."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
 from itertools import pairwise
 
 from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation import EntryState
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.outlook import find_next_deadline
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+from taizhang.web.registers.board import Card, Stage
 
 MARGIN = timedelta(days=7)
-ROOM = 92  # percent: behind it the name of a month would run out of the page
-MOST_MONTHS = 12  # named above the lines; of a longer time every second or third one
+ROOM = 90  # percent: behind it the name of a month would run out of the page
+MOST_MONTHS = 8  # named above the lines; of a longer time every second or third one
+COLOURS = 6  # of the style sheet; further steps begin with the first again
+DONE, RUNNING, DUE, LATE = "done", "running", "due", "late"
 
 
 @dataclass(frozen=True, slots=True)
 class Part:
-    """A part of a line, in percent of the time shown: from a step to the next one, to today, or to a deadline."""
+    """A part of a line: from a step to the next one or to today, or between today and a deadline."""
 
-    label: str
-    begins: float
-    length: float
-    state: str  # done | open | due | late
+    step: StepDefinition
     first: date
     last: date
+    state: str
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
     """An entry with the parts of its line."""
 
-    state: EntryState
+    card: Card
     parts: Sequence[Part]
 
 
 @dataclass(frozen=True, slots=True)
 class Timeline:
-    """Lines over the same time, with the months that are named above them."""
+    """Lines over the same time, in groups by the step at which their entries stand."""
 
-    months: Sequence[tuple[str, float]]
-    lines: Sequence[Line]
+    definition: RegisterDefinition
+    groups: Sequence[tuple[Stage, Sequence[Line]]]
+    first: date
+    last: date
+
+    def place(self, day: date) -> float:
+        """Return where a day stands, in percent of the time shown."""
+        return round(100 * (day - self.first).days / (self.last - self.first).days, 2)
+
+    def find_colour(self, code: str) -> int:
+        """Return the number of the colour of a step."""
+        return self.definition.order.index(code) % COLOURS if code in self.definition.steps else COLOURS - 1
+
+    @property
+    def months(self) -> list[tuple[str, float]]:
+        """The months that are named above the lines, each with its place."""
+        months = [month for month in _list_months(self.first, self.last) if month.first >= self.first]
+        every = max(1, -(-len(months) // MOST_MONTHS))
+        named = ((in_words(month), self.place(month.first)) for month in months[::every])
+        return [(name, begins) for name, begins in named if begins < ROOM]
+
+    @property
+    def legend(self) -> Mapping[str, str]:
+        """The names of the steps that the lines show, in their order."""
+        parts = (part for _stage, lines in self.groups for line in lines for part in line.parts)
+        shown = {part.step.code for part in parts if part.state in (DONE, RUNNING)}
+        return {code: in_words(step.label) for code, step in self.definition.steps.items() if code in shown}
 
 
-def build_timeline(states: Sequence[EntryState], today: date) -> Timeline:
-    """Lay out the entries that have begun; without any there are no lines."""
-    spans = [list(_list_spans(state, today)) for state in states]
-    days = [day for span in spans for _label, first, last, _state in span for day in (first, last)]
-    if not days:
-        return Timeline((), ())
-    first, last = min(days) - MARGIN, max(*days, today) + MARGIN
-    whole = (last - first).days
-
-    def place(day: date) -> float:
-        return round(100 * (day - first).days / whole, 2)
-
-    lines = [
-        Line(
-            entry_state,
-            [Part(label, place(a), max(0.5, place(b) - place(a)), kind, a, b) for label, a, b, kind in found],
-        )
-        for entry_state, found in zip(states, spans, strict=True)
-        if found
-    ]
-    months = [month for month in _list_months(first, last) if month.first >= first]
-    every = -(-len(months) // MOST_MONTHS)
-    named = ((in_words(month), place(month.first)) for month in months[::every])
-    return Timeline([(name, begins) for name, begins in named if begins < ROOM], lines)
+def build_timeline(definition: RegisterDefinition, stages: Sequence[Stage], today: date) -> Timeline | None:
+    """Lay out the entries; None while none has a step or a deadline."""
+    groups = [(stage, [Line(card, list(_list_parts(card.state, today))) for card in stage.cards]) for stage in stages]
+    parts = [part for _stage, lines in groups for line in lines for part in line.parts]
+    if not parts:
+        return None
+    first, last = min(today, *(part.first for part in parts)), max(today, *(part.last for part in parts))
+    return Timeline(definition, [group for group in groups if group[1]], first - MARGIN, last + MARGIN)
 
 
-def _list_spans(state: EntryState, today: date) -> Iterator[tuple[str, date, date, str]]:
-    """Yield the time from each step to the next, and from the last one until today or until what follows is due."""
-    taken = sorted(state.taken.values(), key=lambda step_taken: (step_taken.on, step_taken.place))
-    labels = {step_taken.step: in_words(state.definition.steps[step_taken.step].label) for step_taken in taken}
-    for one, other in pairwise(taken):
-        yield labels[one.step], one.on, other.on, "done"
-    if taken and state.next_steps:
-        yield labels[taken[-1].step], taken[-1].on, today, "open"
-    elif taken:
-        yield labels[taken[-1].step], taken[-1].on, taken[-1].on, "done"
-    for step in state.next_steps:
-        if (due := state.due_on(step)) is not None:
-            yield in_words(step.label), min(due, today), max(due, today), "late" if due < today else "due"
+def _list_parts(state: EntryState, today: date) -> Iterator[Part]:
+    """Yield the time from each step to the next, from the last one until today, and that of the next deadline."""
+    steps = state.definition.steps
+    taken = sorted(
+        (step for step in state.taken.values() if step.step in steps), key=lambda step: (step.on, step.place)
+    )
+    for earlier, later in pairwise(taken):
+        yield Part(steps[earlier.step], earlier.on, later.on, DONE)
+    if taken:
+        is_running = bool(state.next_steps or state.waiting)
+        latest = taken[-1]
+        yield Part(steps[latest.step], latest.on, today if is_running else latest.on, RUNNING if is_running else DONE)
+    if deadline := find_next_deadline(state):
+        due, step = deadline
+        yield Part(step, min(due, today), max(due, today), LATE if due < today else DUE)
 
 
 def _list_months(first: date, last: date) -> Iterator[Period]:

@@ -54,7 +54,8 @@ STYLE_SHEETS = (
     *("notices", "report", "case", "burden", "paper", "scores", "heat", "review", "ballot", "scheme"),
     "questions",
     "register-setup",
-    *("exam", "grid", "register", "log", "import", "field", "wall", "wall-parts", "wall-screen", "greeting", "print"),
+    *("register", "entry", "stages", "timeline", "cells", "log"),
+    *("exam", "grid", "import", "field", "wall", "wall-parts", "wall-screen", "greeting", "print"),
 )
 STYLES = tuple(f"css/{name}.css" for name in STYLE_SHEETS)
 
@@ -78,6 +79,7 @@ SCRIPT_MODULES = {
     "[data-seek]": "js/seek-names.js",
     "[data-record-rows]": "js/record-rows.js",
     "[data-grid]": "js/grid.js",
+    "[data-sheet]": "js/sheet.js",
     "[data-print]": "js/print.js",
     "[data-copy]": "js/copy.js",
     "[data-export]": "js/export.js",

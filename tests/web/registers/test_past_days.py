@@ -63,7 +63,7 @@ def test_the_list_of_a_past_day_shows_filters_and_adds_up_what_was_then(project,
     then = ("field_tier=provincial", "field_investment=7000", "field_lead=王", "q=旧名", "step=signed", "sort=step")
     for query in (*then, "measure=key_provincial"):
         page = officer.get(f"{LIST}?on={MARCH}&{query}").content.decode()
-        assert "旧名园" in page and "新名园" not in page and "<b>7,100.00</b>" in page, query
+        assert "旧名园" in page and "新名园" not in page and '<b title="7,100.00">' in page, query
     for query in ("field_tier=district", "field_lead=李", "q=新名", "step=planned"):
         assert "名园</a>" not in officer.get(f"{LIST}?on={MARCH}&{query}").content.decode(), query
         assert "新名园" in officer.get(f"{LIST}?{query}").content.decode(), query
@@ -90,7 +90,7 @@ def test_a_result_that_is_too_large_is_named_in_its_own_cell(town):
     Entry.objects.filter(pk=made.pk).update(values={"name": "大", "a0": HUGE, "b": HUGE})
     officer = browser_of(town.district_officer)
     page = officer.get("/registers/towers/").content.decode()
-    assert "过大，无法计算" in page and "<b>12.00</b>" in page
+    assert "过大，无法计算" in page and '<b title="12.00">' in page
     assert "过大，无法计算" in officer.get(f"/registers/entries/{made.pk}/").content.decode()
     for address in ("/registers/towers/?format=xlsx", "/registers/towers/workbook/"):
         assert {"过大，无法计算", 12} <= set(cells(officer.get(address))), address

@@ -7,11 +7,8 @@ from django.urls import reverse
 from openpyxl import Workbook, load_workbook
 
 from taizhang.domain.duties.models import Duty, Fulfilment
-from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
-from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.registers.models import Entry, Register
-from tests.factories.orgs import SEED
+from taizhang.domain.registers.models import Entry
 from tests.factories.registers import entry, log_row, register, step_taken
 from tests.web.district import browser_of
 
@@ -96,26 +93,6 @@ def test_filters_find_by_field_step_light_and_measure(town, officer):
     assert ("甲园" in page, "乙园" in page) == (False, True)
     exported = load_workbook(BytesIO(b"".join(officer.get(f"{list_}?format=xlsx").streaming_content)))
     assert [cell.value for cell in exported.active["B"]] == ["项目名称", "乙园", "甲园"]
-
-
-def test_a_workbook_becomes_a_register_and_the_next_one_updates_it(town, officer):
-    rows = [["序号", "阵地名称", "等次", "投资（万元）", "建成日期"]]
-    rows += [[n, f"第{n}服务中心", "AB"[n % 2], 10 * n, f"2018年{n}月1日"] for n in range(1, 7)]
-    draft = officer.post(at("publication"), {"file": workbook(*rows)}).url
-    page = said(officer.get(draft))
-    assert "type: money" in page and "type: day" in page and "type: choice" in page
-    assert "请填写" in said(officer.post(draft, {"title": "社区阵地", "key": "1"}), 422)
-    made = officer.post(draft, {"document": "阵地建设管理办法", "title": "社区阵地", "key": "1", "column-4": "none"})
-    assert "第6服务中心" in said(officer.get(made.url))
-    assert "jian_cheng_ri_qi" not in Register.objects.get().definition.fields
-    code = Register.objects.get().code
-    for file, added, changed in ((rows, 0, 0), ([*rows[:6], [6, "第6服务中心", "A", 99, "2018年6月1日"]], 0, 1)):
-        sent = officer.post(at("upload", code), {"file": workbook(*file), "organization": town.district.code})
-        run = ImportRun.objects.latest("offered_at")
-        assert (run.refused, run.questions, run.added, run.changed) == ([], [], added, changed)
-        assert sent.status_code == 303
-        apply_in_transaction(run=run, where=WholeTree(), by=SEED)
-    assert Entry.objects.get(name="第6服务中心").values["tou_zi"] == "990000"
 
 
 def test_the_exported_workbook_can_be_imported_again(town, officer):

@@ -3,6 +3,7 @@
 from taizhang.web.additions import home_page
 from taizhang.web.calendar.lines import list_plans_to_record
 from taizhang.web.home.sources import cases, decisions, findings, notices, records, shortcuts, visits
+from taizhang.web.registers import inbox as registers
 
 
 def register_sources() -> None:
@@ -16,6 +17,7 @@ def register_sources() -> None:
     home_page.register("findings", findings.list_findings, order=5)
     home_page.register("cases", cases.list_cases, order=6)
     home_page.register("visits", visits.list_visits, order=7)
+    home_page.register("registers", registers.list_additions, order=8)
     home_page.register("circulars", notices.list_unread_circulars, order=85)
     home_page.register("drafts", records.list_drafts, order=90)
     home_page.register("shortcuts", shortcuts.list_shortcuts, order=95)

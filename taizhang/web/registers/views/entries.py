@@ -19,7 +19,9 @@ from taizhang.domain.registers.actions.entries import (
     restore_entry,
 )
 from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.outlook import list_light_reasons
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import Refused
@@ -42,9 +44,8 @@ from taizhang.web.registers.lookups import (
 from taizhang.web.registers.revealing import may_reveal
 from taizhang.web.registers.showing import (
     build_initial,
-    explain_missing,
     find_entry_names,
-    list_values,
+    list_facts,
     show_masked,
     show_value,
 )
@@ -75,10 +76,8 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
         "state": state,
         "definition": definition,
         "today": request.today,
-        "values": [
-            (in_words(field.label), show(field, value) or explain_missing(state, field))
-            for field, value in list_values(state)
-        ],
+        "values": list_facts(state, show),
+        "light_reasons": [in_words(FormulaWords(reason, state)) for reason in list_light_reasons(state)],
         "shown": show,
         "may_reveal": may_reveal(request, state),
         "may_write": may_write,

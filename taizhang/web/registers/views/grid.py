@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any
+from unicodedata import east_asian_width
 
 from django.db import transaction
 from django.http import HttpResponse
@@ -13,6 +14,7 @@ from taizhang.core.language import active_language
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
 from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.values import ValuesRefused
@@ -21,15 +23,19 @@ from taizhang.web.registers.editing import find_sealed, hold_entries
 from taizhang.web.registers.forms import GridForm
 from taizhang.web.registers.locks import lock_fields, lock_new_fields
 from taizhang.web.registers.lookups import WRITE, find_visible_entries, get_register, note_look, require_keepers
+from taizhang.web.registers.numbers import is_added
+from taizhang.web.registers.selection import BY_NUMBER
 from taizhang.web.registers.showing import build_initial
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.lists.paging import Slice, page_links, slice_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 SHOWN, BLANK, MOST_ADDED = 30, 3, 200
+NARROWEST, WIDEST = 5, 24  # of a column, in Chinese characters
 Keepers = Sequence[tuple[str, str]]
 
 
@@ -41,13 +47,24 @@ class Row:
     entry: Entry | None = None
 
 
+@dataclass(frozen=True, slots=True)
+class SheetColumn:
+    """A column of the table, with its width in Chinese characters; amounts are shown with separators."""
+
+    key: str
+    label: str
+    width: float
+    is_amount: bool
+
+
 @page(WRITE, methods=("GET", "POST"))
 @edits
 def grid(request: PageRequest, code: str) -> HttpResponse:
-    """Show the first entries of a filter with blank rows below; everything is saved, or nothing."""
+    """Show a page of the entries of a filter with blank rows below; everything is saved, or nothing."""
     register = get_register(request, code)
     keepers = require_keepers(request, register.definition)
-    rows = _build_rows(request, register, keepers)
+    part = _find_entries(request, register)
+    rows = _build_rows(request, register, keepers, part.rows)
     lost = _find_lost_input(request, register, rows)
     if request.method == "POST" and not lost and (count := _save(register, rows, request)) is not None:
         show_message(request, gettext("%(count)s rows have been saved.") % {"count": count})
@@ -57,23 +74,45 @@ def grid(request: PageRequest, code: str) -> HttpResponse:
         "definition": register.definition,
         "rows": rows,
         "lost": lost,
-        "fields": list(rows[-1].form.fields),
+        "columns": _list_columns(register.definition, rows),
         "most": MOST_ADDED,
+        **page_links(request.GET, part),
     }
     return render_page(request, "registers/grid.html", context, status=422 if request.method == "POST" else 200)
 
 
-def _build_rows(request: PageRequest, register: Register, keepers: Keepers) -> list[Row]:
-    definition, data = register.definition, request.POST or None
+def _find_entries(request: PageRequest, register: Register) -> Slice[Entry]:
+    """Return a page of the entries of the filter; when it is saved, those that it showed."""
     visible = find_visible_entries(request, register.code, WRITE)
-    if data:
-        keys = list(read_identifiers(request.POST.getlist("row")[:SHOWN]))
-        entries = list(visible.filter(pk__in=keys).order_by("-year", "-serial"))
-        hold_entries(request, entries)
-        blank = sum(1 for name in data if name.startswith("new-") and name.endswith(f"-{definition.key}"))
-    else:
-        entries = list(find_listed_entries(request, definition, visible).order_by("-year", "-serial")[:SHOWN])
-        blank = BLANK
+    if not request.POST:
+        return slice_rows(find_listed_entries(request, register.definition, visible), BY_NUMBER, request.GET, SHOWN)
+    keys = list(read_identifiers(request.POST.getlist("row")[:SHOWN]))
+    entries = list[Entry](visible.filter(pk__in=keys).order_by(*BY_NUMBER))
+    hold_entries(request, entries)
+    return Slice(entries, "", "")
+
+
+def _list_columns(definition: RegisterDefinition, rows: Sequence[Row]) -> list[SheetColumn]:
+    """Return the columns, that of the names first, each as wide as what stands in it."""
+    columns = []
+    for code in sorted(rows[-1].form.fields, key=lambda code: code != definition.key):
+        bound, field = rows[-1].form[code], definition.fields.get(code)
+        texts = [str(label) for _value, label in getattr(bound.field, "choices", ())]
+        texts = texts or [str(row.form[code].value() or "") for row in rows]
+        is_amount = field is not None and (field.type is FieldType.MONEY or is_added(field))
+        widest = max(map(_measure, texts)) * (1.3 if is_amount else 1)  # with separators
+        columns.append(SheetColumn(code, str(bound.label), min(max(widest, NARROWEST), WIDEST), is_amount))
+    return columns
+
+
+def _measure(text: str) -> float:
+    return sum(1 if east_asian_width(character) in "WF" else 0.6 for character in text)
+
+
+def _build_rows(request: PageRequest, register: Register, keepers: Keepers, entries: Sequence[Entry]) -> list[Row]:
+    definition, data = register.definition, request.POST or None
+    sent = (name for name in request.POST if name.startswith("new-") and name.endswith(f"-{definition.key}"))
+    blank = len(list(sent)) if data else BLANK
     names = find_names(definition.typed_fields.values(), [each.values for each in entries], request.on)
     rows, locks = [], lock_fields(request, entries)
     for entry in entries:

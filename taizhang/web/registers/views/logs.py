@@ -8,13 +8,16 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row, require_log
+from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.log_rights import find_log
 from taizhang.domain.registers.models import Entry, LogRow
 from taizhang.domain.registers.pasted_rows import read_log_day, read_pasted_rows
 from taizhang.domain.registers.queries import find_names
+from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.registers.values import ValuesRefused
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.editing import find_sealed
@@ -22,8 +25,10 @@ from taizhang.web.registers.forms import LogForm, ValuesForm
 from taizhang.web.registers.log_forms import CorrectionForm, find_locks, write_row
 from taizhang.web.registers.log_lookups import find_latest_row, find_rights, get_log_row
 from taizhang.web.registers.lookups import WRITE, get_entry, note_look
+from taizhang.web.registers.numbers import write_value
 from taizhang.web.registers.views.entries import render_entry
 from taizhang.web.ui.editing import BASELINE, edits, merge_form
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -46,7 +51,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
         except Refused as refused:
             add_refusal(form, refused)
         else:
-            show_message(request, describe_saved(made))
+            show_message(request, f"{describe_saved(made)} {_describe_row(entry, definition, made)}".strip())
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, **{log: form})
 
@@ -60,6 +65,17 @@ def _read_rows(form: LogForm, definition: LogDefinition, today: date) -> list[Lo
 
 def _find_locks(request: PageRequest, entry: Entry, log: LogDefinition) -> dict[str, str]:
     return find_locks(log, find_rights(request, [log], [entry.organization_id]), entry.organization_id)
+
+
+def _describe_row(entry: Entry, log: LogDefinition, rows: Sequence[LogRow]) -> str:
+    """Say how the amounts of a single row were read, and whether it replaces one; nothing of a sealed entry."""
+    if len(rows) != 1 or is_sealed(entry.register_id):
+        return ""
+    row, period = rows[0], log.find_period(rows[0].on)
+    fields = (field for code, field in log.typed_fields.items() if field.type is FieldType.MONEY and code in row.values)
+    parts = [in_words(period) if period else format_day(row.on)]
+    parts += [f"{in_words(field.label)} {write_value(field, row.values[field.code])}" for field in fields]
+    return " · ".join([*parts, *([gettext("replaces the earlier row")] if row.replaces else [])])
 
 
 def describe_saved(rows: Sequence[LogRow]) -> str:

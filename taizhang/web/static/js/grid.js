@@ -31,10 +31,12 @@ export function enhance(grid) {
     if (last + 1 >= Number(grid.dataset.grid)) return null;
     for (const input of cellsOf(row)) {
       for (const name of ["name", "id"]) input.setAttribute(name, input.getAttribute(name).replace(`new-${last}-`, `new-${last + 1}-`));
-      if (input.tagName !== "SELECT") input.value = "";
+      if (input.tagName !== "SELECT") input.value = input.dataset.stored = "";
+      input.removeAttribute("aria-invalid");
     }
     for (const wrong of row.querySelectorAll(".tz-wrong")) wrong.remove();
     rows.append(row);
+    grid.dispatchEvent(new Event("rowadded"));
     return row;
   };
   grid.querySelector("[data-grid-add]")?.addEventListener("click", () => cellsOf(add() ?? rows.lastElementChild)[0].focus());
@@ -57,5 +59,6 @@ export function enhance(grid) {
       line.forEach((value, place) => cells[place] && fill(cells[place], value));
       row = row.nextElementSibling ?? add();
     }
+    grid.dispatchEvent(new Event("change"));
   });
 }

@@ -1,0 +1,96 @@
+"""The registers of a person: the own ones with what is due in them, and the others."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from uuid import UUID
+
+from django.db.models import Count
+
+from taizhang.domain.access import policy
+from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.outlook import MOST_RANKED, Outlook, is_watched, rank_entries
+from taizhang.domain.registers.sealing import find_sealed_versions
+from taizhang.web.home.desk import desks
+from taizhang.web.registers.lookups import REVEAL, hide_sealed
+from taizhang.web.registers.numbers import NAME_OF_A_PERSON
+from taizhang.web.ui.pages import PageRequest, cached_for_user, within
+
+
+@dataclass(frozen=True, slots=True)
+class Standing:
+    """How many entries a register has, how many need attention, and the next deadline with its entry."""
+
+    count: int = 0
+    late: int = 0
+    red: int = 0
+    yellow: int = 0
+    upcoming: tuple[UUID, Outlook] | None = None
+
+    @classmethod
+    def of(cls, count: int, outlooks: Mapping[UUID, Outlook], on: date) -> "Standing":
+        """Count what needs attention on a day."""
+        lights = [outlook.light for outlook in outlooks.values()]
+        ahead = [(key, outlook) for key, outlook in outlooks.items() if outlook.due_on and not outlook.is_late(on)]
+        late = sum(outlook.is_late(on) for outlook in outlooks.values())
+        upcoming = min(ahead, key=lambda pair: pair[1].due_on or on, default=None)
+        return cls(count, late, lights.count("red"), lights.count("yellow"), upcoming)
+
+    @property
+    def rank(self) -> tuple[bool, bool, date, int]:
+        """Its place: what is late or red, then yellow, then by the next deadline, then by the number of entries."""
+        due_on = self.upcoming[1].due_on if self.upcoming else None
+        return not (self.late or self.red), not self.yellow, due_on or date.max, -self.count
+
+
+@dataclass(frozen=True, slots=True)
+class IndexLine:
+    """A register for one reader; a `closed` one holds personal details that this reader may not see."""
+
+    register: Register
+    standing: Standing
+    closed: bool
+
+
+def counts_people(definition: RegisterDefinition | None) -> bool:
+    """Return whether the entries of a register are people."""
+    if definition is None:
+        return False
+    return definition.of_person or NAME_OF_A_PERSON.search(definition.fields[definition.key].label.zh) is not None
+
+
+def list_registers(request: PageRequest) -> tuple[list[IndexLine], list[IndexLine]]:
+    """Return the registers that the reader's organisations keep or have entries in, and the others."""
+    registers = [register for register in Register.objects.begun(request.on) if not _is_gone(register)]
+    standings = cached_for_user(request, ("registers",), lambda: _find_standings(request, registers))
+    closed = () if policy.may(request.account, REVEAL, on=request.today) else find_sealed_versions()
+    kinds = {desk.place.kind for desk in desks(request)}
+    own, others = list[IndexLine](), list[IndexLine]()
+    for register in registers:
+        line = IndexLine(register, standings.get(register.code, Standing()), register.pk in closed)
+        is_kept = register.readable is not None and not kinds.isdisjoint(register.definition.kept_by)
+        is_open = not line.closed and register.withdrawn_at is None and request.on <= register.ends_on
+        (own if is_open and (is_kept or line.standing.count) else others).append(line)
+    return sorted(own, key=lambda line: line.standing.rank), sorted(others, key=lambda line: -line.standing.count)
+
+
+def _is_gone(register: Register) -> bool:
+    """Whether a register was withdrawn of which all entries had been removed."""
+    return register.withdrawn_at is not None and not Entry.objects.of(register.code).standing().exists()
+
+
+def _find_standings(request: PageRequest, registers: Sequence[Register]) -> dict[str, Standing]:
+    """Return by their codes where registers stand; the queries do not grow with them."""
+    rows = hide_sealed(request, within(request, Entry.objects.standing(request.on)))
+    counts = dict(rows.order_by().values_list("register_code").annotate(count=Count("pk")))
+    live = (register for register in registers if register.withdrawn_at is None and request.on <= register.ends_on)
+    watched = (register.code for register in live if register.readable and is_watched(register.definition))
+    ranked = [code for code in watched if 0 < counts.get(code, 0) <= MOST_RANKED]
+    states: defaultdict[str, list[EntryState]] = defaultdict(list)
+    entries = list(rows.filter(register_code__in=ranked).prefetch_related("register"))
+    for state in load_states(entries, request.on):
+        states[state.entry.register_code].append(state)
+    return {code: Standing.of(count, rank_entries(states[code]), request.on) for code, count in counts.items()}

@@ -1,0 +1,90 @@
+"""Tell from a definition what a number counts, so that pages can write 690 亿元 and 74%."""
+
+from collections.abc import Iterator
+from decimal import Decimal
+from enum import StrEnum
+
+from taizhang.core.language import in_words
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
+from taizhang.domain.registers.units import find_factor
+from taizhang.kernel.terms import CALL, LITERAL, NAME, Term
+from taizhang.web.registers.numbers import PERCENT_SIGN, RATIO, UNIT_IN_LABEL, is_amount
+
+HUNDRED = Decimal(100)
+
+
+class Quantity(StrEnum):
+    """What a number counts."""
+
+    PLAIN = ""
+    YUAN = "yuan"
+    PERCENT = "percent"  # 74 is 74%
+    SHARE = "share"  # 0.74 is 74%
+
+
+def find_quantity(field: FieldDefinition, definition: RegisterDefinition | None = None) -> Quantity:
+    """Return what a field counts; an amount whose label names a larger unit stays as its office writes it."""
+    if field.type is FieldType.MONEY:
+        return Quantity.YUAN if find_factor(field.label.zh) in (None, 1) else Quantity.PLAIN
+    if field.type is FieldType.PERCENT or (field.type is FieldType.DECIMAL and PERCENT_SIGN.search(field.label.zh)):
+        return Quantity.PERCENT
+    if field.type is FieldType.DECIMAL and field.formula and definition and RATIO.search(field.label.zh):
+        return _find_ratio(field.formula.term, definition)
+    return Quantity.PLAIN
+
+
+def find_measured_quantity(measure: MeasureDefinition, definition: RegisterDefinition) -> Quantity:
+    """Return what a measure counts."""
+    if measure.of is None:
+        return Quantity.PLAIN
+    if is_amount(definition, measure):
+        in_yuan = all(find_quantity(field) is Quantity.YUAN for field in _list_fields(measure.of.term, definition))
+        return Quantity.YUAN if in_yuan else Quantity.PLAIN
+    is_ratio = measure.of.term.operator == NAME or RATIO.search(measure.label.zh)
+    is_compared = measure.aggregate is not Aggregate.SUM
+    return _find_ratio(measure.of.term, definition) if is_ratio and is_compared else Quantity.PLAIN
+
+
+def _find_ratio(term: Term, definition: RegisterDefinition) -> Quantity:
+    """Return whether a formula gives a share or a percentage; plain where its form does not say so."""
+    if term.operator == CALL and term.value in definition.rates:
+        rates = [rate for _since, table in definition.rates[term.value].since for rate in table.values()]
+        return Quantity.SHARE if all(0 <= rate <= 1 for rate in rates) else Quantity.PLAIN
+    named = {find_quantity(field, definition) for field in _list_fields(term, definition)}
+    if term.operator in (NAME, CALL):
+        return named.pop() if named in ({Quantity.PERCENT}, {Quantity.SHARE}) else Quantity.PLAIN
+    if term.operator == "/" and _is_hundred(term.operands[1]):
+        return Quantity.SHARE if named == {Quantity.PERCENT} else Quantity.PLAIN
+    if named & {Quantity.PERCENT, Quantity.SHARE} or term.operator not in ("*", "/"):
+        return Quantity.PLAIN
+    numbers = [part for part in term.walk() if part.operator == LITERAL]
+    if not numbers:
+        return Quantity.SHARE if term.operator == "/" else Quantity.PLAIN
+    return Quantity.PERCENT if len(numbers) == 1 and _is_hundred(numbers[0]) else Quantity.PLAIN
+
+
+def _is_hundred(term: Term) -> bool:
+    return term.operator == LITERAL and term.value == HUNDRED
+
+
+def _list_fields(term: Term, definition: RegisterDefinition) -> Iterator[FieldDefinition]:
+    """Yield the fields of entries and logs that a formula names."""
+    for part in term.walk():
+        log, _dot, column = part.target.partition(".")
+        if column:
+            yield definition.logs[log].fields[column]
+        elif part.operator == NAME and part.value in definition.fields:
+            yield definition.fields[part.value]
+
+
+def as_share(number: Decimal, quantity: Quantity) -> Decimal:
+    """Return a percentage or a share as a share."""
+    return number / HUNDRED if quantity is Quantity.PERCENT else number
+
+
+def label_without_unit(label: Wording, quantity: Quantity) -> str:
+    """Return a label for a number that is written with its unit."""
+    return in_words(label) if quantity is Quantity.PLAIN else UNIT_IN_LABEL.sub("", in_words(label))

@@ -1,0 +1,101 @@
+"""The entries of a register that an address asks for, the most urgent first."""
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import cached_property
+from uuid import UUID
+
+from django.contrib.postgres.fields import ArrayField
+from django.db.models import F, Func, IntegerField, UUIDField, Value
+from django.db.models.functions import Coalesce
+
+from taizhang.domain.registers.calculation import EntryState, iterate_states, load_states
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.measures import find_counted_entries
+from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.outlook import MOST_RANKED, WARNINGS, Outlook, is_watched, rank_entries
+from taizhang.domain.registers.past import annotate_past
+from taizhang.web.registers.filters import LATE, SOON, EntryFilter, build_filter, keep_light
+from taizhang.web.registers.lookups import VIEW
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization
+
+BY_NUMBER = ("-year", "-serial")
+
+
+@dataclass(frozen=True, slots=True)
+class Ranking:
+    """How many entries there are, and those that need attention in their order."""
+
+    count: int
+    outlooks: Mapping[UUID, Outlook]
+
+
+class EntrySelection:
+    """The filter of an address over the entries that a person may see."""
+
+    def __init__(self, request: PageRequest, definition: RegisterDefinition, visible: EntryQuerySet) -> None:
+        self.request, self.definition = request, definition
+        self.filter: EntryFilter = build_filter(definition, self._keep_light, self._keep_due).from_query(request.GET)
+        self.states: dict[UUID, EntryState] = {}  # those that this request has loaded to rank them
+        self._reached = annotate_past(visible, definition, request.on, request.today)
+        if self.filter.organization:
+            self._reached = self._reached.under(find_organization(request, self.filter.organization, VIEW).path)
+
+    @cached_property
+    def candidates(self) -> EntryQuerySet:
+        """The entries to which the filter is still to be applied."""
+        measure = self.definition.measures.get(self.filter.measure)
+        if measure is None:
+            return self._reached
+        counted = find_counted_entries(self.definition.code, measure, self.request.on)
+        return self._reached.filter(pk__in=counted.values("pk"))
+
+    @cached_property
+    def rows(self) -> EntryQuerySet:
+        """The entries that meet all conditions."""
+        return self.filter.apply(self.candidates)
+
+    @cached_property
+    def ranking(self) -> Ranking | None:
+        """The ranking of all entries of the chosen organisation; None if none can be urgent, or they are too many."""
+        if not is_watched(self.definition):
+            return None
+        key = "ranking", self.definition.sha256, self.filter.organization, self.request.permission
+        return cached_for_user(self.request, key, self._rank)
+
+    def _rank(self) -> Ranking | None:
+        entries = list(self._reached.order_by(*BY_NUMBER)[: MOST_RANKED + 1])
+        if len(entries) > MOST_RANKED:
+            return None
+        self.states = {state.entry.pk: state for state in load_states(entries, self.request.on)}
+        return Ranking(len(entries), rank_entries(self.states.values()))
+
+    def load_states(self, entries: Sequence[Entry]) -> list[EntryState]:
+        """Return the states of some of the entries, without loading them twice."""
+        if all(entry.pk in self.states for entry in entries):
+            return [self.states[entry.pk] for entry in entries]
+        return load_states(entries, self.request.on)
+
+    def rank(self, rows: EntryQuerySet) -> tuple[EntryQuerySet, tuple[str, ...]]:
+        """Return rows with the order in which they are shown: by light and deadline, then the newest first."""
+        if self.ranking is None:
+            return rows, BY_NUMBER
+        keys = list(self.ranking.outlooks)
+        place = Func(
+            Value(keys, ArrayField(UUIDField())), F("pk"), function="array_position", output_field=IntegerField()
+        )
+        urgency = Coalesce(place, len(keys) + 1, output_field=IntegerField())
+        return rows.annotate(urgency=urgency), ("urgency", *BY_NUMBER)
+
+    def _keep_light(self, rows: EntryQuerySet, colour: str) -> EntryQuerySet:
+        if colour not in WARNINGS or self.ranking is None:
+            return keep_light(rows, self.definition, colour, self.request.on)
+        return self._keep(rows, lambda outlook: outlook.light == colour)
+
+    def _keep_due(self, rows: EntryQuerySet, when: str) -> EntryQuerySet:
+        test = {LATE: Outlook.is_late, SOON: Outlook.is_soon}.get(when)
+        return rows.none() if test is None else self._keep(rows, lambda outlook: test(outlook, self.request.on))
+
+    def _keep(self, rows: EntryQuerySet, test: Callable[[Outlook], bool]) -> EntryQuerySet:
+        outlooks = self.ranking.outlooks if self.ranking else rank_entries(iterate_states(rows, self.request.on))
+        return rows.filter(pk__in=[key for key, outlook in outlooks.items() if test(outlook)])

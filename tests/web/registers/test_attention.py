@@ -1,0 +1,190 @@
+"""Index, list, entry, board, timeline, charts and inbox put first what needs a hand, for any register."""
+
+import json
+import re
+from datetime import date
+
+import pytest
+
+from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.models import Entry
+from taizhang.web.registers import board, selection
+from tests.factories.orgs import DAY, SEED
+from tests.factories.registers import entry, register, step_taken
+from tests.web.district import browser_of
+from tests.web.registers.test_views import at, said
+
+pytestmark = pytest.mark.django_db
+
+LIST = "/registers/bridges/"
+BRIDGES = """\
+register: bridges
+version: 1
+title: {zh: 危桥改造}
+basis: {document: 危桥改造办法}
+valid: {from: 2018-01-01, to: 2018-12-31}
+of: organization
+kept_by: [street, unit]
+key: name
+fields:
+  name: {type: text, required: true, label: {zh: 桥名}}
+  cost: {type: money, label: {zh: 造价（元）}}
+steps:
+  listed: {label: {zh: 列入计划}}
+  designed: {label: {zh: 设计}, by: {zh: 设计院}, evidence: [{zh: 图纸}], within: {after: listed, days: 30}}
+  built: {label: {zh: 完工}, review: true, closes: true}
+logs:
+  spent:
+    label: {zh: 每月支出}
+    every: month
+    fields:
+      aim: {type: money, label: {zh: 计划支出（元）}}
+      paid: {type: money, label: {zh: 实际支出（元）}}
+lights:
+  red: {if: cost > 500000000 or late(days=200)}
+measures:
+  costs: {label: {zh: 总造价（元）}, sum: cost}
+"""
+
+
+def text_of(page: str) -> str:
+    return re.sub(r"\s+", " ", re.sub(r"<[^>]+>", "", page))
+
+
+def list_names(page: str) -> list[str]:
+    return re.findall(r">(\w桥)</a>", page)
+
+
+def spend(bridge: Entry, month: int, aim: int, paid: int) -> None:
+    add_log_rows(entry=bridge, log="spent", rows=[LogInput(date(2018, month, 1), {"aim": aim, "paid": paid})], by=SEED)
+
+
+@pytest.fixture
+def bridges(town) -> dict[str, Entry]:
+    """In the order of their numbers: red, late, due on 9 June, due on 19 June, and one without a deadline."""
+    kept, made = register(text=BRIDGES), {}
+    for name, cost, listed_on in (
+        ("东桥", 690_000_000, None),
+        ("南桥", 210_000_000, date(2018, 4, 1)),
+        ("西桥", 120_000_000, date(2018, 5, 10)),
+        ("北桥", 110_000_000, date(2018, 5, 20)),
+        ("中桥", None, None),
+    ):
+        made[name] = entry(kept, town.street, date(2018, 1, 5), name=name, cost=cost)
+        if listed_on:
+            step_taken(made[name], "listed", listed_on)
+    return made
+
+
+def test_the_index_says_what_is_due_in_ones_own_registers_and_folds_the_others(town, bridges):
+    for code in ("building-sites", "talent-apartments", "transfers"):
+        register(code)
+    own, _, others = text_of(said(browser_of(town.street_officer).get(at("registers")))).partition("其他台账")
+    assert "危桥改造 5项 · 1项超期 · 1项亮红灯 · 6月9日前：设计" in own
+    assert own.index("危桥改造") < own.index("党建阵地") and "有效期" not in own
+    assert "人才公寓" in others and "组织关系转接" in others
+    entry(register("joining-the-party"), town.first, name="刘新")
+    own, _, others = text_of(said(browser_of(town.secretary).get(at("registers")))).partition("其他台账")
+    assert "发展党员 1人" in own and "组织关系转接" in own and "危桥改造" in others
+
+
+def test_the_list_goes_by_light_then_deadline_and_each_number_opens_its_rows(town, bridges, monkeypatch):
+    street = browser_of(town.street_officer)
+    page = said(street.get(LIST))
+    assert list_names(page) == ["东桥", "南桥", "西桥", "北桥", "中桥"]
+    for words in ("造价（亿元）", "11.3亿元", "已超期30天 设计", "6月9日前：设计", "依据：危桥改造办法"):
+        assert words in text_of(page), words
+    assert page.count("tz-light-chip") == 1
+    opened = {
+        "due=late": ["南桥"],
+        "due=soon": ["西桥", "北桥"],
+        "light=red": ["东桥"],
+        "field_cost=2亿": ["东桥", "南桥"],
+    }
+    assert {query: list_names(said(street.get(f"{LIST}?{query}"))) for query in opened} == opened
+    assert list_names(said(street.get(f"{LIST}?on=2018-04-20&due=soon"))) == ["南桥"]
+    monkeypatch.setattr(selection, "MOST_RANKED", 4)
+    page = said(street.get(LIST))
+    assert list_names(page) == ["中桥", "北桥", "西桥", "南桥", "东桥"] and "按编号排列" in page
+    assert list_names(said(street.get(f"{LIST}?due=late"))) == ["南桥"]
+
+
+def test_an_entry_begins_with_its_next_step_and_undoing_stands_at_its_step(town, bridges):
+    street = browser_of(town.street_officer)
+    page = text_of(said(street.get(at("entry", bridges["南桥"].pk))))
+    order = ("下一步", "5月1日 · 已超期30天", "设计院", "图纸", "登记“设计”", "已完成1步", "撤销“列入计划”", "2.1 亿元")
+    places = [page.index(words) for words in order]
+    assert places == sorted(places)
+    page = text_of(said(street.get(at("entry", bridges["东桥"].pk))))
+    assert "原因：“造价（元）”（690,000,000）大于500,000,000" in page and "逾期超过" not in page
+
+
+def test_the_month_is_proposed_and_the_answer_says_how_amounts_were_read(town, bridges):
+    street, bridge = browser_of(town.street_officer), bridges["南桥"]
+    spend(bridge, 3, 1, 1)
+    assert 'name="spent-on" value="2018年4月"' in said(street.get(at("entry", bridge.pk)))
+    sent = {"spent-on": "2018年5月", "spent-aim": "3000万", "spent-paid": "2800"}
+    page = said(street.post(at("logs", bridge.pk, "spent"), sent, follow=True))
+    assert "计划支出（元） 30,000,000.00 · 实际支出（元） 2,800.00" in page and "2018年5月已经填过" in page
+    assert "替换了原来的一行" in said(
+        street.post(at("logs", bridge.pk, "spent"), sent | {"spent-paid": "2800万"}, follow=True)
+    )
+    assert "3000多万" in said(street.post(at("logs", bridge.pk, "spent"), sent | {"spent-paid": "3000多万"}), 422)
+
+
+def test_board_and_timeline_show_the_urgent_ones_and_say_how_many_more_there_are(town, bridges, monkeypatch):
+    monkeypatch.setattr(board, "SHOWN", 2)
+    street = browser_of(town.street_officer)
+    for view in ("board", "timeline"):
+        page = said(street.get(f"{LIST}?view={view}"))
+        assert list_names(page) == ["东桥", "中桥", "南桥", "西桥"], view
+        assert re.search(r'href="/registers/bridges/\?step=listed">另有1项', page), view
+        assert list_names(said(street.get(f"{LIST}?view={view}&q=北"))) == ["北桥"], view
+    assert "列入计划 进行中" in text_of(page) and "设计 应完成于 2018年6月9日" in text_of(page) and "今天" in page
+    page = said(street.get(f"{LIST}?view=board"))
+    assert page.count("tz-stage-empty") == 2 and "6月9日前：设计" in page
+
+
+def test_the_chart_has_months_in_one_unit_the_plan_and_a_bar_for_each_office(town, bridges):
+    other = entry(bridges["东桥"].register, town.unit, date(2018, 1, 5), name="外桥")
+    for bridge, month, aim, paid in (
+        (bridges["东桥"], 2, 400_000, 300_000),
+        (other, 2, 100_000, 100_000),
+        (other, 4, 500_000, 340_000),
+    ):
+        spend(bridge, month, aim, paid)
+    page = said(browser_of(town.district_officer).get(f"{LIST}?view=chart"))
+    option = json.loads(re.search(r'<script type="application/json">(.*?)</script>', page)[1])
+    assert option["yAxis"]["name"] == "万元"
+    assert {series["name"]: series["data"] for series in option["series"]} == {
+        "实际支出": [None, 40, None, 34, None],
+        "计划支出": [None, 50, None, 50, None],
+    }
+    assert "2018年累计74 万元，是同期计划100 万元的74%" in page
+    assert "30 万元 · 75%" in page and f"?organization={town.street.code}" in page and "44 万元 · 73%" in page
+
+
+def test_steps_and_figures_that_wait_are_in_the_inbox_of_those_who_owe_them(town, bridges):
+    spend(bridges["西桥"], 4, 1, 1)
+    spend(bridges["北桥"], 5, 1, 1)
+    step_taken(bridges["北桥"], "designed")
+    street, district = browser_of(town.street_officer), browser_of(town.district_officer)
+    street.post(at("steps", bridges["北桥"].pk), {"step": "built", "on": DAY})
+    page = said(street.get("/inbox/"))
+    assert page.index("南桥 · 设计") < page.index("西桥 · 设计") and "北桥" not in page
+    assert (
+        "危桥改造：填2018年5月的“每月支出”" in page and "还有1项没填" in page and "/logs/spent/?period=2018-M05" in page
+    )
+    page = said(district.get("/inbox/"))
+    assert "北桥 · 完工" in page and "南桥" not in page and "每月支出" not in page
+    assert f'href="{LIST}"' in said(street.get("/")) and LIST not in said(browser_of(town.secretary).get("/"))
+
+
+def test_apartments_are_counted_as_free_let_and_ending(town):
+    flats = register("talent-apartments")
+    for name, let_until in (("101", None), ("102", "2018-06-30"), ("103", "2018-07-02")):
+        flat = entry(flats, town.district, name=name, unit="区医院", let_until=let_until)
+        for step in ("built", "allotted")[: 2 if let_until else 1]:
+            step_taken(flat, step)
+    assert measure_register(flats.code, DAY).values == {"apartments": 3, "free": 1, "let": 2, "ending": 1}
