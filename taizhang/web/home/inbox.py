@@ -4,6 +4,8 @@ from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
+from django.utils.translation import pgettext
+
 from taizhang.web.additions import Addition, Section, ToDo, home_page, read_groups, read_lines
 from taizhang.web.home.concerns import list_own_queue
 from taizhang.web.home.desk import Desk
@@ -30,7 +32,7 @@ def read_home_lines(request: PageRequest, desk: Desk) -> HomeLines:
     waiting = sort_by_urgency(sections[Section.WAITING], request.on)
     return HomeLines(
         alerts=sections[Section.ALERT],
-        waiting=waiting[:FIRST_LINES],
+        waiting=[_with_act(line) for line in waiting[:FIRST_LINES]],
         more=len(waiting[FIRST_LINES:]),
         ahead=sections[Section.AHEAD],
         shortcuts=sections[Section.SHORTCUT],
@@ -48,7 +50,7 @@ def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> list[ToDo]:
             if line.section in (Section.ALERT, Section.WAITING):
                 key = line.what, line.url
                 inbox[key] = line if len(desks) == 1 or key in inbox else _name_desk(line, desk)
-    return sort_by_urgency(inbox.values(), request.on)
+    return sort_by_urgency(map(_with_act, inbox.values()), request.on)
 
 
 def sort_by_urgency(lines: Iterable[ToDo], on: date) -> list[ToDo]:
@@ -59,6 +61,10 @@ def sort_by_urgency(lines: Iterable[ToDo], on: date) -> list[ToDo]:
 def _collect(request: PageRequest, desk: Desk) -> list[Addition]:
     """Add the records to review, which have a card of their own on a home."""
     return [*list_own_queue(request, desk), *home_page.collect(request, desk)]
+
+
+def _with_act(line: ToDo) -> ToDo:
+    return line if line.action else replace(line, action=pgettext("inbox", "View"), action_url="")
 
 
 def _name_desk(line: ToDo, desk: Desk) -> ToDo:

@@ -65,7 +65,7 @@ def build_district_home(request: PageRequest, desk: Desk) -> dict[str, object]:
     year = measures.tally_year(desk.place.path, request.on) if rules else YearTally({}, {})
     steps = [] if any(met.numerator for met in year.months.values()) else next_steps(request, desk)
     unissued = find_unissued_months(request.today) if may_issue else []
-    common = {"steps": steps, "missing": _year_to_enter(request, desk), "unissued": unissued, "may_issue": may_issue}
+    common = {"steps": steps, "missing": _year_to_enter(request, desk), "unissued": unissued}
     if rules is None or has_no_duties(steps):
         return {"rules": None, "may_publish": desk.may(Permission.PACKS_PUBLISH), **common}
     return {**_build_overview(request, desk, rules, year), **common}

@@ -122,7 +122,7 @@ def build_trend_chart(counted: Mapping[Period, Measure], on: date) -> Chart:
         "grid": {"left": 4, "right": 20, "top": 18, "bottom": 4, "containLabel": True},
         "tooltip": {"trigger": "item", "formatter": "{b} {c}%"},
         "xAxis": {"type": "category", "boundaryGap": False, "data": names, "axisLabel": {"lineHeight": 15}},
-        "yAxis": {"type": "value", "min": 0, "max": 100, "interval": 25, "axisLabel": {"formatter": "{value}%"}},
+        "yAxis": {"type": "value", "min": 0, "max": 100, "interval": 50, "axisLabel": {"formatter": "{value}%"}},
         "series": _build_lines([met.share for met in months.values()]),
     }
     columns = [

@@ -1,6 +1,5 @@
 """Place the parts of an organisation on a grid, with their lights."""
 
-from bisect import bisect
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
@@ -29,7 +28,7 @@ MOST = WIDEST * HIGHEST - 1  # parts
 
 Cell = tuple[int, int]  # row and column, from 1
 Spread = Counter[Light]
-TONES = (0.1, 0.25)  # shares that are not green, from which a tile takes the second and the third tone
+MANY = 0.05  # the share that is not green from which a tile takes the deepest tone
 SAID_ANYWAY = ("街道", "社区")  # said by the heading of all of them, so not needed in each tile
 
 
@@ -125,8 +124,11 @@ class Tile:
 
     @property
     def tone(self) -> int:
-        """0, 1 or 2 by the share of its organisations that are not green."""
-        return bisect(TONES, (self.all - self.lights[Light.GREEN]) / self.all) if self.all else 0
+        """0 if all its organisations are green, 1 if few are not, 2 if many are not."""
+        others = self.all - self.lights[Light.GREEN]
+        if not others:
+            return 0
+        return 1 if others / self.all < MANY else 2
 
     @property
     def words(self) -> str:

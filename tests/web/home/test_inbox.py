@@ -5,6 +5,7 @@ from datetime import date
 from html import unescape
 
 from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.cases.models import Case
 from taizhang.domain.inspections.models import Rectification
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Placement
@@ -87,6 +88,8 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
     assert lines[:2] == [("1条记录等您审核", "/reviews/", "审核"), ("材料重复报送", f"/cases/{case.pk}/", "答复")]
     assert [what for what, _url, _act in lines].count("六月提示") == 1
     assert "五里堡街道 · 最早" in both.get("/inbox/").text
+    Case.objects.update(subject="", organization=cast.first)  # as an offer of help
+    assert (cast.first.placements.get().name, f"/cases/{case.pk}/", "答复") in read_lines(both)
 
 
 def test_a_home_shows_the_first_lines_of_any_source_and_counts_the_rest(signed_in, monkeypatch):

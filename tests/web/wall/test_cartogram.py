@@ -65,9 +65,7 @@ def test_a_code_is_no_path(code):
     assert not build_cartogram(code, ["410103001"]).drawn
 
 
-@pytest.mark.parametrize(
-    ("green", "others", "tone"), [(0, 0, 0), (10, 1, 0), (9, 1, 1), (4, 1, 1), (3, 1, 2), (0, 1, 2)]
-)
+@pytest.mark.parametrize(("green", "others", "tone"), [(0, 0, 0), (30, 0, 0), (20, 1, 1), (19, 1, 2), (0, 1, 2)])
 def test_a_tile_takes_its_tone_from_the_share_that_is_not_green(green, others, tone):
     for light in (Light.YELLOW, Light.RED):
         assert Tile("", "", Spread({Light.GREEN: green, light: others}), "", 1, 1).tone == tone

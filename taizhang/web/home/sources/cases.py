@@ -5,12 +5,14 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
+from django.db.models import OuterRef, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import TERMS, Case
+from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.sources.records import may_record
@@ -24,7 +26,8 @@ class OpenCase:
 
     pk: UUID
     kind: CaseKind
-    subject: str
+    subject: str  # an offer of help has none
+    about: str | None
     due_on: date
 
 
@@ -40,16 +43,16 @@ def list_cases(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the cases that wait for the answer of the desk's office."""
     if desk.may(Permission.CASES_ANSWER) and request.on == request.today:
         cases = Case.objects.standing().shared(request.today).unanswered()
-        yield Lookup(cases.filter(office=desk.place.organization_id), OpenCase, _describe_cases)
+        about = Placement.objects.on(request.today).filter(organization=OuterRef("organization")).values("name")
+        cases = cases.filter(office=desk.place.organization_id).annotate(about=Subquery(about[:1]))
+        yield Lookup(cases, OpenCase, _describe_cases)
 
 
 def _describe_cases(cases: list[OpenCase]) -> Iterator[ToDo]:
     for case in cases:
-        note = gettext("%(kind)s · answer by %(day)s") % {
-            "kind": TERMS[case.kind].name,
-            "day": format_day(case.due_on, "short"),
-        }
-        yield ToDo(case.subject, note, reverse("case", args=[case.pk]), "inbox", gettext("Answer"), due_on=case.due_on)
+        kind, url = str(TERMS[case.kind].name), reverse("case", args=[case.pk])
+        note = gettext("%(kind)s · answer by %(day)s") % {"kind": kind, "day": format_day(case.due_on, "short")}
+        yield ToDo(case.subject or case.about or kind, note, url, "inbox", gettext("Answer"), due_on=case.due_on)
 
 
 def list_offers_of_help(request: PageRequest, desk: Desk) -> Iterator[Addition]:

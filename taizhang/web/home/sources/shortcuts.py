@@ -12,6 +12,10 @@ from taizhang.web.ui.pages import PageRequest
 
 
 def list_shortcuts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield the way to a new circular."""
-    if desk.view is not View.OWN and desk.may(Permission.NOTICES_SEND) and request.on == request.today:
+    """Yield the ways to a new circular and, for the district, to the duties that the night will issue."""
+    if desk.view is View.OWN or request.on != request.today:
+        return
+    if desk.may(Permission.NOTICES_SEND):
         yield ToDo(gettext("Send a circular"), "", reverse("notices:circular_new"), "mail", section=Section.SHORTCUT)
+    if desk.may(Permission.DUTIES_ISSUE):
+        yield ToDo(gettext("Issue duties"), "", reverse("duties:issuances"), "calendar", section=Section.SHORTCUT)

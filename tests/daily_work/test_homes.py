@@ -1,0 +1,58 @@
+"""What a home answers at once, or after a click or two."""
+
+import re
+
+from playwright.sync_api import expect
+
+
+def test_the_meeting_that_is_due_today_is_recorded(hand):
+    hand.become("liuzhen")
+    hand.tap(hand.page.locator(".tz-duty", has_text="今天到期").get_by_role("link", name="记录"))
+    hand.tap("提交审核")
+    hand.expect_text("已交淮河路街道审核")
+    hand.took_at_most(clicks=2)
+
+
+def test_the_light_says_why_it_is_what_it_is(hand):
+    hand.become("liuzhen")
+    hand.tap(hand.page.locator("summary", has_text="看依据"))
+    expect(hand.page.get_by_role("link", name="完整规则")).to_be_visible()
+    hand.took_at_most(clicks=1)
+
+
+def test_a_branch_sees_its_score_and_what_would_improve_it(hand):
+    hand.become("liuzhen")
+    hand.tap("本级得分")
+    hand.expect_text("前办结")
+    hand.took_at_most(clicks=1)
+
+
+def test_a_street_helps_a_yellow_branch(hand):
+    hand.become("liangdong")
+    branch = hand.page.locator(".tz-needy li", has_text="黄灯").first
+    name = branch.get_by_role("link").first.inner_text()
+    expect(branch).to_contain_text(re.compile(r"再办成\d+项就是绿灯"))
+    expect(branch.get_by_role("link", name="打电话")).to_have_attribute("href", re.compile(r"^tel:\d+$"))
+    hand.tap(branch.get_by_role("link", name="安排走访"))
+    expect(hand.page.locator("h1")).to_contain_text("安排走访")
+    assert name.removeprefix("淮河路街道") in hand.page.content()
+    hand.took_at_most(clicks=1)
+
+
+def test_the_district_sees_who_is_behind_and_in_what(hand):
+    hand.become("lijiayan")
+    expect(hand.page.get_by_role("heading", name=re.compile(r"街道：\d+项还没有登记"))).to_be_in_viewport()
+    expect(hand.page.get_by_role("heading", name=re.compile(r"^支委会：\d+项还没有登记"))).to_be_in_viewport()
+    expect(hand.page.locator(".tz-gaps tr", has_text="淮河路街道").locator(".tz-heat-cell").first).to_be_visible()
+    hand.took_at_most(clicks=0)
+
+
+def test_a_circular_is_sent_to_all_secretaries(hand):
+    hand.become("lijiayan")
+    hand.tap("发通知")
+    hand.write("标题", "关于六月主题党日的提示")
+    hand.write("正文", "六月十六日是党员活动日。学习内容由各支部自行安排，不要求报送材料。")
+    hand.tap("先看基层要花多少时间")
+    hand.tap(re.compile("^发给"))
+    hand.expect_text("关于六月主题党日的提示")
+    hand.took_at_most(clicks=3, characters=44)
