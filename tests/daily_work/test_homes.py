@@ -30,12 +30,12 @@ def test_a_branch_sees_its_score_and_what_would_improve_it(hand):
 def test_a_street_helps_a_yellow_branch(hand):
     hand.become("liangdong")
     branch = hand.page.locator(".tz-needy li", has_text="黄灯").first
-    name = branch.get_by_role("link").first.inner_text()
+    code = branch.get_by_role("link").first.get_attribute("href").split("/")[2]
     expect(branch).to_contain_text(re.compile(r"再办成\d+项就是绿灯"))
     expect(branch.get_by_role("link", name="打电话")).to_have_attribute("href", re.compile(r"^tel:\d+$"))
     hand.tap(branch.get_by_role("link", name="安排走访"))
-    expect(hand.page.locator("h1")).to_contain_text("安排走访")
-    assert name.removeprefix("淮河路街道") in hand.page.content()
+    hand.expect_text("安排走访")
+    expect(hand.page).to_have_url(re.compile(f"/visits/.*organization={code}"))
     hand.took_at_most(clicks=1)
 
 

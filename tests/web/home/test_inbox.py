@@ -90,6 +90,10 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
     assert "五里堡街道 · 最早" in both.get("/inbox/").text
     Case.objects.update(subject="", organization=cast.first)  # as an offer of help
     assert (cast.first.placements.get().name, f"/cases/{case.pk}/", "答复") in read_lines(both)
+    for _more in range(3):
+        cases.case(cast.member.person, at=MOMENT)
+    urls = {what: url for what, url, _act in read_lines(both)}
+    assert both.get(urls["共有4件诉求等答复"]).text.split("<tbody")[1].count("<tr") == 4
 
 
 def test_a_home_shows_the_first_lines_of_any_source_and_counts_the_rest(signed_in, monkeypatch):

@@ -3,14 +3,16 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from uuid import UUID
 
 from django.db.models import OuterRef, Subquery
 from django.urls import reverse
-from django.utils.translation import gettext
+from django.utils.http import urlencode
+from django.utils.translation import gettext, ngettext
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.kinds import CaseKind
+from taizhang.domain.cases.kinds import CaseKind, CaseState
 from taizhang.domain.cases.models import TERMS, Case
 from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Addition, Lookup, ToDo
@@ -18,6 +20,8 @@ from taizhang.web.home.desk import Desk
 from taizhang.web.home.sources.records import may_record
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
+
+MOST_CASES = 2  # with a line of their own, so that many of them do not crowd out all else
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,14 +49,18 @@ def list_cases(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         cases = Case.objects.standing().shared(request.today).unanswered()
         about = Placement.objects.on(request.today).filter(organization=OuterRef("organization")).values("name")
         cases = cases.filter(office=desk.place.organization_id).annotate(about=Subquery(about[:1]))
-        yield Lookup(cases, OpenCase, _describe_cases)
+        yield Lookup(cases.order_by("due_on", "id"), OpenCase, partial(_describe_cases, desk))
 
 
-def _describe_cases(cases: list[OpenCase]) -> Iterator[ToDo]:
-    for case in cases:
+def _describe_cases(desk: Desk, cases: list[OpenCase]) -> Iterator[ToDo]:
+    for case in cases[:MOST_CASES]:
         kind, url = str(TERMS[case.kind].name), reverse("case", args=[case.pk])
         note = gettext("%(kind)s · answer by %(day)s") % {"kind": kind, "day": format_day(case.due_on, "short")}
         yield ToDo(case.subject or case.about or kind, note, url, "inbox", gettext("Answer"), due_on=case.due_on)
+    if len(cases) > MOST_CASES:
+        what = ngettext("%(count)s case to answer in all", "%(count)s cases to answer in all", len(cases))
+        url = f"{reverse('cases')}?{urlencode({'state': CaseState.OPEN, 'office': desk.code})}"
+        yield ToDo(what % {"count": len(cases)}, "", url, "inbox", due_on=cases[MOST_CASES].due_on)
 
 
 def list_offers_of_help(request: PageRequest, desk: Desk) -> Iterator[Addition]:
