@@ -36,6 +36,7 @@ TALKS = Listing(
     "appraisal/talks.html",
     chips=("state",),
     urgent=(Q(has_talked=False),),
+    cached=True,
 )
 ROUNDS = Listing(
     _("Scores of members"),

@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.language import active_language
+from taizhang.core.language import active_language, in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.facts import get_organization_facts
@@ -49,11 +49,13 @@ def ledger(request: PageRequest) -> HttpResponseBase:
     book = Ledger(request, LedgerFilter.from_query(request.GET))
     name = book.place.short_name if book.place else ""
     file = f"{name}{gettext('Ledger')}-{book.on.isoformat()}"
-    listing = Listing(_("Ledger"), table(book), "ledger/ledger.html", file=file)
+    listing = Listing(_("Ledger"), table(book), "ledger/ledger.html", file=file, cached=True)
     context: dict[str, Any] = {"book": book, "standing": describe_state, "record_of": find_record_id, "STATES": STATES}
     context["may_enter_paper"] = policy.may(request.account, Permission.PAPER_ENTER, on=request.today)
     context["booklet"] = _find_booklet(request, book)
     if not request.GET.get("format"):
+        rules = book.pack.institutions if book.pack else ()
+        context["names"] = {rule.code: in_words(rule.everyday_name) for rule in rules}
         all_of_it = sum_totals(book.totals)
         context |= {"totals": build_total_lines(book), "whole": all_of_it}
         urgent = match_urgent(book.on) if book.filter.state in MIXED_STATES else ()

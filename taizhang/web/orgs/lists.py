@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from functools import partial
 from typing import Any
 
 from django.db.models import (
@@ -35,6 +36,7 @@ from taizhang.kernel.period_kind import Kind as Every
 from taizhang.kernel.periods import Period
 from taizhang.web.orgs.context import day_context
 from taizhang.web.orgs.figures import OrganizationFigures
+from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
@@ -47,6 +49,10 @@ LIGHTS = [
     (Light.YELLOW.value, pgettext_lazy("light", "Yellow")),
     (Light.RED.value, pgettext_lazy("light", "Red")),
 ]
+LIGHT_CHIPS = (
+    Chip(pgettext_lazy("light", "Red"), "light", Light.RED, alarm=True),
+    Chip(pgettext_lazy("light", "Yellow"), "light", Light.YELLOW),
+)
 
 
 def may_rank(request: PageRequest) -> bool:
@@ -93,21 +99,22 @@ def organizations(request: PageRequest) -> HttpResponseBase:
     reach = policy.scope(request.account, Permission.ORGS_VIEW, on=request.today)
     figures = OrganizationFigures(tuple(part.path for part in reach.paths), request.on)
     streets = _streets(request)
-    rows = filter_placements(request, filters, figures, {code: path for code, _name, path in streets})
+    rows = filter_placements(
+        request, replace(filters, light=None), figures, {code: path for code, _name, path in streets}
+    )
     ranked = not filters.closed and may_rank(request) and bool(figures.ranks)
     table, taken_by = build_table(figures, filters.closed, ranked), "" if filters.closed else "organizations"
-    listing = Listing(_("Organisations"), table, "orgs/list.html", taken_by=taken_by)
+    chips, select = () if filters.closed else LIGHT_CHIPS, partial(_keep_shining, figures)
+    listing = Listing(_("Organisations"), table, "orgs/list.html", taken_by=taken_by, chips=chips, select=select)
     founding = policy.may(request.account, Permission.ORGS_EDIT, on=request.today)
     context = {**day_context(request), "founding": founding, "closed": filters.closed, "figures": figures}
     context["month"] = Period.containing(request.on, Every.MONTH)
-    return render_list(
-        request,
-        listing,
-        filters,
-        rows,
-        options={"street": [(code, name) for code, name, _path in streets]},
-        context=context,
-    )
+    options = {"street": [(code, name) for code, name, _path in streets]}
+    return render_list(request, listing, filters, rows, options=options, context=context)
+
+
+def _keep_shining(figures: OrganizationFigures, rows: QuerySet[Any], asked: OrganizationFilter) -> QuerySet[Any]:
+    return rows.filter(organization_id__in=figures.shining(asked.light)) if asked.light else rows
 
 
 def build_table(figures: OrganizationFigures, closed: bool = False, ranked: bool = False) -> Table:
@@ -168,9 +175,7 @@ def filter_placements(
     if asked.street:
         path = (streets or {}).get(asked.street) or find_organization(request, asked.street).path
         rows = rows.filter(path__startswith=path)
-    if asked.light:
-        rows = rows.filter(organization_id__in=figures.shining(asked.light))
-    rows = annotate_figures(rows, figures, asked.sort)
+    rows = annotate_figures(_keep_shining(figures, rows, asked), figures, asked.sort)
     above = Placement.objects.filter(on_day(on), organization=OuterRef("parent"))
     secretary = Post.objects.on(on).filter(organization=OuterRef("organization"), kind=PostKind.SECRETARY)
     office = Office.objects.on(on).filter(organization=OuterRef("organization"))

@@ -26,6 +26,7 @@ CENT = Decimal("0.01")
 MYRIADS = {10**4: pgettext_lazy("amount", "ten thousand"), 10**8: pgettext_lazy("amount", "hundred million")}
 MILLIONS = {10**6: pgettext_lazy("amount", "million"), 10**9: pgettext_lazy("amount", "billion")}
 _ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}(-[0-9]{2})?")
+_ISO_DAY_IN_TEXT = re.compile(r"(?<![0-9A-Za-z/_-])[0-9]{4}-[0-9]{2}-[0-9]{2}(?![0-9A-Za-z/_-])")
 _SHORT = re.compile(
     r".{1,6}|[0-9]{4}\D([0-9]{1,2}\D([0-9]{1,2}\D?)?)?( \w{3})?|[0-9]{4}-[0-9]{4}|[0-9]{4}\D{2}[0-9]\D{2}"
 )
@@ -52,6 +53,8 @@ class Scale:
         if value is None or value == "":
             return NOTHING
         rounded = self.round(value)
+        if self.size == 1 and rounded % 1 and not rounded % CENT:
+            return format_number(rounded, 2)  # cents
         return format_number(rounded or Decimal(f"{Decimal(str(value)) / self.size:.1g}"))
 
     def name(self, unit: StrPromise | str = "") -> str:
@@ -81,6 +84,11 @@ def format_day(value: date | KnownDay | str | None, style: str = "full") -> str:
     if style == "short" and value.year != clock.today().year:
         style = "full"
     return _write_day(value, style, get_language())
+
+
+def format_days_in(text: str) -> str:
+    """Write out the days that a stored sentence has as "2018-05-01"."""
+    return _ISO_DAY_IN_TEXT.sub(lambda day: format_day(day[0]), text)
 
 
 def _format_written_day(text: str, style: str) -> str:

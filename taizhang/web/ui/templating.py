@@ -18,6 +18,7 @@ from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES, script_addresses
 from taizhang.web.ui.formats import (
     format_day,
+    format_days_in,
     format_moment,
     format_number,
     format_percent,
@@ -40,6 +41,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "amount": markup.amount,
     "day": format_day,
     "errors": list_errors,
+    "days_in": format_days_in,
     "initials": initials,
     "mask": mask,
     "mask_numbers": mask_numbers,

@@ -6,7 +6,7 @@ import pytest
 from django.utils import translation
 
 from taizhang.web.ui import markup
-from taizhang.web.ui.formats import choose_scale, format_amount, format_day
+from taizhang.web.ui.formats import choose_scale, format_amount, format_day, format_days_in
 
 
 @pytest.mark.parametrize(
@@ -19,7 +19,7 @@ from taizhang.web.ui.formats import choose_scale, format_amount, format_day
         (999_999_999, "10 亿", "1 billion"),
         (12_350, "1.24 万", "12,350"),
         (-30_000, "\u22123 万", "\u221230,000"),
-        (Decimal("9999.5"), "9,999.5", "9,999.5"),
+        (Decimal("9999.5"), "9,999.50", "9,999.50"),
         (Decimal("0.004"), "0.004", "0.004"),
         (0, "0", "0"),
         (None, "—", "—"),
@@ -59,3 +59,8 @@ def test_a_scale_suits_most_of_its_amounts_and_makes_none_of_them_zero():
 def test_a_day_that_is_stored_as_text_is_written_out(text, written):
     with translation.override("zh-hans"):
         assert format_day(text) == written
+
+
+def test_days_within_a_sentence_are_written_out_and_codes_are_not():
+    with translation.override("zh-hans"):
+        assert format_days_in("将于2018-06-21走访 A-2018-06-21") == "将于2018年6月21日走访 A-2018-06-21"

@@ -119,20 +119,13 @@ def form_list(request: PageRequest) -> HttpResponseBase:
         "fills": fills,
         "waiting": within(request, Answer.objects.waiting(today), FILL).count() if fills else 0,
     }
-    return render_list(
-        request,
-        Listing(
-            pgettext_lazy("form", "Forms"),
-            _build_form_table(request),
-            "forms/list.html",
-            chips=("stage",),
-            select=partial(_keep_at_stage, request.on),
-        ),
-        filters,
-        rows,
-        options={"issuer": _list_issuers(request), "sent": list_months(request.today)},
-        context=context,
-    )
+    options = {"issuer": _list_issuers(request), "sent": list_months(request.today)}
+    return render_list(request, _build_form_listing(request), filters, rows, options=options, context=context)
+
+
+def _build_form_listing(request: PageRequest) -> Listing:
+    name, select = pgettext_lazy("form", "Forms"), partial(_keep_at_stage, request.on)
+    return Listing(name, _build_form_table(request), "forms/list.html", chips=("stage",), select=select)
 
 
 def _keep_at_stage(on: date, rows: QuerySet[Any], asked: FormFilter) -> QuerySet[Any]:

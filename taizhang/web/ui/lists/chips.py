@@ -1,16 +1,14 @@
 """Chips above a list: the few selections that readers want most, each with the number of its rows."""
 
-from collections.abc import Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, fields, replace
 from typing import Any
 
-from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.web.ui.lists.filters import Filter, write_value
 from taizhang.web.ui.lists.tables import Count
-from taizhang.web.ui.templating import change_query
 
 ALL = _("All")
 OVERDUE = "overdue"  # a field or a value of this name is an alarm
@@ -79,14 +77,17 @@ def select_by_chips(chips: Sequence[Chip], asked: Filter) -> list[tuple[Chip, Fi
 
 
 def link_chips(
-    selections: Sequence[tuple[Chip, Filter]], counts: Sequence[Count], asked: Filter, query: QueryDict
+    selections: Sequence[tuple[Chip, Filter]], counts: Sequence[Count], asked: Filter, link: Callable[..., str]
 ) -> list[ChipLink]:
-    """Return the chips that have rows or are chosen; none if that leaves nothing to choose."""
-    cleared = dict.fromkeys(("after", "before", "show", *(chip.field for chip, _filter in selections)))
+    """Return the chips that have rows or are chosen; none if that leaves nothing to choose.
+
+    `link` returns the present address with changes.
+    """
+    cleared = dict.fromkeys(("show", *(chip.field for chip, _filter in selections)))
     links = []
     for (chip, selection), count in zip(selections, counts, strict=True):
         if count.number or selection == asked:
             is_set = any(name == chip.field for _condition, name, _value in selection.set())
-            url = change_query(query.copy(), {**cleared, chip.field: write_value(chip.value) if is_set else None})
+            url = link(**{**cleared, chip.field: write_value(chip.value) if is_set else None})
             links.append(ChipLink(chip, UNFILTERED if url == "?" else url, count, selection == asked))
     return links if len(links) > 1 else []

@@ -18,6 +18,7 @@ from django_stubs_ext import StrPromise
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
+from taizhang.web.ui.formats import format_days_in
 
 T = TypeVar("T")
 Rows = TypeVar("Rows", bound=QuerySet[Any])
@@ -156,7 +157,7 @@ def _read_hints(filter_class: type) -> dict[str, Any]:
 def _chosen(drawn: dict[str, Any]) -> str:
     """Return what a condition says, by the label of its choice if it has some."""
     labels = (str(label) for value, label in drawn["options"] if str(value) == str(drawn["value"]))
-    return next(labels, str(drawn["value"]))
+    return next(labels, format_days_in(str(drawn["value"])))
 
 
 def _applied(rows: Any, pair: tuple[Condition, Any]) -> Any:

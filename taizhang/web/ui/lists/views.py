@@ -3,6 +3,7 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
@@ -149,7 +150,7 @@ class Listing:
     count: Count | None = None
     taken_by: str = ""
     note: str = ""  # stands under the name on paper
-    cached: bool = False  # count and summary; for rows that follow from the address and change by actions only
+    cached: bool = False  # counts and summary; for rows that follow from the address and change by actions only
     chips: Sequence[Chip | str] = ()
     urgent: Sequence[Q] = ()
     select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
@@ -191,8 +192,7 @@ def render_list(
     The template receives title, columns, lines, sort, filters, next, previous, tools. Opened without any condition it
     redirects to the user's default filter.
     """
-    order = listing.table.ordering(asked.sort)
-    found = listing.narrow(rows, asked)
+    order, found = listing.table.ordering(asked.sort), listing.narrow(rows, asked)
     output_format = request.GET.get("format", "")
     if output_format == "xlsx":
         return _workbook(request, listing, asked, found.order_by(*order))
@@ -205,7 +205,7 @@ def render_list(
     saved_filters = find_saved_filters(request)
     if saved_filters.first is not None:
         return HttpResponseRedirect(saved_filters.first)
-    part = slice_rows(*_put_first(found, order, () if asked.sort else listing.urgent), request.GET, listing.size)
+    part = _find_page(request, listing, asked, found)
     lines = Layout(table, part.rows, asked.sort, is_fixed=bool(asked.columns))
     page_context = {
         "title": str(listing.name),
@@ -219,12 +219,17 @@ def render_list(
     return render_page(request, listing.template, {**page_context, **(context or {})})
 
 
-def _put_first(rows: QuerySet[Any], order: Sequence[str], urgent: Sequence[Q]) -> tuple[QuerySet[Any], Sequence[str]]:
-    """Return the rows and the order with which the urgent ones come first."""
-    if not urgent:
-        return rows, order
-    urgency = Case(*(When(condition, then=rank) for rank, condition in enumerate(urgent)), default=len(urgent))
-    return rows.annotate(urgency=urgency), ("urgency", *order)
+def _find_page(request: PageRequest, listing: Listing, asked: Filter, rows: QuerySet[Any]) -> Slice[Any]:
+    """Find the rows of the page. No index knows which are urgent, so a cached list keeps those of its first page."""
+    order = listing.table.ordering(asked.sort)
+    if listing.urgent and not asked.sort:
+        ranks = [When(condition, then=rank) for rank, condition in enumerate(listing.urgent)]
+        rows, order = rows.annotate(urgency=Case(*ranks, default=len(ranks))), ("urgency", *order)
+        if listing.cached and not {"after", "before"} & request.GET.keys():
+            keys = rows.order_by(*order).values_list("pk", flat=True)[: listing.size + 1]
+            selection = "first rows", request.path, read_conditions(request.GET)
+            rows = rows.filter(pk__in=cached_for_user(request, selection, lambda: list(keys)))
+    return slice_rows(rows, order, request.GET, listing.size)
 
 
 def _named(asked: Filter, options: Mapping[str, Options], on: date) -> dict[str, Options]:
@@ -274,7 +279,7 @@ def _tools(
         paper=_link(request, format="print"),
         summary=summary,
         chips=chips,
-        chip_links=link_chips(selections, chip_counts, asked, request.GET),
+        chip_links=link_chips(selections, chip_counts, asked, partial(_link, request)),
         first=max(1, count.number - len(part) + 1) if is_last else part.first,
     )
 
@@ -293,6 +298,6 @@ def _count(
     return [counts[selection] for selection in wanted]
 
 
-def _link(request: PageRequest, **changes: str) -> str:
+def _link(request: PageRequest, **changes: Any) -> str:
     """Return the current URL with changes, from page one."""
     return change_query(request.GET.copy(), {"after": None, "before": None, **changes})
