@@ -12,11 +12,12 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.records.models import STANDING_STATES, Activity
+from taizhang.domain.records.talks import list_talk_codes
 from taizhang.modules.appraisal.lookups import KEEP, VIEW, keeps
 from taizhang.modules.appraisal.models import Appraisal, MemberScore, ScoreRound
 from taizhang.modules.appraisal.queries import find_talk_status
-from taizhang.modules.appraisal.rules import find_appraisal_shares, is_appraisal, list_talk_codes
-from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.modules.appraisal.rules import find_appraisal_shares, is_appraisal
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.home.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
@@ -113,5 +114,6 @@ def _describe_rounds(rounds: list[OpenRound], code: str, day: date) -> Iterator[
 
 def _describe_talks(waiting: int, code: str) -> Iterator[ToDo]:
     if waiting:
-        url = f"{reverse('appraisal:talks')}?{urlencode({'organization': code, 'state': 'waiting'})}"
-        yield ToDo(gettext("Members without a talk this year: {count}").format(count=waiting), "", url, "heart")
+        url = f"{reverse('people')}?{urlencode({'view': 'branch', 'concern': 'no_talk', 'organization': code})}"
+        label = gettext("Members without a talk this year: {count}").format(count=waiting)
+        yield ToDo(label, "", url, "heart", section=Section.SHORTCUT)

@@ -1,6 +1,7 @@
 """The appraisal module as a Django app."""
 
 from django.apps import AppConfig
+from django.utils.translation import gettext_lazy as _
 
 
 class AppraisalConfig(AppConfig):
@@ -12,11 +13,13 @@ class AppraisalConfig(AppConfig):
 
     def ready(self) -> None:
         """Add lines to the homes, to a gathering's page and to a person's own page and data."""
-        from taizhang.modules.appraisal import additions, own
+        from taizhang.modules.appraisal import additions, columns, own
         from taizhang.web.additions import gathering_page, home_page
         from taizhang.web.me.cards import register_lines, register_sheets
+        from taizhang.web.people.columns import ModuleColumn, register_column
 
         home_page.register("appraisal", additions.list_home_lines, order=50)
         gathering_page.register("appraisal", additions.list_gathering_lines, order=50)
         register_lines("appraisal", own.list_lines, order=50)
         register_sheets("appraisal", own.list_sheets)
+        register_column(ModuleColumn("last_talk", _("Last talk"), columns.read_talks, order=10))

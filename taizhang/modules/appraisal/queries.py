@@ -5,15 +5,11 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Exists, OuterRef, QuerySet, Subquery
-
 from taizhang.core.language import active_language, in_words
 from taizhang.domain.orgs.models import Membership
-from taizhang.domain.orgs.models.person import Registration
-from taizhang.domain.records.models import STANDING_STATES, Mention
+from taizhang.domain.records.talks import OWED_A_TALK, select_talk_status
 from taizhang.kernel.scoring import Effect, Score, shown
 from taizhang.kernel.scoring.telling import sentence
-from taizhang.modules.appraisal.rules import list_talk_codes
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,23 +22,9 @@ class ScoreLine:
     reason: str
 
 
-def find_talks(on: date) -> QuerySet[Mention]:
-    """Find who took part in the talks submitted up to a day, the latest first."""
-    talks = Mention.objects.filter(institution__in=list_talk_codes(on), activity__held_on__lte=on)
-    return talks.filter(activity__submission__state__in=STANDING_STATES).order_by("-activity__held_on", "-activity")
-
-
 def find_talk_status(on: date) -> Any:
     """Find the members of a day, each with `has_talked` in that year, and `last_talk` and `last_talk_on`."""
-    talks = find_talks(on).filter(person=OuterRef("person"))
-    members = Membership.objects.on(on).exclude(
-        person__registration__in=(Registration.SUSPENDED, Registration.EXPELLED)
-    )
-    return members.annotate(
-        has_talked=Exists(talks.filter(activity__held_on__gte=date(on.year, 1, 1))),
-        last_talk=Subquery(talks.values("activity")[:1]),
-        last_talk_on=Subquery(talks.values("activity__held_on")[:1]),
-    )
+    return Membership.objects.on(on).filter(OWED_A_TALK).annotate(**select_talk_status(on))
 
 
 def explain(score: Score, above: Score | None = None, depth: int = 0) -> Iterator[ScoreLine]:

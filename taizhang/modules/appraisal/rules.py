@@ -5,7 +5,6 @@ from dataclasses import dataclass
 from datetime import date
 
 from taizhang.domain.duties.packs import find_pack_or_first
-from taizhang.domain.records.attendance import TALK
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.quorum import ONE_THIRD, most_allowed
@@ -53,12 +52,6 @@ def find_appraisal_shares(on: date) -> dict[str, Share]:
     pack = find_pack_or_first(on)
     rules = pack.institutions if pack else ()
     return {rule.code: rule.attendance.ceiling for rule in rules if rule.attendance.ceiling}
-
-
-def list_talk_codes(on: date) -> list[str]:
-    """List the institutions whose records name who talked with whom."""
-    pack = find_pack_or_first(on)
-    return [rule.code for rule in pack.institutions if rule.asks == TALK] if pack else []
 
 
 def is_appraisal(activity: Activity) -> bool:

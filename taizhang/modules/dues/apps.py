@@ -1,6 +1,7 @@
 """The dues module as a Django app."""
 
 from django.apps import AppConfig
+from django.utils.translation import gettext_lazy as _
 
 
 class DuesConfig(AppConfig):
@@ -12,12 +13,14 @@ class DuesConfig(AppConfig):
 
     def ready(self) -> None:
         """Add dues to a member's page and data, to the home pages, and to gatherings and organisations."""
-        from taizhang.modules.dues import cards
+        from taizhang.modules.dues import cards, columns
         from taizhang.web import additions
         from taizhang.web.me.cards import register_lines, register_sheets
+        from taizhang.web.people.columns import ModuleColumn, register_column
 
         register_lines("dues", cards.list_own_lines, order=20)
         register_sheets("dues", cards.list_own_sheets)
         additions.home_page.register("dues", cards.add_to_home, order=40)
         additions.gathering_page.register("dues", cards.add_to_gathering, order=40)
         additions.organization_page.register("dues", cards.add_to_organization, order=40)
+        register_column(ModuleColumn("dues", _("Party dues"), columns.read_dues, order=20))

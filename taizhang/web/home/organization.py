@@ -19,6 +19,7 @@ from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import DutyDetail, LightDetail, describe_duty, group_backlog
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.months import build_year
+from taizhang.web.people.calls import list_contacts
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.ui.pages import PageRequest
 
@@ -64,6 +65,7 @@ def build_organization_home(request: PageRequest, desk: Desk) -> dict[str, objec
         "balance": balances.organization_balance(key, on.year, find_balance_day(request)),
         "pending": _pending(activities.values(), packs, on.year) if on == request.today else 0,
         "latest": _latest(entries, activities),
+        "contacts": list_contacts(request, key),
         "may_see_score": desk.may(Permission.SCORES_VIEW),
         "may_record": desk.may(Permission.RECORDS_WRITE) and on == request.today,
     }

@@ -27,6 +27,17 @@ class CorrectionForm(forms.Form):
     token = forms.UUIDField(widget=forms.HiddenInput, initial=uuid4)
 
 
+class PhoneForm(forms.Form):
+    """One's own new number."""
+
+    phone = forms.CharField(
+        label=_("New number"),
+        max_length=LONGEST_VALUE,
+        widget=forms.TelInput({"autocomplete": "tel", "autofocus": True}),
+        help_text=_("It applies at once: your secretary will ring this number. Nobody has to approve it."),
+    )
+
+
 class LeaveForm(forms.Form):
     """The day that the page showed, and the kind of leave; none to come after all."""
 

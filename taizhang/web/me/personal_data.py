@@ -69,6 +69,12 @@ def find_looks(person: Person) -> list[AuditEntry]:
     return sorted([*disclosures, *find_looks_at(person, LOOKS)], key=lambda look: -look.number)
 
 
+def find_phone_changes(person: Person) -> list[AuditEntry]:
+    """Find the latest corrections of the telephone number: who and when; the trail keeps no numbers."""
+    corrections = AuditEntry.objects.about(person.pk).filter(verb="people.amend", details__changed__contains="phone")
+    return list(corrections.order_by("-number")[:LOOKS])
+
+
 def count_looks(person: Person, on: date) -> int:
     """Count the same looks by other people in the month of a day, up to it; one query."""
     keys = find_entries_about(person).order_by().values("pk")

@@ -15,6 +15,7 @@ urlpatterns = [
     path("me/data/sheets/", data.sheets, name="sheets"),
     path("me/data/disclosure/", data.disclosure, name="disclosure"),
     path("me/data/correction/", data.correction, name="correction"),
+    path("me/data/phone/", data.phone, name="phone"),
     path("me/data/export/", data.export, name="export"),
     path("retention/", data.retention, name="retention"),
 ]

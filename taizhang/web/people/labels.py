@@ -1,10 +1,12 @@
 """Labels of the register's choices in the reader's language; models keep those of the national record."""
 
+from datetime import date
 from typing import Any
 
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
+from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models.person import Ground, Registration, Sex, Standing
 
 SEX_LABELS = {Sex.MALE: _("Male"), Sex.FEMALE: _("Female"), Sex.UNKNOWN: "", Sex.UNSTATED: _("Not stated")}
@@ -38,3 +40,21 @@ GROUND_CHOICES = [(key.value, words) for key, words in GROUND_LABELS.items()]
 
 # Levels of GB/T 4658 as the register writes them.
 EDUCATIONS = ("研究生", "大学本科", "大学专科", "中等专科", "高中", "初中", "小学")
+
+
+def format_posts(kinds: list[str]) -> str:
+    """Posts by name, the committee's before the others."""
+    order = list(PostKind)
+    return "、".join(
+        str(PostKind(kind).label) for kind in sorted(set(kinds), key=lambda kind: order.index(PostKind(kind)))
+    )
+
+
+def list_status_marks(row: Any, on: date) -> str:
+    """List what matters before a roll call: exempt, floating, contact lost; never why in detail."""
+    marks = [str(SHORT_GROUND_LABELS[Ground(row.ground)])] if row.ground else []
+    if row.person.floating_since and row.person.floating_since <= on and row.ground != Ground.FLOATING:
+        marks.append(str(_("Floating")))
+    if row.person.lost_contact_on and row.person.lost_contact_on <= on:
+        marks.append(str(_("Contact lost")))
+    return gettext(", ").join(marks)

@@ -19,21 +19,27 @@ from taizhang.domain.orgs.models.person import Ground, Sex, Standing
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.periods import add_years, full_years
 from taizhang.web.orgs.context import day_context
+from taizhang.web.people import branch
+from taizhang.web.people.calls import find_own_branches
 from taizhang.web.people.labels import (
     GROUND_FILTER_CHOICES,
     SEX_CHOICES,
     SEX_LABELS,
-    SHORT_GROUND_LABELS,
     STANDING_CHOICES,
     STANDING_LABELS,
+    format_posts,
+    list_status_marks,
 )
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
-from taizhang.web.ui.pages import PageRequest, find_organization, page, within
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, within
 from taizhang.web.ui.templating import organization_options
 
 NAME = "person__sort_key"
+KEEP = Permission.RECORDS_WRITE  # only those who keep a branch's own records hold it
+BRANCH, REGISTER = "branch", "register"  # values of ?view=
+OF_THE_REGISTER = {"format", "columns", "sort"}  # without ?view=, these parameters mean the columns of the register
 # Age bands in full years, as the yearly statistics part them (rules of 党内统计).
 AGES = {"30": (0, 30), "31-45": (31, 45), "46-60": (46, 60), "61": (61, 150)}
 AGE_CHOICES = [("30", _("30 or younger")), ("31-45", "31–45"), ("46-60", "46–60"), ("61", _("61 or older"))]
@@ -62,11 +68,65 @@ class PersonFilter(Filter):
     exempt: Ground | None = condition(_("Exempt"), applied_by_view, default=None, options=GROUND_FILTER_CHOICES)
     floating: bool = condition(_("Floating"), applied_by_view, default=False, type="checkbox")
     lost: bool = condition(_("Contact lost"), applied_by_view, default=False, type="checkbox")
+    view: str = condition(_("Views"), applied_by_view, default="", type="carried")
+
+
+@dataclass(frozen=True)
+class MemberFilter(PersonFilter):
+    """The same for the members of one's own branch, and by what they need."""
+
+    concern: str = condition(_("Needs attention"), branch.filter_by_concern, default="", options=branch.CONCERNS)
 
 
 @page(Permission.PEOPLE_VIEW)
 def people(request: PageRequest) -> HttpResponseBase:
-    """Everyone within one's reach."""
+    """Show the members of one's own branch, or the register of everyone within one's reach."""
+    return _render_branch(request) if _asks_for_branch(request) else _render_register(request)
+
+
+def _asks_for_branch(request: PageRequest) -> bool:
+    """Check whether the branch is meant: by default it is for those who see nobody else."""
+    kept, seen = (policy.scope(request.account, right, on=request.today) for right in (KEEP, Permission.PEOPLE_VIEW))
+    if not kept or request.on != request.today:
+        return False
+    if view := request.GET.get("view"):
+        return view == BRANCH
+    return kept == seen and OF_THE_REGISTER.isdisjoint(request.GET)
+
+
+def _list_views(request: PageRequest, current: str) -> list[dict[str, Any]]:
+    if not policy.may(request.account, KEEP, on=request.today):
+        return []
+    labels = {BRANCH: gettext("Party life this year"), REGISTER: gettext("Register of members")}
+    return [{"label": label, "url": f"?view={view}", "current": view == current} for view, label in labels.items()]
+
+
+def _render_branch(request: PageRequest) -> HttpResponseBase:
+    query = request.GET.copy()
+    query["view"] = BRANCH  # in every link of the list, so that its export is this table
+    request.GET = query  # type: ignore[assignment]
+    filters, on = MemberFilter.from_query(query), request.on
+    path = find_filter_path(request, filters)
+    members = branch.annotate_members(rows(request, filters, path, KEEP), on)
+
+    def count() -> dict[str, int]:
+        return branch.count_concerns(branch.annotate_members(rows(request, PersonFilter(), "", KEEP), on))
+
+    context = {
+        "on": on,
+        "counts": cached_for_user(request, ("concerns",), count),
+        "views": _list_views(request, BRANCH),
+        "registering": policy.may(request.account, Permission.PEOPLE_EDIT, on=on),
+        "own_branches": find_own_branches(request),
+        "format_posts": format_posts,
+        "list_status_marks": list_status_marks,
+    }
+    table = branch.build_member_table(request)
+    listing = Listing(_("Members of our branch"), table, "people/branch.html", chips=branch.CHIPS, cached=True)
+    return render_list(request, listing, filters, members, options=_options(request, filters), context=context)
+
+
+def _render_register(request: PageRequest) -> HttpResponseBase:
     filters = PersonFilter.from_query(request.GET)
     reach = policy.scope(request.account, Permission.PEOPLE_VIEW, on=request.today)
     path = find_filter_path(request, filters)
@@ -83,6 +143,7 @@ def people(request: PageRequest) -> HttpResponseBase:
         "registering": policy.may(request.account, Permission.PEOPLE_EDIT, on=request.today),
         "revealing": policy.may(request.account, Permission.PEOPLE_REVEAL, on=request.today),
         "covers": reach.covers,
+        "views": _list_views(request, REGISTER),
     }
     return render_list(request, listing, filters, found, options=_options(request, filters), context=context)
 
@@ -109,6 +170,7 @@ def build_person_table(on: date, by_name: str = NAME) -> Table:
             Column("phone", _("Telephone"), "person.phone_masked", kind="text"),
         ),
         order=(by_name, "person_id"),
+        phone=("organization", "posts"),
     )
 
 
@@ -117,10 +179,12 @@ def find_filter_path(request: PageRequest, asked: PersonFilter) -> str:
     return find_organization(request, asked.organization).path if asked.organization else ""
 
 
-def rows(request: PageRequest, asked: PersonFilter, path: str) -> QuerySet[Any]:
+def rows(
+    request: PageRequest, asked: PersonFilter, path: str, permission: Permission = Permission.PEOPLE_VIEW
+) -> QuerySet[Any]:
     """Return the day's memberships in scope, at or below a path, that match the filter."""
     on = request.on
-    found: QuerySet[Any] = within(request, Membership.objects.on(on), Permission.PEOPLE_VIEW)
+    found: QuerySet[Any] = within(request, Membership.objects.on(on), permission)
     if path:
         found = found.filter(org_path__startswith=path)
     found = _by_person(found, asked, on)
@@ -151,24 +215,6 @@ def _by_person(found: QuerySet[Any], filters: PersonFilter, on: date) -> QuerySe
 def calculate_age(born_on: date | None, on: date) -> int | None:
     """Full years on a day."""
     return full_years(born_on, on) if born_on else None
-
-
-def format_posts(kinds: list[str]) -> str:
-    """Posts by name, the committee's before the others."""
-    order = list(PostKind)
-    return "、".join(
-        str(PostKind(kind).label) for kind in sorted(set(kinds), key=lambda kind: order.index(PostKind(kind)))
-    )
-
-
-def list_status_marks(row: Any, on: date) -> str:
-    """List what matters before a roll call: exempt, floating, contact lost; never why in detail."""
-    marks = [str(SHORT_GROUND_LABELS[Ground(row.ground)])] if row.ground else []
-    if row.person.floating_since and row.person.floating_since <= on and row.ground != Ground.FLOATING:
-        marks.append(str(_("Floating")))
-    if row.person.lost_contact_on and row.person.lost_contact_on <= on:
-        marks.append(str(_("Contact lost")))
-    return gettext(", ").join(marks)
 
 
 def _options(request: PageRequest, filters: PersonFilter) -> dict[str, Any]:

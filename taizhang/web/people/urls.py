@@ -20,4 +20,5 @@ urlpatterns = [
     path(ONE + "exemptions/", changes.exemptions, name="person_exemptions"),
     path(ONE + "exemptions/<uuid:exemption>/lifting/", changes.exemption_lifting, name="person_exemption_lifting"),
     path(ONE + "reveal/", revelations.revelation, name="person_reveal"),
+    path(ONE + "call/", revelations.call, name="person_call"),
 ]

@@ -37,7 +37,7 @@ def _case(world: World, name: str, at: Organization, **more: Any) -> Case:
 
 
 rows("public", "case_new", "case_receipt_reopening", "case_receipt_rating", "case_receipt", "case_summary")
-rows("signed-in", "my_cases", "me:retention", "me:correction", "me:export")
+rows("signed-in", "my_cases", "me:retention", "me:correction", "me:phone", "me:export")
 rows("people.reveal", "case_value", keys=case, never="S")
 rows("nobody", "my_case", "my_case_reopening", "my_case_rating", keys=case)  # of another person
 rows("cases.answer", "cases", "cases_handed_on")

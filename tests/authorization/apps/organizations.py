@@ -35,7 +35,7 @@ rows("people.view", "person", "person_history", keys=nouns.person)
 rows("people.edit", "person_amendment", "person_transfer", "person_confirmation", "person_departure",
      "person_joining_day", "person_exemptions", keys=nouns.person)  # fmt: skip
 rows("people.edit", "person_exemption_lifting", keys=nouns.exemption)
-rows("people.reveal", "person_reveal", keys=nouns.person)
+rows("people.reveal", "person_reveal", "person_call", keys=nouns.person)
 
 rows("imports.run", "imports", "imports_template")
 # A file is seen by who offered it, and by whoever imports into the whole tree; the latter is told that only the former

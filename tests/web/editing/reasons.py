@@ -11,6 +11,7 @@ REASONS = {
         duties:waivers duties:waiver duties:explanation feeds:feeds filters:filters findings:new findings:self_check
         findings:of_visit findings:progress findings:recheck findings:new_letter findings:help_offer
         findings:deduction imports inspections:new_plan inspections:arranging inspections:inspectors keys:new
+        me:phone
         me:correction notices:circular_new notices:connector_new oddities:explanation organization_founding
         organization_staff
         appraisal:new appraisal:new_talk appraisal:new_note appraisal:marks appraisal:correction appraisal:own_score
@@ -103,6 +104,6 @@ REASONS = {
         access_audit_verification case_receipt case_value exchange_export exchange_differences me:disclosure
         me:export notices:connector_trial packs:checks people_disclosure person_reveal records:preview
         registers:reveal registers:disclosure reports:verification reviewing:panel search search_suggestions
-        appraisal:note statistics:reading ballots:code
+        appraisal:note statistics:reading ballots:code person_call
     """,
 }

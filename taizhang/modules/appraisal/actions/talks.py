@@ -15,10 +15,10 @@ from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.attendance import TALK
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
+from taizhang.domain.records.talks import list_talk_codes
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.models import LONGEST_TEXT, TalkNote
-from taizhang.modules.appraisal.rules import list_talk_codes
 
 
 @dataclass(frozen=True, kw_only=True)

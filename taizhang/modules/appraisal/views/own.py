@@ -12,6 +12,7 @@ from taizhang.domain.assessments.members import MEMBER_CLASSES
 from taizhang.domain.assessments.schemefile.file import SchemeFile
 from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
 from taizhang.domain.ballots.queries import read_all_results
+from taizhang.domain.records.talks import find_talks
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import evaluate
 from taizhang.kernel.scoring.grading import reasons, vetoed
@@ -22,7 +23,7 @@ from taizhang.modules.appraisal.forms import ObjectionForm
 from taizhang.modules.appraisal.lists import describe_grade
 from taizhang.modules.appraisal.lookups import find_one, find_own_notes, read_period
 from taizhang.modules.appraisal.models import AppraisalLine, Grade, MemberScore
-from taizhang.modules.appraisal.queries import explain, find_talks
+from taizhang.modules.appraisal.queries import explain
 from taizhang.modules.appraisal.views.forms import handle_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page

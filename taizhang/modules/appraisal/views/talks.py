@@ -10,12 +10,13 @@ from django.utils.translation import gettext
 
 from taizhang.domain.orgs.queries import distinct_member_names, distinct_names
 from taizhang.domain.records.models import Activity
+from taizhang.domain.records.talks import find_talks
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.actions.talks import TalkEntry, erase_note, open_note, record_talk, seal_note
 from taizhang.modules.appraisal.forms import NoteForm, TalkForm
 from taizhang.modules.appraisal.lists import TALKS, TalkFilter
 from taizhang.modules.appraisal.lookups import KEEP, VIEW, find_one, find_own_notes
-from taizhang.modules.appraisal.queries import find_talk_status, find_talks
+from taizhang.modules.appraisal.queries import find_talk_status
 from taizhang.modules.appraisal.views.forms import handle_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list

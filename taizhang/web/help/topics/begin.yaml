@@ -77,4 +77,5 @@
     zh: "都在[/me/]：每一分来自哪次活动，今年参加了几次，系统记着我什么，谁看过完整号码、理由是什么。"
     en: "It is all in [/me/]: which gathering each point came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
   steps:
+    - {zh: "换了电话，点“{Change my number}”，保存后马上生效。", en: "If you have a new number, press “{Change my number}”. It applies as soon as you save."}
     - {zh: "发现记错了，找支部书记更正；积分不能手改，只能另记一笔更正，原来的也看得到。", en: "If something is wrong, ask your branch secretary to correct it. Nobody can edit points by hand. A correction is added as a new entry, and you can still see the original."}

@@ -42,6 +42,14 @@
   steps:
     - {zh: "转接组织关系用“{Transfer}”，可不参加用“{Exempt from attending}”，都写生效日期。", en: "Use “{Transfer}” to move a membership, and “{Exempt from attending}” for someone who does not have to attend. Enter the date from which each applies."}
 
+- code: branch-members
+  pages: []
+  posts: [secretary]
+  question: {zh: "谁还没谈心，谁总没来，怎么联系？", en: "Who has had no talk, who stays away, and how do I ring them?"}
+  answer:
+    zh: "[/people/]里每人一行：到会、谈心、党费、学时。书记点“{Ring}”就能联系本支部党员，不用写理由；本人看得到。"
+    en: "[/people/] has one row for each member: attendance, talks, dues and hours. A secretary presses “{Ring}” without giving a reason; the member can see this."
+
 - code: imports
   pages: [/imports/]
   posts: [office, district_office]

@@ -4,24 +4,32 @@ from io import BytesIO
 from typing import Any
 from uuid import UUID
 
+from django.conf import settings
 from django.http import HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
+from django.views.decorators.debug import sensitive_post_parameters
 
 from taizhang.core.retention import MINIMUM_AUDIT_DAYS, RETENTION_RULES, SHORTEST
 from taizhang.domain.cases.actions.cases import CaseEntry, file_case
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.texts import PERSON_ITEMS
-from taizhang.domain.orgs.actions.people import reveal_protected_field
+from taizhang.domain.orgs.actions.people import reveal_protected_field, update_person
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.errors import Refused
 from taizhang.web.me.cards import list_module_sheets
-from taizhang.web.me.forms import CorrectionForm
-from taizhang.web.me.personal_data import find_data_viewers, find_looks, list_personal_items, name_look
+from taizhang.web.me.forms import CorrectionForm, PhoneForm
+from taizhang.web.me.personal_data import (
+    find_data_viewers,
+    find_looks,
+    find_phone_changes,
+    list_personal_items,
+    name_look,
+)
 from taizhang.web.me.workbook import list_sheets, write_workbook
 from taizhang.web.registers.personal import list_entries_about
 from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -72,6 +80,26 @@ def correction(request: PageRequest) -> HttpResponse:
         except Refused as refusal:
             add_refusal(form, refusal)
     return render_page(request, "me/correction.html", {"form": form}, status=422 if form.errors else 200)
+
+
+@sensitive_post_parameters("phone")
+@page(signed_in=True, methods=("GET", "POST"))
+def phone(request: PageRequest) -> HttpResponse:
+    """Correct one's own number at once: nobody knows it better, and it opens no account."""
+    person, form = request.account.person, PhoneForm(request.POST if request.method == "POST" else None)
+    if form.is_valid():
+        changes, because = {"phone": form.cleaned_data["phone"]}, gettext("Changed by the member")
+        try:
+            saved = update_person(
+                person=person, changes=changes, because=because, by=request.by, allow_fictional=settings.DEMO
+            )
+        except Refused as refusal:
+            add_refusal(form, refusal, "phone")
+        else:
+            show_message(request, gettext("Your number is now %(phone)s.") % {"phone": saved.phone_masked})
+            return see_other(reverse("me:me"))
+    context = {"form": form, "person": person, "changes": find_phone_changes(person)}
+    return render_page(request, "me/phone.html", context, status=422 if form.errors else 200)
 
 
 @page(signed_in=True)

@@ -12,11 +12,11 @@ from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.models import Exemption, Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ground, Registration, Sex, Standing
 from taizhang.domain.points.balances import person_balance
-from taizhang.domain.records.models import Attendance, Presence
+from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.workflow import State
 from taizhang.web.orgs.context import day_context, url_on_day
+from taizhang.web.people.calls import may_call
 from taizhang.web.people.labels import REGISTRATION_LABELS, SEX_LABELS, SHORT_GROUND_LABELS, STANDING_LABELS
 from taizhang.web.people.lookups import find_person, permissions_over
 from taizhang.web.reports.labels import list_printouts
@@ -46,6 +46,7 @@ def person(request: PageRequest, key: UUID) -> HttpResponse:
         "points": _points(found, request),
         "year": request.on.year,
         "printouts": list_printouts(Subject.MEMBER),
+        "may_call": bool(now and found.phone and may_call(request, now.organization_id)),
         "probationary": now is not None and now.standing == Standing.PROBATIONARY,
     }
     return render_page(request, "people/person.html", context)
@@ -110,9 +111,9 @@ def _placed(rows: Any, request: PageRequest) -> Any:
 
 
 def _attended(found: Person, request: PageRequest) -> dict[str, int]:
-    """Count the approved gatherings of the year up to the day: expected, present, on leave, absent; one query."""
+    """Count the gatherings of the year, as the ledger does: expected, present, on leave, absent; one query."""
     year = Q(activity__held_on__year=request.on.year, activity__held_on__lte=request.on)
-    rows = Attendance.objects.filter(year, person=found, activity__submission__state=State.APPROVED)
+    rows = Attendance.objects.filter(year, person=found, activity__submission__state__in=STANDING_STATES)
     counts = Q(counts=True)
     return rows.aggregate(
         expected=Count("pk", filter=counts),

@@ -14,8 +14,11 @@ from taizhang.domain.orgs.actions.people import (
     reveal_id_numbers,
     reveal_protected_field,
 )
-from taizhang.kernel.errors import Refused
+from taizhang.domain.orgs.models import Membership
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.origins import Origin
+from taizhang.web.orgs.acts import build_phone_url
+from taizhang.web.people.calls import find_own_branches
 from taizhang.web.people.forms import (
     PROTECTED_CHOICES,
     DisclosureForm,
@@ -24,6 +27,7 @@ from taizhang.web.people.forms import (
 from taizhang.web.people.lists import PersonFilter, build_person_table, find_filter_path, rows
 from taizhang.web.people.lookups import find_person
 from taizhang.web.ui.forms import add_refusal
+from taizhang.web.ui.http import is_htmx, see_other
 from taizhang.web.ui.lists.exports import XLSX_TYPE, write_workbook
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -48,6 +52,29 @@ def revelation(request: PageRequest, key: UUID) -> HttpResponse:
         else:
             context |= {"value": value or "—", "what": dict(PROTECTED_CHOICES)[what]}
     response = render_page(request, "people/reveal.html", context, status=422 if form.errors else 200)
+    response.headers["Cache-Control"] = "no-store"
+    return response
+
+
+@page(REVEAL, methods=("POST",))
+def call(request: PageRequest, key: UUID) -> HttpResponse:
+    """Open the number of a member of the own branch for its secretary; logged like any look, with a fixed reason."""
+    person = find_person(request, key, REVEAL)
+    own_members = Membership.objects.on(request.today).filter(organization__in=find_own_branches(request))
+    if not own_members.filter(person=key).exists():
+        return see_other(f"{reverse('person_reveal', args=[key])}?what=phone")
+    if not person.phone:
+        rule, remedy = N_("No telephone number of {name} is stored."), N_("Enter it on the member's page.")
+        raise Refused(rule, remedy, code="people.no-phone", name=person.name)
+    because = gettext("Call from the branch secretary")
+    phone = reveal_protected_field(person=person, what="phone", because=because, by=request.by)
+    context = {
+        "person": person,
+        "phone": phone,
+        "phone_url": build_phone_url(phone),
+        "is_named": "named" in request.POST,
+    }
+    response = render_page(request, "people/number.html" if is_htmx(request) else "people/call.html", context)
     response.headers["Cache-Control"] = "no-store"
     return response
 

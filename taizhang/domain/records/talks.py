@@ -1,0 +1,34 @@
+"""Find who took part in talks."""
+
+from datetime import date
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+
+from taizhang.domain.duties.packs import find_pack_or_first
+from taizhang.domain.orgs.models.person import Registration
+from taizhang.domain.records.attendance import TALK
+from taizhang.domain.records.models import STANDING_STATES, Mention
+
+OWED_A_TALK = ~Q(person__registration__in=(Registration.SUSPENDED, Registration.EXPELLED))  # of memberships
+
+
+def list_talk_codes(on: date) -> list[str]:
+    """List the institutions whose records name who talked with whom."""
+    pack = find_pack_or_first(on)
+    return [rule.code for rule in pack.institutions if rule.asks == TALK] if pack else []
+
+
+def find_talks(on: date) -> QuerySet[Mention]:
+    """Find who took part in the talks submitted up to a day, the latest first."""
+    talks = Mention.objects.filter(institution__in=list_talk_codes(on), activity__held_on__lte=on)
+    return talks.filter(activity__submission__state__in=STANDING_STATES).order_by("-activity__held_on", "-activity")
+
+
+def select_talk_status(on: date) -> dict[str, Exists | Subquery]:
+    """Within a query of memberships: `has_talked` in the year of a day, `last_talk` and `last_talk_on`."""
+    talks = find_talks(on).filter(person=OuterRef("person"))
+    return {
+        "has_talked": Exists(talks.filter(activity__held_on__gte=date(on.year, 1, 1))),
+        "last_talk": Subquery(talks.values("activity")[:1]),
+        "last_talk_on": Subquery(talks.values("activity__held_on")[:1]),
+    }

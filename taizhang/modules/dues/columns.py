@@ -1,0 +1,29 @@
+"""Where dues stand, among the members of a branch."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from django.urls import reverse
+
+from taizhang.domain.access import policy
+from taizhang.modules.dues.labels import describe_standing
+from taizhang.modules.dues.lookups import COLLECT
+from taizhang.modules.dues.members import load_members
+from taizhang.web.people.columns import Cell
+from taizhang.web.ui.pages import PageRequest
+
+
+def read_dues(request: PageRequest, rows: Sequence[Any]) -> dict[UUID, Cell]:
+    """Say up to when each has paid, to those who collect; the running month is not overdue."""
+    on, scope = request.on, policy.scope(request.account, COLLECT, on=request.today)
+    members = load_members([row.person_id for row in rows if scope.covers(row.org_path)], on)
+    return {
+        member.id: Cell(
+            describe_standing(member, on),
+            reverse("dues:member", args=[member.id]),
+            is_overdue=any(month.first < on.replace(day=1) for month in member.schedule.list_owed(on)),
+        )
+        for member in members
+        if member.find_organization(on)
+    }

@@ -1,0 +1,29 @@
+"""Hours of study, among the members of a branch."""
+
+from collections.abc import Sequence
+from typing import Any
+from uuid import UUID
+
+from django.urls import reverse
+
+from taizhang.modules.learning.calculation import calculate_progress
+from taizhang.modules.learning.hours import find_hours_rule, load_histories
+from taizhang.modules.learning.lookups import MEMBERS, may_at
+from taizhang.web.people.columns import Cell
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest
+
+
+def read_hours(request: PageRequest, rows: Sequence[Any]) -> dict[UUID, Cell]:
+    """Give the hours of the year, beside those required."""
+    rule = find_hours_rule(request.on)
+    if rule is None:
+        return {}
+    people = [row.person_id for row in rows if may_at(request, MEMBERS, row.org_path)]
+    histories, cells = load_histories(people, rule, request.on), {}
+    for person_id in people:
+        progress = calculate_progress(histories[person_id], rule.norm, request.on)
+        numbers = (progress.hours, progress.requirement.hours) if progress.requirement else (progress.hours,)
+        url = reverse("learning:member_hours", args=[person_id])
+        cells[person_id] = Cell(" / ".join(map(format_number, numbers)), url, progress.hours)
+    return cells

@@ -1,0 +1,131 @@
+"""List the members of a branch for those who keep its records: one row each, and who needs attention.
+
+Nothing is added up to a score, and no column of achievement can be sorted by.
+"""
+
+from collections.abc import Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import (
+    BooleanField,
+    Count,
+    ExpressionWrapper,
+    F,
+    Func,
+    IntegerField,
+    OuterRef,
+    Q,
+    QuerySet,
+    Subquery,
+    Value,
+)
+from django.db.models.functions import ExtractDay, ExtractMonth
+from django.utils.formats import date_format
+from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.duties.packs import find_pack_or_first
+from taizhang.domain.orgs.queries import distinct_names
+from taizhang.domain.records.attendance import ROLL
+from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
+from taizhang.domain.records.talks import OWED_A_TALK, list_talk_codes, select_talk_status
+from taizhang.web.people.columns import list_module_columns
+from taizhang.web.people.labels import format_posts, list_status_marks
+from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.tables import FILE, Column, Table
+from taizhang.web.ui.pages import PageRequest
+
+IN_A_ROW = 2  # gatherings missed, after which somebody should ask how the member is
+NO_TALK, MISSED = "no_talk", "missed"  # annotations, and values of the filter
+CONCERNS = ((NO_TALK, _("No talk yet this year")), (MISSED, _("Missed the last two")))
+CHIPS = tuple(Chip(label, "concern", concern) for concern, label in CONCERNS)
+
+
+def annotate_members(memberships: QuerySet[Any], on: date) -> QuerySet[Any]:
+    """Add to memberships the year's attendance, the last talk, and the concerns."""
+    lines = Attendance.objects.filter(
+        person=OuterRef("person"), activity__submission__state__in=STANDING_STATES, activity__held_on__lte=on
+    )
+    expected = lines.filter(counts=True, activity__held_on__gte=date(on.year, 1, 1))
+    members = memberships.annotate(
+        **select_talk_status(on),
+        expected=_count(expected),
+        came=_count(expected.filter(presence=Presence.PRESENT)),
+        on_leave=_count(expected.filter(presence=Presence.LEAVE)),
+        birthday=ExtractMonth("person__born_on") * 100 + ExtractDay("person__born_on"),
+    ).alias(last_missed=_select_last_missed(lines, on))
+    no_talk = _is(OWED_A_TALK & Q(has_talked=False)) if list_talk_codes(on) else Value(False)
+    annotated: QuerySet[Any] = members.annotate(**{NO_TALK: no_talk, MISSED: _is(Q(last_missed=[True] * IN_A_ROW))})
+    return annotated
+
+
+def filter_by_concern(members: QuerySet[Any], concern: str) -> QuerySet[Any]:
+    """Keep the members to whom a concern applies; an unknown one finds no one."""
+    return members.filter(**{concern: True}) if concern in dict(CONCERNS) else members.none()
+
+
+def count_concerns(members: QuerySet[Any]) -> dict[str, int]:
+    """Count all members, and those of each concern; one query."""
+    concerns = {f"with_{concern}": Count("pk", filter=Q(**{concern: True})) for concern, _label in CONCERNS}
+    return members.aggregate(members=Count("pk"), **concerns)
+
+
+def build_member_table(request: PageRequest) -> Table:
+    """Build the columns for rows from `annotate_members`, with those of modules."""
+    added = [Column(column.key, column.label, partial(_get_value, column.key)) for column in list_module_columns()]
+    return Table(
+        (
+            Column("name", _("Name of the member"), "label", by=("person__sort_key",)),
+            Column("organization", _("Organisation"), "org_name", shown=FILE),
+            Column("posts", _("Posts"), lambda row: format_posts(row.post_kinds), shown=FILE),
+            Column("marks", _("Marks"), lambda row: list_status_marks(row, request.on), shown=FILE),
+            Column("expected", _("Expected this year"), align="end", shown=FILE),
+            Column("came", _("Came this year"), align="end"),
+            Column("on_leave", pgettext("attendance", "On leave"), align="end"),
+            *added,
+            Column("birthday", gettext("Day of birth"), _format_birthday, by=("birthday",)),
+            Column("phone", _("Telephone"), "person.phone_masked", kind="text"),
+        ),
+        order=("person__sort_key", "person_id"),
+        load=partial(_load, request),
+        phone=("came", *(column.key for column in added[:1])),
+        state="phone",
+    )
+
+
+def _load(request: PageRequest, rows: Sequence[Any]) -> None:
+    names = distinct_names(row.person for row in rows)
+    columns = {column.key: column.read(request, rows) for column in list_module_columns()}
+    for row in rows:
+        row.label = names[row.person_id]
+        row.cells = {key: cells[row.person_id] for key, cells in columns.items() if row.person_id in cells}
+
+
+def _get_value(key: str, row: Any) -> Any:
+    cell = row.cells.get(key)
+    return cell and (cell.text if cell.value is None else cell.value)
+
+
+def _format_birthday(row: Any) -> str:
+    born_on = row.person.born_on
+    return date_format(born_on, pgettext("date format without the year", "N j")) if born_on else ""
+
+
+def _select_last_missed(lines: QuerySet[Attendance], on: date) -> ArraySubquery:
+    """Select for the last gatherings with a roll whether the person was expected and did not come, on leave or not."""
+    pack = find_pack_or_first(on)
+    codes = [rule.code for rule in pack.institutions if rule.asks == ROLL] if pack else []
+    latest = lines.filter(guest=False, activity__institutions__overlap=codes)
+    latest = latest.order_by("-activity__held_on", F("activity__starts_at").desc(nulls_last=True), "-activity")
+    return ArraySubquery(latest.values(was_missed=_is(Q(counts=True) & ~Q(presence=Presence.PRESENT)))[:IN_A_ROW])
+
+
+def _count(lines: QuerySet[Attendance]) -> Subquery:
+    return Subquery(lines.order_by().values(count=Func("pk", function="COUNT", output_field=IntegerField())))
+
+
+def _is(condition: Q) -> ExpressionWrapper[Any]:
+    return ExpressionWrapper(condition, output_field=BooleanField())

@@ -1,0 +1,122 @@
+"""A secretary sees one row for each member, and rings them; nobody else sees or rings more than before."""
+
+import re
+from datetime import date
+from io import BytesIO
+
+import openpyxl
+import pytest
+from django.db import connection
+from django.test.utils import CaptureQueriesContext
+
+from taizhang.core.cache import select_states
+from taizhang.core.models import AuditEntry
+from taizhang.domain.orgs.actions.people import update_person
+from taizhang.domain.orgs.models import Person
+from tests.factories.orgs import exemption
+from tests.web.district import actor, browser_of, district, gathering, seen_lately
+
+pytestmark = pytest.mark.django_db
+PHONE = "13912345678"
+HTMX = {"HX-Request": "true"}
+
+
+@pytest.fixture
+def cast(demo_day):
+    return district()
+
+
+def read(account, address: str = "/people/") -> str:
+    response = browser_of(account).get(address)
+    assert response.status_code == 200
+    return response.content.decode()
+
+
+def export(account, query: str) -> dict[str, dict]:
+    book = openpyxl.load_workbook(BytesIO(browser_of(account).get(f"/people/?format=xlsx&{query}").getvalue()))
+    headings, *rows = book.active.values
+    return {row[0]: dict(zip(headings, row, strict=True)) for row in rows}
+
+
+def give_phone(cast, person: Person) -> str:
+    update_person(person=person, changes={"phone": PHONE}, because="换号", by=actor(cast.street_officer))
+    return f"/people/{person.pk}/call/"
+
+
+def test_a_row_counts_the_year_and_chips_find_who_needs_attention(cast):
+    member, secretary, recorder = (account.person for account in (cast.member, cast.secretary, cast.recorder))
+    gathering(cast, held_on=date(2018, 3, 16), absences={recorder.pk: ("absent", "")})
+    gathering(cast, held_on=date(2018, 4, 16), absences={member.pk: ("leave", "生病"), recorder.pk: ("absent", "")})
+    gathering(cast, held_on=date(2018, 5, 10), absences={member.pk: ("absent", "")})
+    talk = {"L08": frozenset({secretary.pk, member.pk})}
+    gathering(cast, "L08", held_on=date(2018, 5, 15), named=talk)  # a talk is no return to the gatherings
+    row = export(cast.secretary, "view=branch")[member.name]
+    assert [row[head] for head in ("今年应到", "今年到会", "请假")] == [4, 2, 1]
+    assert (row["最近一次谈话"].date(), row["党费"], row["今年学时"]) == (date(2018, 5, 15), "尚未核定", 0)
+    assert export(cast.secretary, "view=branch&concern=missed").keys() == {member.name}
+    everyone = export(cast.secretary, "view=branch").keys()
+    assert everyone - export(cast.secretary, "view=branch&concern=no_talk").keys() == {member.name, secretary.name}
+    page = read(cast.secretary)
+    for words in ("支部有9名党员。", "7人今年还没谈心。", "1人连续两次没来", f"?person={recorder.pk}"):
+        assert words in page
+    assert re.search(r'href="[^"]*view=branch[^"]*format=xlsx', page)
+
+
+def test_a_member_who_need_no_longer_attend_has_missed_nothing(cast):
+    for day in (date(2018, 3, 16), date(2018, 4, 16)):
+        gathering(cast, held_on=day, absences={cast.member.person_id: ("absent", "")})
+    exemption(cast.member.person)
+    gathering(cast)
+    assert export(cast.secretary, "view=branch&concern=missed") == {}
+
+
+def test_offices_and_earlier_addresses_get_the_register(cast):
+    register = export(cast.street_officer, "")[cast.member.person.name]
+    assert export(cast.secretary, "")[cast.member.person.name] == register
+    assert export(cast.street_officer, "view=branch")[cast.member.person.name] == register
+    assert "连续两次没来" not in read(cast.leader, "/people/?view=branch&concern=missed")
+    assert "今年到会" not in read(cast.secretary, "/people/?sort=age")
+    assert browser_of(cast.secretary).get("/people/?view=branch&sort=came").status_code == 422
+
+
+def test_more_members_cost_no_more_queries(cast):
+    client, counts = seen_lately(browser_of(cast.secretary)), []
+    for query in ("?q=zjh", "?q=zjh", ""):
+        with CaptureQueriesContext(connection) as queries:
+            client.get(f"/people/{query}")
+        counts.append(len(queries))
+    assert counts[1] == counts[2] <= 15
+
+
+def test_the_own_secretary_rings_without_a_reason_and_the_member_sees_it(cast):
+    address = give_phone(cast, cast.member.person)
+    for page in (read(cast.secretary), read(cast.secretary, f"/people/{cast.member.person_id}/")):
+        assert address in page
+        assert PHONE not in page
+    states = Person.objects.values_list(select_states())[:1]
+    before = list(states.all())
+    for headers in (HTMX, {}):
+        answer = browser_of(cast.secretary).post(address, headers=headers)
+        assert f'href="tel:{PHONE}"' in answer.content.decode()
+        assert "no-store" in answer.headers["Cache-Control"]
+    assert list(states.all()) == before  # by which all caches are kept
+    assert read(cast.member, "/me/data/").count("支部书记打电话联系") == 2
+
+
+def test_everybody_else_keeps_the_rules_of_protected_numbers(cast):
+    address = give_phone(cast, cast.member.person)
+    assert address not in read(cast.recorder) + read(cast.street_officer)
+    assert browser_of(cast.secretary).get(address).status_code == 405
+    assert browser_of(cast.recorder).post(address).status_code == 403
+    assert browser_of(cast.other_secretary).post(address).status_code == 404
+    assert browser_of(cast.street_officer).post(address).url.endswith("/reveal/?what=phone")
+    assert not AuditEntry.objects.filter(verb="people.reveal").exists()
+
+
+def test_calls_count_towards_the_daily_limit_and_a_missing_number_is_no_look(cast, settings):
+    settings.REVEALS_A_DAY, client = 1, browser_of(cast.secretary)
+    update_person(person=cast.member.person, changes={"phone": ""}, because="停机", by=actor(cast.street_officer))
+    assert "还没有登记" in client.post(f"/people/{cast.member.person_id}/call/", headers=HTMX).content.decode()
+    first, second = (give_phone(cast, account.person) for account in (cast.recorder, cast.member))
+    assert PHONE in client.post(first, headers=HTMX).content.decode()
+    assert PHONE not in client.post(second, headers=HTMX).content.decode()
