@@ -2,7 +2,7 @@
 export function enhance(button) {
   const text = document.getElementById(button.dataset.copy);
   const selected = () => {
-    text.closest("details").open = true;
+    text.closest("details")?.setAttribute("open", "");
     text.select();
     document.execCommand("copy");
   };
