@@ -168,9 +168,13 @@ class GatheringPlanQuerySet(PlacedQuerySet["GatheringPlan"]):
         ).exclude(submission__state=State.WITHDRAWN)
         return self.annotate(record_id=Subquery(records.values("pk")[:1]))
 
+    def without_record(self) -> Self:
+        """Find those that have no record, cancelled or not."""
+        return self.with_record().filter(Q(record_id=None))
+
     def unrecorded(self) -> Self:
         """Find those that stand and have no record yet."""
-        return self.standing().with_record().filter(Q(record_id=None))
+        return self.standing().without_record()
 
 
 class GatheringPlan(BaseModel):

@@ -1,14 +1,16 @@
 """Find what lies ahead on a calendar page: duties that are not issued yet, and planned gatherings."""
 
 from collections import Counter
+from collections.abc import Iterable, Sequence
 from urllib.parse import urlencode
 from uuid import UUID
 
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.cache import watch_tables
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.forecast import forecast_duties
+from taizhang.domain.duties.forecast import PLANNER_TABLES, forecast_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
@@ -23,23 +25,29 @@ from taizhang.web.duties.labels import duty_note, find_institution
 from taizhang.web.ui.pages import cached_for_user
 
 FORECAST, PLANS = "forecast", "plans"  # kinds of entry
+FORECAST_TABLES = watch_tables(*PLANNER_TABLES, "duties_duty")  # records, which come all day, change no forecast
 
 
-def find_plans(query: CalendarQuery) -> Lines:
-    """Find the planned gatherings of one organisation that have no record; never those of many. One query."""
+def find_plans(query: CalendarQuery) -> list[GatheringPlan]:
+    """Find the planned gatherings of one organisation that have no record; one query."""
     if not may(query, Permission.RECORDS_VIEW):
         return []
-    plans = GatheringPlan.objects.filter(
-        organization=query.place.organization_id, day__range=(query.span.first, query.span.last)
-    )
-    return [(plan.day, _build_plan_entry(plan)) for plan in plans.with_record() if vars(plan)["record_id"] is None]
+    days = query.span.first, query.span.last
+    plans = GatheringPlan.objects.filter(organization=query.place.organization_id, day__range=days)
+    return list(plans.without_record())
 
 
-def find_own_forecast(query: CalendarQuery) -> Lines:
-    """Find what later months will bring one organisation."""
+def list_plan_entries(plans: Iterable[GatheringPlan]) -> Lines:
+    """Put plans on their days."""
+    return [(plan.day, _build_plan_entry(plan)) for plan in plans]
+
+
+def find_own_forecast(query: CalendarQuery, plans: Sequence[GatheringPlan]) -> Lines:
+    """Find what later months will bring one organisation, and offer to plan what has no plan."""
     duties = _forecast(query, [query.place.organization_id]) if _looks_ahead(query) else []
     may_plan = bool(duties) and may(query, Permission.RECORDS_WRITE)
-    return [(duty.due_on, _build_forecast_entry(query, duty, may_plan)) for duty in duties]
+    planned = {duty.pk for duty in duties for plan in plans if plan.is_for(duty) and not plan.cancelled_at}
+    return [(duty.due_on, _build_forecast_entry(query, duty, may_plan and duty.pk not in planned)) for duty in duties]
 
 
 def count_forecast_below(query: CalendarQuery) -> Lines:
@@ -49,7 +57,7 @@ def count_forecast_below(query: CalendarQuery) -> Lines:
     if query.each and query.institution:
         return _list_forecast_below(query)
     selection = "forecast by day", query.place.path, query.span, query.institution
-    return cached_for_user(query.request, selection, lambda: _count_forecast(query))
+    return cached_for_user(query.request, selection, lambda: _count_forecast(query), FORECAST_TABLES)
 
 
 def may(query: CalendarQuery, permission: Permission) -> bool:

@@ -9,6 +9,7 @@ from uuid import UUID
 from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import OuterRef, Subquery
 from django.db.models.functions import JSONObject
+from django.utils.formats import date_format
 from pydantic import TypeAdapter
 
 from taizhang.domain.duties.packs import find_pack
@@ -48,6 +49,11 @@ class NextGathering:
     def name(self) -> str:
         """What it is."""
         return name_kinds(self.plan.institutions, find_pack(self.day)) if self.plan else write_activity_day()
+
+    @property
+    def weekday(self) -> str:
+        """The short name of its day of the week."""
+        return date_format(self.day, "D")
 
     @property
     def is_cancelled(self) -> bool:

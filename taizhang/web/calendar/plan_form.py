@@ -1,24 +1,24 @@
 """The form in which a gathering is planned, and the values that it begins with."""
 
 from collections.abc import Collection
-from datetime import date, timedelta
+from datetime import date
 from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
-from taizhang.domain.duties.packs import find_pack, pack_in_force
+from taizhang.domain.duties.actions.issue import AHEAD
+from taizhang.domain.duties.packs import PackRules, find_pack, pack_in_force
 from taizhang.domain.feeds.entries import find_fixed_days
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import Activity, GatheringPlan
 from taizhang.domain.records.planning import PlanEntry, list_fixed_codes
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.forms import EntryForm, parse_day
 from taizhang.web.ui.pages import PageRequest
 
 Choices = list[tuple[str, str]]
-A_MONTH = timedelta(days=31)
 
 
 class PlanForm(EntryForm):
@@ -57,11 +57,11 @@ def list_kinds(place: Placement, day: date, chosen: Collection[str] = ()) -> Cho
 
 
 def suggest_plan(request: PageRequest, place: Placement) -> dict[str, Any]:
-    """Suggest kind and day of the address, else the next activity day; hour and place are those of the last such."""
+    """Suggest kind and day of the address, else the next free activity day, at the last hour and place."""
     today, rules = request.today, find_pack(request.today)
     fixed_codes, institution = list_fixed_codes(rules), request.GET.get("institution", "")
     codes = [institution] if institution else fixed_codes
-    fixed_days = find_fixed_days(rules, today, today + A_MONTH) if rules and set(codes) & set(fixed_codes) else []
+    fixed_days = _find_unplanned_days(place, rules, today) if rules and set(codes) & set(fixed_codes) else []
     day = parse_day(request.GET["day"]) if request.GET.get("day") else next(iter(fixed_days), today)
     held = Activity.objects.standing().filter(organization=place.organization_id)
     last = (held.filter(institutions__overlap=codes) if codes else held).values("starts_at", "place").first()
@@ -72,3 +72,10 @@ def suggest_plan(request: PageRequest, place: Placement) -> dict[str, Any]:
         "starts_at": f"{last['starts_at']:%H:%M}" if last and last["starts_at"] else "",
         "place": (last and last["place"]) or place.organization.meeting_place,
     }
+
+
+def _find_unplanned_days(place: Placement, rules: PackRules, today: date) -> list[date]:
+    """Find the activity days to come for whose months the organisation has no plan."""
+    plans = GatheringPlan.objects.standing().filter(organization=place.organization_id, day__gte=today.replace(day=1))
+    months = set(plans.filter(institutions__overlap=list_fixed_codes(rules)).dates("day", "month"))
+    return [day for day in find_fixed_days(rules, today, today + AHEAD) if day.replace(day=1) not in months]

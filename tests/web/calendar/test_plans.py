@@ -40,6 +40,8 @@ def test_a_plan_is_announced_changed_called_off_and_restored(signed_in, cast):
         "【通知】汇金社区第一支部：主题党日\n时间：2018年6月15日.*09:00\n地点：社区二楼\n主题：<i>誓词</i>\n.*/me/",
         read_notice(secretary, plan),
     )
+    assert 'value="2018-07-16"' in read(secretary, NEW)
+    assert "institution=L05&amp;day" not in read(secretary, "/calendar/?month=2018-06&view=list")
     assert address in cell(read(secretary, "/calendar/?month=2018-06"), "2018-06-15")
     assert address in read(secretary, "/calendar/next-month/")
     assert "<td>09:00</td>" in read(secretary, "/paper/sheets/?organization=HJ1&period=2018-M06")

@@ -17,7 +17,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import named_under
 from taizhang.web.calendar import days
-from taizhang.web.calendar.coming import count_forecast_below, find_own_forecast, find_plans, may
+from taizhang.web.calendar.coming import count_forecast_below, find_own_forecast, find_plans, list_plan_entries, may
 from taizhang.web.calendar.days import VIEWS, CalendarQuery, PageDays, find_page_days
 from taizhang.web.calendar.entries import (
     count_duties_below,
@@ -60,12 +60,13 @@ def calendar(request: PageRequest) -> HttpResponse:
 
 def _fill(found: list[days.Day], query: CalendarQuery, many: bool) -> None:
     """Put every kind of entry that is asked for on its days."""
-    if query.wants("meetings") and not many:
-        days.fill(found, find_plans(query))
+    plans = [] if many else find_plans(query)  # nobody counts who has planned
+    if query.wants("meetings"):
+        days.fill(found, list_plan_entries(plans))
     if query.wants("due") or (many and query.kind == "starts"):
         days.fill(found, count_duties_below(query) if many else find_own_duties(query))
     if query.wants("due"):
-        days.fill(found, count_forecast_below(query) if many else find_own_forecast(query))
+        days.fill(found, count_forecast_below(query) if many else find_own_forecast(query, plans))
     if query.wants("starts") and not many:
         days.fill(found, find_beginning_duties(query))
     if query.wants("meetings") and query.span.first <= query.request.today:  # nothing is recorded ahead
