@@ -13,7 +13,7 @@ from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.steps import Step
 
 SECRETARY = "liuzhen"
-PLANNED_AT = datetime(2018, 5, 31, 8, tzinfo=ZONE)
+PLANNED_AT = datetime(2018, 5, 30, 16, tzinfo=ZONE)
 DAY, HOUR = date(2018, 6, 16), time(9)
 PLACE, THEME = "社区党群服务中心二楼", "迎七一，重温入党誓词"
 

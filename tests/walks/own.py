@@ -30,6 +30,7 @@ from tests.authorization.world import MOMENT, World
 from tests.factories import cases, notices
 from tests.factories.assessments import scheme_draft
 from tests.factories.ballots import counted
+from tests.factories.duties import decision_duty
 from tests.factories.elections import meeting
 from tests.factories.office_lists import LISTS
 from tests.factories.schemes import published
@@ -61,6 +62,12 @@ def furnish(there: World) -> None:
 
 def _my_case(there: World) -> str:
     return reverse("my_case", kwargs={"key": cases.case(there.cast.secretary.person).pk})
+
+
+def _assigned(there: World) -> str:
+    """A decision that was given to the member."""
+    duty = decision_duty(there.cast.first.placements.get(), assignee_id=there.cast.member.person_id)
+    return reverse("duties:assigned", args=[duty.pk])
 
 
 def _observing(there: World) -> str:
@@ -174,6 +181,7 @@ ADDRESSES: dict[str, tuple[str, Callable[[World], str]]] = {
     "access_grant_endings": ("C", _grants),
     "elections:posts": ("other_secretary", _elected),
     "appraisal:new_note": ("S", _talked),
+    "duties:assigned": ("M", _assigned),
     "my_case": ("S", _my_case),
     "findings:new_letter": ("O", _next_letter),
     "inspections:observing": ("O", _observing),
@@ -199,5 +207,6 @@ MORE = (
     *((letter, "/") for letter in "ODLMYCA"),
     *(("O", "/ledger/?by=child"), ("D", "/organizations/?show=all"), ("D", "/burden/"), ("M", "/me/ledger/")),
     *(("O", "/scores/"), ("S", "/scores/?kind=year"), ("S", "/scores/HJ1/2018/")),
+    *(("S", "/calendar/?month=2018-06"), ("O", "/calendar/?month=2018-06")),
     *(("S", "/calendar/?view=list"), ("S", "/records/new/?organization=HJ1"), ("S", "/search/?q=hj")),
 )

@@ -77,7 +77,7 @@ def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:
 def _describe_open(own: UUID, resolutions: list[Open]) -> Iterator[ToDo]:
     """Offer to close each that the office owes itself, and count those that it gave to others.
 
-    They are sorted here: to do it, PostgreSQL would walk through all duties of the district.
+    They are sorted here: in the query, that order invites a walk through the index of all duties.
     """
     given = []
     for resolution in sorted(resolutions, key=attrgetter("duty__due_on", "pk")):
