@@ -28,7 +28,7 @@ MILLIONS = {10**6: pgettext_lazy("amount", "million"), 10**9: pgettext_lazy("amo
 _ISO_DAY = re.compile(r"[0-9]{4}-[0-9]{2}(-[0-9]{2})?")
 _ISO_DAY_IN_TEXT = re.compile(r"(?<![0-9A-Za-z/_-])[0-9]{4}-[0-9]{2}-[0-9]{2}(?![0-9A-Za-z/_-])")
 _SHORT = re.compile(
-    r".{1,6}|[0-9]{4}\D([0-9]{1,2}\D([0-9]{1,2}\D?)?)?( \w{3})?|[0-9]{4}-[0-9]{4}|[0-9]{4}\D{2}[0-9]\D{2}"
+    r".{1,6}|[0-9]{4}\D([0-9]{1,2}\D([0-9]{1,2}\D?)?)?( \w{3})?|[0-9]{4}-[0-9]{1,4}|[0-9]{4}\D{2}[0-9]\D{2}"
 )
 _TAG = re.compile(r"<[^>]*>")
 _WIDE = re.compile(r"[\u2e80-\u9fff\uf900-\ufaff\U00020000-\U0003ffff]")

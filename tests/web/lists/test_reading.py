@@ -3,15 +3,20 @@
 import re
 from datetime import date
 from html import unescape
+from io import BytesIO
 
+import openpyxl
 import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
+from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.ui.lists.paging import slice_rows
 from taizhang.web.ui.lists.tables import Count, count_together
+from tests.factories.orgs import SEED
 from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.django_db
@@ -75,3 +80,16 @@ def test_the_ledger_of_a_branch_begins_with_what_is_late_and_offers_the_booklet(
     assert 'data-label="组织"' in page(signed_in("district_officer"), "/ledger/").partition('id="rows"')[2]
     booklet = re.search(r'href="([^"]+year-book[^"]+)"', shown)[1]
     assert client.get(booklet.replace(".pdf", ".docx")).status_code == 200
+
+
+def test_namesakes_are_told_apart_on_the_page_and_keep_their_short_name_in_the_workbook(cast, signed_in):
+    for branch in (cast.first, cast.unit_branch):
+        name = placement(branch, date(2018, 5, 1)).name
+        rename_organization(
+            organization=branch, name=name, short_name="一支部", on=date(2018, 5, 1), because="简称调整", by=SEED
+        )
+    office = signed_in("district_officer")
+    assert ">汇金社区一支部<" in page(office, "/appraisals/talks/")
+    assert ">一支部<" in page(signed_in("street_officer"), "/appraisals/talks/")
+    sheet = openpyxl.load_workbook(BytesIO(office.get("/appraisals/talks/?format=xlsx").getvalue())).active
+    assert "一支部" in [cell.value for cell in sheet["B"]]

@@ -32,6 +32,7 @@ from taizhang.web.cases.labels import (
 from taizhang.web.ui import clock
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition, match_number
+from taizhang.web.ui.lists.names import find_distinct_names
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
@@ -83,10 +84,11 @@ class ForwardedFilter(Filter):
 @page(Permission.CASES_ANSWER)
 def case_list(request: PageRequest) -> HttpResponseBase:
     """List the cases within reach, what is due first at the top."""
-    about = Placement.objects.on(request.today).filter(organization=OuterRef("organization")).values("short_name")
-    rows: Any = find_visible_cases(request).annotate(about=Subquery(about[:1])).select_related("person")
+    about = Placement.objects.on(request.today).filter(organization=OuterRef("organization"))
+    rows: Any = find_visible_cases(request).select_related("person")
+    rows = rows.annotate(about=Subquery(about.values("short_name")[:1]), about_path=Subquery(about.values("path")[:1]))
     reach = within(request, find_offices(request.today)).order_by("path")
-    context = {"badge_of": find_badge, "on": request.today}
+    context = {"badge_of": find_badge, "on": request.today, "names": find_distinct_names(request)}
     filters = CaseFilter.from_query(request.GET)
     options = {"office": organization_options(reach, filters.office)}
     listing = Listing(
