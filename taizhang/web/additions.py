@@ -33,8 +33,7 @@ class Section(Enum):
 
     ALERT = auto()  # the inbox, and above all else on the home
     WAITING = auto()  # the inbox
-    AHEAD = auto()  # the card of next month
-    SHORTCUT = auto()  # a link below the title
+    SHORTCUT = auto()  # a link below the first sentence
 
 
 @dataclass(frozen=True, slots=True)

@@ -21,7 +21,6 @@ class HomeLines:
     alerts: list[ToDo]
     waiting: list[ToDo]
     more: int
-    ahead: list[ToDo]
     shortcuts: list[ToDo]
 
 
@@ -34,7 +33,6 @@ def read_home_lines(request: PageRequest, desk: Desk) -> HomeLines:
         alerts=sections[Section.ALERT],
         waiting=[_with_act(line) for line in waiting[:FIRST_LINES]],
         more=len(waiting[FIRST_LINES:]),
-        ahead=sections[Section.AHEAD],
         shortcuts=sections[Section.SHORTCUT],
     )
 
