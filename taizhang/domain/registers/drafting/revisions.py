@@ -5,7 +5,7 @@ from collections.abc import Collection, Mapping
 from copy import deepcopy
 from dataclasses import dataclass
 from datetime import date
-from typing import Any
+from typing import Any, cast
 
 from django.utils.translation import gettext
 
@@ -61,8 +61,8 @@ class Revision:
     def __init__(self, earlier: RegisterDefinition) -> None:
         self.earlier = earlier
         item = parse_yaml(earlier.text.encode(), ProblemLog(earlier.code, kind=RegisterFileRefused.kind))
-        self._original: Any = item.plain() if item else {}
-        self._content: dict[str, Any] = deepcopy(self._original)
+        self._original = cast(dict[str, Any], item.plain() if item else {})
+        self._content = deepcopy(self._original)
         self._steps: dict[str, dict[str, Any]] = self._content.get("steps") or {}
 
     @property
