@@ -6,7 +6,7 @@ request, so no process answers from before a change that another one made.
 """
 
 import json
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from datetime import date
@@ -127,6 +127,25 @@ def cached_as(key: tuple[object, ...], count: Callable[[], R], tables: tuple[str
     return _cached(repr(key), count, tables or (ALL_FACTS,), version)
 
 
+def cached_parts(
+    key: tuple[object, ...], tables: Mapping[str, tuple[str, ...]], read: Callable[[list[str]], list[R]]
+) -> dict[str, R]:
+    """Cache several answers under one key, each until an action writes to one of its tables; none without tables.
+
+    `read` gets the names of those that are not cached, so that it can ask for all of them in one query.
+    """
+    if not transaction.get_autocommit():
+        return dict(zip(tables, read(list(tables)), strict=True))
+    name = sha256(repr(key).encode()).hexdigest()
+    states = {part: _find_state(of_part) for part, of_part in tables.items() if of_part}
+    kept = {part: pair for part, pair in caches["counts"].get(name, {}).items() if pair[0] == states.get(part)}
+    missing = [part for part in tables if part not in kept]
+    answers = dict(zip(missing, read(missing), strict=True)) | {part: pair[1] for part, pair in kept.items()}
+    if len(kept) < len(states):
+        caches["counts"].set(name, {part: (state, answers[part]) for part, state in states.items()})
+    return {part: answers[part] for part in tables}
+
+
 def watch_tables(*tables: str) -> tuple[str, ...]:
     """Let every request read the state of these tracked tables; returns them."""
     _watched_tables.update(tables)
@@ -141,13 +160,17 @@ def _cached(key: str, count: Callable[[], R], tables: tuple[str, ...], version: 
 
 def _get_or_count(name: str, count: Callable[[], R], tables: tuple[str, ...], version: str) -> R:
     """Return the cached answer if it is of the present state; a new one takes the place of an old one."""
-    states = _once(STATES_KEY, _read_states)  # before counting: an answer may be newer than its state, never older
-    state = [version, *(states.get(table, states.get(ALL_FACTS)) for table in tables)]
+    state = [version, *_find_state(tables)]  # before counting: an answer may be newer than its state, never older
     cached_state, answer = caches["counts"].get(name, (None, None))
     if cached_state != state:
         answer = count()
         caches["counts"].set(name, (state, answer))
     return answer  # type: ignore[no-any-return]
+
+
+def _find_state(tables: tuple[str, ...]) -> list[str | None]:
+    states = _once(STATES_KEY, _read_states)
+    return [states.get(table, states.get(ALL_FACTS)) for table in tables]
 
 
 def _once(key: str, function: Callable[[], R]) -> R:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field, fields
 from datetime import date
 from enum import Enum, auto
 from functools import cache
+from itertools import chain
 from typing import Any, Generic, TypeVar
 
 from django.contrib.postgres.expressions import ArraySubquery
@@ -17,15 +18,19 @@ from django.db.models import QuerySet
 from django.db.models.functions import JSONObject
 from pydantic import TypeAdapter
 
-from taizhang.domain.duties.models import Duty
+from taizhang.core.cache import ALL_FACTS, cached_parts, watch_tables
+from taizhang.domain.duties.models import Duty, Pack
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.web.home.desk import Desk
-from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.pages import PageRequest, identify_reader
 
 Row = TypeVar("Row")
 Subject = TypeVar("Subject")
+FACTS = (ALL_FACTS,)  # whatever only audited actions write; not drafts, notices, accounts or cases
+ALWAYS_READ = (*TREE_TABLES, Pack._meta.db_table)
 
 
 class Section(Enum):
@@ -70,17 +75,34 @@ class Lookup(Generic[Row]):
 
 
 Addition = ToDo | Lookup[Any]
+Source = Callable[[PageRequest, Subject], Iterable[Addition]]
 
 
 @dataclass(slots=True)
 class Slot(Generic[Subject]):
     """A place on a page, with the sources of its lines."""
 
-    sources: dict[str, tuple[int, Callable[[PageRequest, Subject], Iterable[Addition]]]] = field(default_factory=dict)
+    sources: dict[str, tuple[int, Source[Subject]]] = field(default_factory=dict)
+    tables: dict[str, tuple[str, ...]] = field(default_factory=dict)
 
-    def register(self, name: str, source: Callable[[PageRequest, Subject], Iterable[Addition]], *, order: int) -> None:
-        """Add a source; lower orders come first."""
+    def register(self, name: str, source: Source[Subject], *, order: int, reads: tuple[str, ...] = ()) -> None:
+        """Add a source; lower orders come first.
+
+        `reads` names the tracked tables that it reads besides the tree and the rules, or is FACTS. Its lines are then
+        cached until an action writes to one of them, or until any action: they must not depend on the hour.
+        """
         self.sources[name] = (order, source)
+        self.tables[name] = reads if reads in ((), FACTS) else watch_tables(*reads, *ALWAYS_READ)
+
+    def read(self, request: PageRequest, subject: Subject, key: object) -> list[ToDo]:
+        """Read the lines of all sources for a subject, which `key` names; one query for those that are not cached."""
+
+        def read_anew(names: list[str]) -> list[list[ToDo]]:
+            return read_groups(self.sources[name][1](request, subject) for name in names)
+
+        tables = {name: self.tables.get(name, ()) for name in sorted(self.sources, key=lambda n: self.sources[n][0])}
+        lines = cached_parts(("lines", key, identify_reader(request)), tables, read_anew)
+        return list(chain.from_iterable(lines.values()))
 
     def collect(self, request: PageRequest, subject: Subject) -> list[Addition]:
         """Ask all sources what they add for the subject of a page."""

@@ -14,11 +14,11 @@ class AppraisalConfig(AppConfig):
     def ready(self) -> None:
         """Add lines to the homes, to a gathering's page and to a person's own page and data."""
         from taizhang.modules.appraisal import additions, columns, own
-        from taizhang.web.additions import gathering_page, home_page
+        from taizhang.web.additions import FACTS, gathering_page, home_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.people.columns import ModuleColumn, register_column
 
-        home_page.register("appraisal", additions.list_home_lines, order=50)
+        home_page.register("appraisal", additions.list_home_lines, order=50, reads=FACTS)
         gathering_page.register("appraisal", additions.list_gathering_lines, order=50)
         register_lines("appraisal", own.list_lines, order=50)
         register_sheets("appraisal", own.list_sheets)

@@ -19,7 +19,7 @@ class BirthdaysConfig(AppConfig):
         from taizhang.web.me.cards import register_lines
 
         register_figure("life.birthdays", Source(count_birthdays_held, measures.find_rows), call=measures.build_call)
-        additions.home_page.register(self.label, lines.add_to_home, order=70)
+        additions.home_page.register(self.label, lines.add_to_home, order=70, reads=additions.FACTS)
         additions.gathering_page.register(self.label, lines.add_to_gathering, order=70)
         additions.organization_page.register(self.label, lines.add_to_organization, order=70)
         register_lines(self.label, lines.add_to_own_page, order=70)

@@ -14,7 +14,7 @@ class CommitteesConfig(AppConfig):
         from taizhang.modules.committees import lines
         from taizhang.web import additions
 
-        additions.home_page.register(self.label, lines.add_to_home, order=80)
+        additions.home_page.register(self.label, lines.add_to_home, order=80, reads=additions.FACTS)
         additions.register_page.register(self.label, lines.add_to_register, order=10)
         additions.organization_page.register(self.label, lines.add_to_organization, order=80)
         additions.duty_page.register(self.label, lines.add_to_duty, order=10)

@@ -3,6 +3,14 @@
 from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
 
+HOME_TABLES = (
+    "dues_assessment",
+    "dues_payment",
+    "dues_relief",
+    "dues_remittance",
+    "orgs_membership",
+)  # which its lines on homes read
+
 
 class DuesConfig(AppConfig):
     """Registers the module and its lines on other pages."""
@@ -20,7 +28,7 @@ class DuesConfig(AppConfig):
 
         register_lines("dues", cards.list_own_lines, order=20)
         register_sheets("dues", cards.list_own_sheets)
-        additions.home_page.register("dues", cards.add_to_home, order=40)
+        additions.home_page.register("dues", cards.add_to_home, order=40, reads=HOME_TABLES)
         additions.gathering_page.register("dues", cards.add_to_gathering, order=40)
         additions.organization_page.register("dues", cards.add_to_organization, order=40)
         register_column(ModuleColumn("dues", _("Party dues"), columns.read_dues, order=20))

@@ -15,11 +15,11 @@ class ElectionsConfig(AppConfig):
         from taizhang.domain.records.sources import register_source
         from taizhang.modules.elections import additions
         from taizhang.modules.elections.models import RECORD_SOURCE
-        from taizhang.web.additions import gathering_page, home_page, organization_page
+        from taizhang.web.additions import FACTS, gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines, register_sheets
 
         register_source("elections", RECORD_SOURCE)
-        home_page.register("elections", additions.add_to_home, order=10)
+        home_page.register("elections", additions.add_to_home, order=10, reads=FACTS)
         gathering_page.register("elections", additions.add_to_gathering, order=10)
         organization_page.register("elections", additions.add_to_organization, order=10)
         register_lines("elections", additions.list_own_lines, order=35)

@@ -2,6 +2,8 @@
 
 from django.apps import AppConfig
 
+HOME_TABLES = ("exams_exam",)  # which its lines on homes read
+
 
 class ExamsConfig(AppConfig):
     """Registers the module, its figure, and its lines on other pages."""
@@ -22,4 +24,4 @@ class ExamsConfig(AppConfig):
         register_figure("exam.members", source, call=measures.build_checked_members_url)
         register_lines("exams", cards.list_own_lines, order=30)
         register_sheets("exams", cards.list_own_sheets)
-        home_page.register("exams", cards.list_home_lines, order=50)
+        home_page.register("exams", cards.list_home_lines, order=50, reads=HOME_TABLES)

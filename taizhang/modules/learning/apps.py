@@ -3,6 +3,14 @@
 from django.apps import AppConfig
 from django.utils.translation import gettext_lazy as _
 
+HOME_TABLES = (
+    "learning_course",
+    "learning_invitation",
+    "learning_session",
+    "learning_share",
+    "registers_entry",
+)  # which its lines on homes read
+
 
 class LearningConfig(AppConfig):
     """Registers the module and what it adds to other pages."""
@@ -21,5 +29,5 @@ class LearningConfig(AppConfig):
         register_lines("hours", personal.list_hour_lines, order=10)
         register_lines("courses", personal.list_course_lines, order=15)
         register_sheets("learning", personal.list_sheets)
-        home_page.register("courses", home.list_additions, order=40)
+        home_page.register("courses", home.list_additions, order=40, reads=HOME_TABLES)
         register_column(ModuleColumn("hours", _("Hours this year"), columns.read_hours, order=30))

@@ -2,6 +2,8 @@
 
 from django.apps import AppConfig
 
+HOME_TABLES = ("ballots_ballot", "surveys_survey")  # which its lines on homes read
+
 
 class SurveysConfig(AppConfig):
     """Registers the module with the pages and documents on which it appears."""
@@ -18,7 +20,7 @@ class SurveysConfig(AppConfig):
         from taizhang.web.me.cards import register_lines
         from taizhang.web.reports.views.verification import RowSource, register_row_source
 
-        home_page.register("surveys", additions.list_home_lines, order=60)
+        home_page.register("surveys", additions.list_home_lines, order=60, reads=HOME_TABLES)
         organization_page.register("surveys", additions.list_organization_lines, order=60)
         register_lines("surveys", additions.list_my_lines, order=60)
         register_fields("surveys", reports.build_survey_fields())

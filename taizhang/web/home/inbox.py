@@ -6,7 +6,7 @@ from datetime import date
 
 from django.utils.translation import pgettext
 
-from taizhang.web.additions import Addition, Section, ToDo, home_page, read_groups, read_lines
+from taizhang.web.additions import Addition, Section, ToDo, home_page, read_groups
 from taizhang.web.home.concerns import list_own_queue
 from taizhang.web.home.desk import Desk
 from taizhang.web.ui.pages import PageRequest
@@ -26,7 +26,7 @@ class HomeLines:
 
 def read_home_lines(request: PageRequest, desk: Desk) -> HomeLines:
     """Ask all sources what they have for a desk; one query."""
-    lines = read_lines(home_page.collect(request, desk))
+    lines = home_page.read(request, desk, ("home", desk.code))
     sections = {section: [line for line in lines if line.section is section] for section in Section}
     waiting = sort_by_urgency(sections[Section.WAITING], request.on)
     return HomeLines(

@@ -219,9 +219,14 @@ def cached_for_user(
     `key` holds plain values: the name of the count, and all that selects its rows besides rights, days and language.
     `tables` are those of `cached_as`.
     """
+    return cached_as((key, identify_reader(request)), count, tables)
+
+
+def identify_reader(request: PageRequest) -> tuple[object, ...]:
+    """Return what the key of all that is cached for one user holds: account, rights, days and language."""
     account = request.account
     user = account.pk, account.key and account.key.pk, policy.held(account, request.today)
-    return cached_as((key, user, request.on, request.today, get_language()), count, tables)
+    return user, request.on, request.today, get_language()
 
 
 @cached_by_table(*TREE_TABLES)

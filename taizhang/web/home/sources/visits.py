@@ -20,6 +20,7 @@ from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
 MOST_VISITS = 3
+TABLES = tuple(f"inspections_{name}" for name in ("assignment", "cancellation", "conclusion", "plan", "round", "visit"))
 
 
 @dataclass(frozen=True, slots=True)
