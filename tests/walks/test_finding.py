@@ -73,7 +73,7 @@ def put_right(screen: Page, live: str, photograph) -> None:
 
 def accept(screen: Page, live: str, photograph) -> None:
     """The first page of the office says that something waits; another person accepts it."""
-    screen.get_by_role("link", name="1项整改待验收").click()
+    screen.get_by_role("link", name="1项整改待验收", exact=True).click()
     screen.locator("#list tbody a").first.click()
     photograph("finding-handed-in")
     screen.get_by_label("验收意见").fill("看了会议记录，票数清楚")
