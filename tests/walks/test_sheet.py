@@ -1,5 +1,7 @@
 """The table of a register is worked with the keyboard, as a spreadsheet is."""
 
+from datetime import date
+
 import pytest
 from playwright.sync_api import expect
 
@@ -14,7 +16,8 @@ pytestmark = pytest.mark.browser
 def test_arrows_and_enter_move_changes_are_counted_and_undone(district, live, page):
     projects = register()
     lower, upper = (
-        entry(projects, district.street, name=name, tier="district", investment=1_200_000) for name in "甲乙"
+        entry(projects, district.street, date(2018, 5, 2), name=name, tier="district", investment=1_200_000)
+        for name in "甲乙"
     )
     enter(page, live, district.street_officer)
     page.goto(f"{live}/registers/{projects.code}/grid/")

@@ -8,10 +8,12 @@ from typing import Any
 from django.db.models import prefetch_related_objects
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation import EntryState, find_end, find_steps_ahead
 from taizhang.domain.registers.closures import Closure, find_closures, list_offices
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
+from taizhang.domain.registers.formula_words import FormulaWords
 from taizhang.domain.registers.models import StepTaken
 from taizhang.domain.registers.progress import find_undoable
 from taizhang.domain.registers.remarks import list_remarks
@@ -69,6 +71,12 @@ class StepCard:
         """Return the first day for a step, while it lies ahead."""
         first = find_end(self._state, step.earliest)
         return first if first and first > self._state.on else None
+
+    def describe_unmet(self, step: StepDefinition) -> str:
+        """Say the condition of a step, while it does not hold."""
+        if step.requires is None or step.requires.holds(self._state):
+            return ""
+        return in_words(FormulaWords(step.requires, self._state))
 
     def list_missing(self, step: StepDefinition) -> list[FieldDefinition]:
         """Return the empty fields without which a step cannot be taken."""

@@ -118,6 +118,12 @@ def test_an_entry_begins_with_its_next_step_and_undoing_stands_at_its_step(town,
     assert places == sorted(places)
     page = text_of(said(street.get(at("entry", bridges["东桥"].pk))))
     assert "原因：“造价（元）”（690,000,000）大于500,000,000" in page and "逾期超过" not in page
+    project = entry(register(), town.street, name="甲园", tier="district")
+    assert "请先填写：总投资（元）" in said(street.get(at("entry", project.pk)))
+    target = entry(register("annual-targets"), town.district, name="按期换届", owner="组织部")
+    for step in ("agreed", "under_way"):
+        step_taken(target, step)
+    assert "满足这个条件才能登记：最近一次" in said(browser_of(town.district_officer).get(at("entry", target.pk)))
 
 
 def test_the_month_is_proposed_and_the_answer_says_how_amounts_were_read(town, bridges):
