@@ -95,7 +95,7 @@ def correct(screen: Page, live: str, centre: Entry, offices: Offices, photograph
     expect(screen.locator("main")).to_contain_text("核定等次: B → A")
     photograph("centre-reopened")
     press(screen, "确认")
-    expect(screen.get_by_role("button", name="奖补到位", exact=True)).to_be_visible()
+    expect(screen.get_by_role("button", name="登记“奖补到位”", exact=True)).to_be_visible()
     expect(screen.locator("main")).to_contain_text("180,000")
 
 
