@@ -256,6 +256,50 @@ allauth:
   tests:
     - test_another_port_begins_no_new_count
     - test_a_new_password_ends_the_lock
+allauth's socialaccount:
+  assumption: >-
+    binds a state to the session and accepts it once, finds accounts by provider and identifier, and then runs the
+    second factor; requests and PyJWT are imported with the first provider
+  source: allauth, Third-Party Accounts, and its source
+  code:
+    - taizhang/web/outside/adapter.py
+    - taizhang/web/outside/providers/base.py
+  tests:
+    - test_whatever_goes_wrong_ends_at_the_password_and_logs_no_secret
+    - test_a_second_factor_a_closed_account_and_a_lock_hold_on_this_way_too
+    - test_a_server_loads_the_libraries_only_when_somebody_uses_a_service
+Signing in with WeCom:
+  assumption: >-
+    answers errors with HTTP 200; gives members a userid, whose case does not matter, others an openid or
+    CorpId/userid; 40014 and 42001 mean a stale token. Not tried against the service
+  source: WeCom, 企业微信Web登录, 网页授权登录, 获取访问用户身份, 获取access_token
+  code:
+    - taizhang/web/outside/providers/wecom.py
+  tests:
+    - test_wecom_needs_no_scan_in_its_app_and_its_token_is_kept_until_it_expires
+Signing in with DingTalk:
+  assumption: >-
+    returns authCode; with the scope corpid the token names a company of which the user is a member. Not tried against
+    the service
+  source: DingTalk, 获取登录用户的访问凭证, 获取用户token, 获取用户通讯录个人信息
+  code:
+    - taizhang/web/outside/providers/dingtalk.py
+  tests:
+    - test_the_password_is_needed_once_and_nothing_but_a_digest_is_kept
+Signing in with Feishu:
+  assumption: takes JSON and PKCE; union_id and tenant_key need no scope. Not tried against the service
+  source: Feishu, 获取授权码, 获取 user_access_token, 获取用户信息
+  code:
+    - taizhang/web/outside/providers/feishu.py
+  tests:
+    - test_the_password_is_needed_once_and_nothing_but_a_digest_is_kept
+OpenID Connect:
+  assumption: the provider has a discovery document, repeats the nonce, and signs ID tokens with a published key
+  source: OpenID Connect Core 1.0, 3.1.3.7; Discovery 1.0, 4.3; RFC 7636
+  code:
+    - taizhang/web/outside/providers/oidc.py
+  tests:
+    - test_an_id_token_must_be_signed_by_the_provider_for_this_client_and_this_request
 gunicorn:
   assumption: opens a socket in the home of its account by which it can be ended; takes lines of up to 8,190 bytes
   source: gunicorn, Control Interface; Settings, limit_request_line

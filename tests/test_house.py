@@ -28,6 +28,7 @@ DRAWERS = {"utils", "util", "helpers", "helper", "common", "services", "service"
 
 # Pages that ask nothing of whoever comes: signing in and what surrounds it.
 PUBLIC = {
+    "outside_sign_in", "outside_callback",
     "setup", "language", "demo_sign_in", "help:index", "help:topic", "help:guide", "help:tour", "feeds:feed",
     "case_new", "case_receipt", "case_summary", "case_receipt_reopening", "case_receipt_rating",
     "registers:certificate_search", "registers:certificate",

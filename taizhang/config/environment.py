@@ -6,6 +6,7 @@ from datetime import date
 from ipaddress import IPv4Network, IPv6Network, ip_network
 
 from taizhang.config.messages import InstallationError, format_message
+from taizhang.config.outside_services import read_outside_services
 from taizhang.kernel.errors import N_
 
 TLS = ("starttls", "ssl", "none")
@@ -21,6 +22,7 @@ def check_environment() -> None:
     request_seconds()
     reveals_a_day()
     proxies()
+    read_outside_services()
 
 
 def is_on(name: str) -> bool:

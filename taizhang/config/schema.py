@@ -15,7 +15,7 @@ from psycopg import sql
 
 from taizhang.config import database
 from taizhang.config.database import EXTENSIONS_SCHEMA, schema_name
-from taizhang.config.installed_apps import PACKAGE
+from taizhang.config.installed_apps import LIBRARY_APPS, PACKAGE
 from taizhang.config.messages import InstallationError, format_message
 from taizhang.kernel.errors import N_
 
@@ -123,8 +123,8 @@ def _run(statement: str, names: dict[str, sql.Identifier], *more: sql.Identifier
 
 
 def expected_state() -> str:
-    """Return a hash of all migrations of this version, the library versions and this file, which grants rights."""
-    digest = hashlib.sha256()
+    """Return a hash of all migrations, the libraries with their apps, and this file, which grants rights."""
+    digest = hashlib.sha256(" ".join(LIBRARY_APPS).encode())
     for library in LIBRARIES:
         digest.update(f"{library} {_version(library)}\n".encode())
     for path in sorted(PACKAGE.glob("**/migrations/*.py")):

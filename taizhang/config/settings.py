@@ -8,7 +8,8 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.config import database, environment
 from taizhang.config.data_folder import demo_day, demo_mode, find_data_folder, incomplete_demo_mark, load_key
-from taizhang.config.installed_apps import list_apps, list_modules
+from taizhang.config.installed_apps import LIBRARY_APPS, list_apps, list_modules
+from taizhang.config.outside_services import read_outside_services
 from taizhang.config.setup_code import derive_setup_code
 
 django_stubs_ext.monkeypatch()  # models may say `TextField[str, str]`, as the type checker wants
@@ -43,18 +44,7 @@ INSTALLED_APPS = [
     *list_apps("domain"),
     *list_modules(),
     *list_apps("web"),
-    "django.contrib.auth",
-    "django.contrib.contenttypes",
-    "django.contrib.sessions",
-    "django.contrib.messages",
-    "django.contrib.postgres",
-    "whitenoise.runserver_nostatic",
-    "django.contrib.staticfiles",
-    "django_htmx",
-    "allauth",
-    "allauth.account",
-    "allauth.mfa",
-    "procrastinate.contrib.django",
+    *LIBRARY_APPS,
 ]
 MIDDLEWARE = [
     "taizhang.config.middleware.trust_only_proxies",
@@ -174,6 +164,8 @@ ALLAUTH_TRUSTED_PROXY_COUNT = int(HTTPS)  # behind one that speaks TLS its X-For
 MFA_ADAPTER = "taizhang.config.signin.MFAAdapter"
 MFA_SUPPORTED_TYPES = ["totp", "recovery_codes"]
 MFA_TOTP_ISSUER = "Taizhang"
+SOCIALACCOUNT_ADAPTER = "taizhang.web.outside.adapter.OutsideAdapter"
+SOCIALACCOUNT_PROVIDERS = read_outside_services()  # empty: no other service is offered or called
 
 # Safety of the browser's side.
 IDLE_SECONDS = 60 * environment.idle_minutes()  # then the person is signed out
@@ -221,6 +213,7 @@ LOGGING = {
         "django.security.csrf": {"filters": ["requests"]},
         # It advises to change a setting; taizhang/web/ui/errors.py says what helps here.
         "django.security.DisallowedHost": {"handlers": ["nowhere"], "propagate": False},
+        "urllib3": {"level": "CRITICAL"},  # it logs queries, and WeCom takes its secret in one
     },
     "root": {"handlers": ["console"], "level": environment.log_level()},
 }

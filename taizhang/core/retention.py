@@ -75,6 +75,8 @@ RETENTION_RULES = (
     RetentionRule("sign-in", _("Time of the last sign-in"), MINIMUM_AUDIT_DAYS, SHORTEST,
                    _("Cleared; network addresses are not stored anywhere"), own=True),
     RetentionRule("sessions", _("Sessions and number of failed sign-ins"), 1, SHORTEST, _DELETED, own=True),
+    RetentionRule("links", _("Links to other ways to sign in, after their last use"), MINIMUM_AUDIT_DAYS, SHORTEST,
+                   _("Deleted; also in the night after an account is closed"), own=True),
     RetentionRule("keys", _("Expired program keys"), MINIMUM_AUDIT_DAYS, SHORTEST, _DELETED, own=True),
     RetentionRule("instructions", _("Identifiers used by programs to submit changes"), 90, SHORTEST, _DELETED),
     RetentionRule("drafts", _("Drafts that were not submitted"), 90, SHORTEST, _DELETED, own=True),

@@ -46,6 +46,7 @@ from taizhang.seeds import (
     planning,
     registers,
     reports,
+    staffing,
     surveys,
     visits,
 )
@@ -265,6 +266,7 @@ def load_second_part(*, in_use: bool) -> Steps:
             *elections.list_steps(),
             *surveys.list_steps(),
             *planning.list_steps(),
+            *staffing.list_steps(),
         ],
         in_use=in_use,
     )

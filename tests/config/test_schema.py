@@ -117,3 +117,9 @@ def migrate(owner: str, **more: str) -> "subprocess.CompletedProcess[str]":
     addresses = {"TAIZHANG_DATABASE_URL": owner, "TAIZHANG_OWNER_URL": owner}
     command = [sys.executable, "-m", "taizhang.config.cli", "migrate", "--quiet"]
     return subprocess.run(command, env={**os.environ, **addresses, **more}, capture_output=True, text=True)
+
+
+def test_another_app_of_a_library_asks_for_a_migration(monkeypatch):
+    before = schema.expected_state()
+    monkeypatch.setattr(schema, "LIBRARY_APPS", schema.LIBRARY_APPS[:-1])
+    assert schema.expected_state() != before

@@ -13,7 +13,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.accounts import note_sign_in
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Permission, Reach, Role
-from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.models import Person, Placement
 from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.access.receivers import actor_for
 from tests.web.cast import hold, someone
@@ -70,12 +70,16 @@ def test_an_account_is_opened_for_someone_of_the_register(system):
     assert password not in str(AuditEntry.objects.values_list("details", "subject_label"))
 
 
-def test_a_namesake_is_never_guessed(system):
+def test_namesakes_are_offered_and_never_guessed(system):
     for digits in ("1234", "5678"):
         Person.objects.create(name="李明", sort_key="l", search="", id_masked=f"410103********{digits}")
     response = system.post(reverse("access_account_new"), {"name": "李明", "username": "liming"})
-    assert response.status_code == 200
+    assert "有2位李明，请选一位" in response.text
     assert not Account.objects.filter(username="liming").exists()
+    assert AuditEntry.objects.get(verb="accounts.namesakes").subject_label == "李明"
+    key = re.search(r'name="person"[^>]*value="([\w-]+)"(?:(?!<input).)*尾号5678', response.text, re.S)[1]
+    system.post(reverse("access_account_new"), {"name": "李明", "person": key})
+    assert Account.objects.get(username="liming").person.id_masked.endswith("5678")
 
 
 def test_a_name_that_only_one_person_has_needs_no_digits(system):
@@ -97,7 +101,7 @@ def test_the_register_cannot_be_asked_who_is_in_it(system, digits):
     said = {"name": "李明", "digits": digits, "username": "liming"}
     known = system.post(reverse("access_account_new"), said).content.decode()
     unknown = system.post(reverse("access_account_new"), {**said, "name": "无此人"}).content.decode()
-    told = "或者有几位同名的人"
+    told = "名册里没有找到"
     assert told in known and told in unknown
     assert not Account.objects.filter(username="liming").exists()
 
@@ -142,6 +146,18 @@ def test_accounts_are_found_by_name_and_state(system):
 def give(client, username: str, role: Role, organization: str = "E1", reach: Reach = Reach.SUBTREE):
     said = {"username": username, "role": role.value, "organization": organization, "reach": reach.value}
     return client.post(reverse("access_grant_new"), {**said, "starts_on": "2018-05-31"})
+
+
+def test_a_role_is_given_by_names_and_namesakes_are_offered(security, tree):
+    for username in ("caoyan", "caoyan2"):
+        someone(username, "曹燕")
+    Placement.objects.filter(pk__in=[tree.east_first.pk, tree.west_first.pk]).update(short_name="第一支部")
+    form = {"role": "recorder", "organization": "第一支部", "reach": "own", "starts_on": "2018-05-31"}
+    page = security.post(reverse("access_grant_new"), {**form, "username": "曹燕"}).text
+    assert "有2位曹燕，请选一位" in page and 'value="caoyan2"' in page
+    page = security.post(reverse("access_grant_new"), {**form, "username": "caoyan2"}).text
+    assert "西街 · 西街第一支部" in page and 'value="W1"' in page
+    assert not Grant.objects.filter(role=Role.RECORDER).exists()
 
 
 def test_a_role_is_given_and_ended(security):
@@ -273,7 +289,7 @@ def _values(entry: AuditEntry) -> dict:
 @pytest.mark.parametrize("role", ADMINS)
 def test_the_lists_cost_the_same_however_long(sign_in, tree, role, django_assert_max_num_queries):
     client = sign_in(role)
-    for number in range(60):
+    for number in range(61):
         account = someone(f"user{number}")
         hold(account, Role.LEADER, tree.district)
         note_sign_in(account=account, method="password", by=actor_for(account))

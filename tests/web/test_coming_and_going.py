@@ -12,9 +12,11 @@ from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import roles
 from taizhang.domain.access.roles import Role
+from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.models import Office, Person, Post
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.factories import orgs
+from tests.factories.access import grant
 from tests.web.district import actor, browser_of, district, gathering, seen_lately
 
 DAY = date(2018, 5, 18)
@@ -104,10 +106,37 @@ def test_all_means_those_whom_the_page_showed(town):
 def test_a_secretary_appointed_earlier_gets_account_and_role_from_two_administrators(town):
     person = town.joint.posts.get().person
     assert buttons(town.security_admin, "授予角色") == {}
-    press(town.system_admin, "开通", person.name)
+    slip = press(town.system_admin, "开通", person.name).text
+    assert Account.objects.get(person=person).check_password(re.search(r"<dd>(\w{4}-\w{4}-\w{4})<", slip)[1])
+    assert "<dd>—</dd></div>" not in slip.partition("组织</dt>")[2][:30]
     assert held(person) == ()
     press(town.security_admin, "授予角色", person.name)
     assert held(person) == (Role.SECRETARY,)
+
+
+def test_a_role_that_outlives_a_post_is_offered_for_ending_for_a_month_and_then_the_account(town, settings):
+    leaver = town.secretary
+    grant(leaver, Role.LEADER, town.district)
+    assert buttons(town.security_admin, "终止授权") == {}
+    change(town, orgs.person(town.first))
+    settings.TODAY = DAY + timedelta(days=31)
+    assert buttons(town.security_admin, "终止授权") == {}
+    settings.TODAY = DAY
+    assert buttons(town.system_admin, "停用账号") == {}
+    assert "1项离任人员的授权还没有终止" in browser_of(town.security_admin).get("/").text
+    home = browser_of(town.security_admin).post(*buttons(town.security_admin, "终止授权")["周建华"], follow=True)
+    assert held(leaver.person) == () and "周建华" in buttons(town.system_admin, "停用账号")
+    home.client.post(re.search(r'action="([^"]+/restoring/)"', home.text)[1])
+    assert held(leaver.person) == (Role.LEADER,)
+
+
+def test_the_account_of_a_member_who_left_is_offered_for_closing_with_a_way_back(town):
+    late = orgs.NOW.replace(month=DAY.month, day=DAY.day)
+    end_membership(person=town.member.person, on=DAY, because="转出", by=orgs.SEED.later(late))
+    home = browser_of(town.system_admin).post(*buttons(town.system_admin, "停用账号")["王师傅"], follow=True)
+    assert not town.reloaded("member").is_active
+    home.client.post(re.search(r'action="([^"]+/reopening/)"', home.text)[1])
+    assert town.reloaded("member").is_active
 
 
 def test_a_closed_account_waits_to_be_reopened(town):
@@ -171,6 +200,7 @@ def test_the_month_counts_duties_that_are_not_due_yet(town, settings):
     ("part", "address"),
     [
         ("system_admin", "/"),
+        ("security_admin", "/"),
         ("district_officer", "/staffing/"),
         ("street_officer", "/staffing/summary/?organization=HJ1"),
     ],

@@ -1,49 +1,13 @@
 """The first day of a district in a real browser: set up, open an account, give a role, verify the trail."""
 
 import pytest
-from django.conf import settings
 from playwright.sync_api import Page, expect
 
 from tests.web.axe import too_small, violations
-from tests.web.second_step import pass_second_step
+from tests.web.first_day import fill_set_up, finish_set_up, sign_in
 
 pytestmark = pytest.mark.browser
-PASSWORD = "绿水青山2018"
-PEOPLE = {
-    "system_admin": "系统员甲",
-    "security_admin": "安全员乙",
-    "audit_admin": "审计员丙",
-    "district_office": "党建办丁",
-}
-
-
-def set_up(page: Page, live: str) -> None:
-    page.goto(f"{live}/audit/")
-    expect(page).to_have_url(f"{live}/setup/")
-    page.fill("[name=setup_code]", settings.SETUP_SECRET)
-    for name, value in {"name": "中共二七区委", "short_name": "二七区委", "code": "410103"}.items():
-        page.fill(f"[name={name}]", value)
-    for role, name in PEOPLE.items():
-        said = {"name": name, "username": role, "password": PASSWORD, "again": PASSWORD}
-        for field, value in said.items():
-            page.fill(f"[name={role}-{field}]", value)
-
-
-def sign_in(page: Page, live: str, username: str, password: str = PASSWORD) -> None:
-    page.context.clear_cookies()
-    page.goto(f"{live}/accounts/login/")
-    page.fill("[name=login]", username)
-    page.fill("[name=password]", password)
-    page.locator("main form .tz-button-primary").first.click()
-    pass_second_step(page, username, password)
-
-
-def sign_in_with_code(page: Page, live: str, username: str, code: str) -> None:
-    sign_in(page, live, username, code)
-    page.fill("[name=password]", PASSWORD)
-    page.fill("[name=again]", PASSWORD)
-    page.click("main .tz-button-primary")
-    expect(page).to_have_url(f"{live}/")
+COMMITTEE = {"name": "中共二七区委", "short_name": "二七区委", "code": "410103"}
 
 
 def clean(page: Page) -> None:
@@ -54,12 +18,13 @@ def clean(page: Page) -> None:
 
 
 def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, page: Page) -> None:
-    set_up(page, live)
+    fill_set_up(page, live, **COMMITTEE)
     clean(page)
-    page.click("main .tz-button-primary")
-    expect(page).to_have_url(f"{live}/accounts/login/")
+    slips = finish_set_up(page)
     clean(page)
-    sign_in(page, live, "system_admin")
+    page.locator("main").get_by_role("link", name="登录").click()
+    clean(page)
+    sign_in(page, live, *slips["system_admin"])
     page.goto(f"{live}/accounts-admin/new/")
     clean(page)
     page.fill("[name=name]", "周建华")
@@ -69,7 +34,7 @@ def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, pa
     password = page.locator("dd").nth(2).inner_text()
     page.goto(f"{live}/accounts-admin/?q=zhou")
     clean(page)
-    sign_in(page, live, "security_admin")
+    sign_in(page, live, *slips["security_admin"])
     page.goto(f"{live}/grants/new/")
     page.fill("[name=username]", "zhou")
     page.check("[name=role][value=leader]")
@@ -78,7 +43,7 @@ def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, pa
     page.click("main form .tz-button-primary")
     expect(page.locator("main")).to_contain_text("周建华")
     clean(page)
-    sign_in_with_code(page, live, "zhou", password)
+    sign_in(page, live, "zhou", password)
     page.goto(f"{live}/search/?q=eqqw")
     expect(page.locator("#hits")).to_contain_text("中共二七区委")
     clean(page)
@@ -86,7 +51,7 @@ def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, pa
     page.locator("#palette input[type=search]").fill("eqqw")
     expect(page.locator("#palette a[role=option]").first).to_contain_text("中共二七区委")
     clean(page)
-    sign_in(page, live, "audit_admin")
+    sign_in(page, live, *slips["audit_admin"])
     page.goto(f"{live}/audit/")
     clean(page)
     page.click(".tz-head .tz-button-primary")
@@ -95,9 +60,9 @@ def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, pa
 
 
 def test_the_list_is_filtered_without_a_reload_and_the_address_says_so(live: str, page: Page) -> None:
-    set_up(page, live)
-    page.click("main .tz-button-primary")
-    sign_in(page, live, "audit_admin")
+    fill_set_up(page, live, **COMMITTEE)
+    slips = finish_set_up(page)
+    sign_in(page, live, *slips["audit_admin"])
     page.goto(f"{live}/audit/")
     page.evaluate("window.same = true")
     page.click(".tz-filter-more summary")
@@ -111,15 +76,15 @@ def test_the_list_is_filtered_without_a_reload_and_the_address_says_so(live: str
 
 
 def test_on_a_phone_every_target_fits_a_thumb(live: str, page: Page, phone: Page) -> None:
-    set_up(page, live)
-    page.click("main .tz-button-primary")
-    for username, paths in {
+    fill_set_up(page, live, **COMMITTEE)
+    slips = finish_set_up(page)
+    for role, paths in {
         "system_admin": ("/accounts-admin/", "/accounts-admin/new/", "/accounts/2fa/"),
         "security_admin": ("/grants/", "/grants/new/"),
         "audit_admin": ("/audit/", "/audit/1/"),
         "district_office": ("/search/?q=eq", "/audit/"),
     }.items():
-        sign_in(phone, live, username)
+        sign_in(phone, live, *slips[role])
         for path in paths:
             phone.goto(live + path)
             assert too_small(phone) == [], path

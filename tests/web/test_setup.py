@@ -19,13 +19,14 @@ from tests.web.cast import someone
 
 pytestmark = pytest.mark.django_db
 ROLES = ("system_admin", "security_admin", "audit_admin", "district_office")
+NAMES = ("何建", "刘玉", "刘宇", "李佳")
 
 
 def said(officer: bool = True, **changes: str) -> dict[str, str]:
     form = {"name": "中共二七区委", "short_name": "二七区委", "code": "410103", "founded_on": "2018-01-01"}
-    for role in ROLES if officer else ROLES[:3]:
-        person = {"name": f"某{role}", "username": role, "password": "绿水青山2018", "again": "绿水青山2018"}
-        form |= {f"{role}-{name}": value for name, value in person.items()}
+    form |= {f"{role}-name": name for role, name in zip(ROLES if officer else ROLES[:3], NAMES, strict=False)}
+    own = {"username": "system_admin", "password": "绿水青山2018", "again": "绿水青山2018"}
+    form |= {f"system_admin-{name}": value for name, value in own.items()}
     return {**form, "rules": "national", "setup_code": settings.SETUP_SECRET, **changes}
 
 
@@ -37,7 +38,7 @@ def test_every_page_leads_to_the_set_up_while_nobody_can_sign_in():
 
 def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer():
     response = Client().post("/setup/", said())
-    assert (response.status_code, response.url) == (302, "/accounts/login/")
+    assert (response.status_code, response.headers["Cache-Control"]) == (200, "no-store")
     assert Placement.objects.get(parent=None).name == "中共二七区委"
     assert sorted(Grant.objects.values_list("role", flat=True)) == sorted(ROLES)
     assert Pack.objects.get().code == "national"
@@ -55,10 +56,23 @@ def test_the_first_administrator_signs_in_afterwards_and_is_led_to_the_second_fa
     assert client.get("/accounts-admin/").url == "/accounts/2fa/totp/activate/"
 
 
+def test_one_password_is_typed_and_the_others_get_slips_that_only_lead_to_their_own():
+    form = Client().get("/setup/").text
+    assert form.count('type="password"') == 2 and "你" not in form
+    page = Client().post("/setup/", said(**{"system_admin-username": "LiuYu"})).text
+    slips = dict(re.findall(r"<dd>(\w+)</dd>.*?<dd>(\w{4}-\w{4}-\w{4})</dd>", page, re.S))
+    assert list(slips) == ["liuyu2", "liuyu3", "lijia"]
+    for username, code in slips.items():
+        client = Client()
+        client.post("/accounts/login/", {"login": username, "password": code})
+        assert client.get("/").url == "/accounts/first-password/"
+        assert code not in str(list(AuditEntry.objects.values()))
+
+
 def test_the_officer_and_the_pack_may_wait():
     form = said(officer=False)
     del form["rules"]
-    assert Client().post("/setup/", form).status_code == 302
+    assert Client().post("/setup/", form).status_code == 200
     assert Account.objects.count() == 3
     assert not Pack.objects.exists()
 
@@ -68,10 +82,10 @@ def test_the_officer_and_the_pack_may_wait():
     [
         {"system_admin-password": "12345678", "system_admin-again": "12345678"},
         {"system_admin-password": "short", "system_admin-again": "short"},
-        {"audit_admin-again": "绿水青山2019"},
-        {"security_admin-username": "system_admin"},
+        {"system_admin-again": "绿水青山2019"},
+        {"system_admin-username": "!"},
         {"security_admin-name": ""},
-        {"district_office-password": ""},
+        {"system_admin-password": "hejian2018", "system_admin-again": "hejian2018"},
         {"code": "41/0103"},
         {"founded_on": "2118-01-01"},
         {"name": "示例党委"},
@@ -105,7 +119,8 @@ def test_only_what_must_be_filled_in_is_asked_for_by_the_browser():
 def test_the_setup_code_is_on_no_page_and_is_read_however_it_is_typed():
     assert settings.SETUP_SECRET not in Client().get("/setup/").content.decode()
     typed = settings.SETUP_SECRET.upper().replace("-", " ")
-    assert Client().post("/setup/", said(setup_code=typed)).status_code == 302
+    Client().post("/setup/", said(setup_code=typed))
+    assert Account.objects.exists()
 
 
 def test_another_schema_and_another_installation_have_other_setup_codes(monkeypatch, tmp_path):

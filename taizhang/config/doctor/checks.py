@@ -24,6 +24,7 @@ from taizhang.config.doctor.machine import (
     report_no_data,
     report_unfinished_demo,
 )
+from taizhang.config.doctor.outside import check_outside_services
 from taizhang.config.doctor.remark import Remark, State, failed
 from taizhang.config.messages import InstallationError
 from taizhang.config.postgres_binaries import NoBinaries
@@ -132,5 +133,6 @@ def _check_with_django(connection: server.Connection) -> Iterator[Remark]:
     hosts = [host for host in settings.ALLOWED_HOSTS if host not in settings.LOOPBACK]
     yield from check_exposure(debug=settings.DEBUG, demo=settings.DEMO, hosts=hosts, https=settings.HTTPS)
     yield from check_access(on)
+    yield from check_outside_services(settings.SITE_URL)
     first_entry = server.fetch_value(connection, FIRST_ENTRY)
     yield check_backup(read_last_backup(settings.HOME), first_entry, now, demo=settings.DEMO)

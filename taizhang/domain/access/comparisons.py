@@ -1,10 +1,16 @@
-"""Comparisons of grants and passwords with the actions that set them."""
+"""Comparisons of grants, passwords and links with the actions that set them."""
 
 from collections.abc import Iterator
 from datetime import date, timedelta
 from typing import Any
 
+from allauth.socialaccount.models import SocialAccount
+from django.db.models import OuterRef, Subquery
+from django.db.models.fields.json import KT
+
 from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.models import AuditEntry
+from taizhang.domain.access.actions.links import seal_link
 from taizhang.domain.access.models import Account, Grant
 from taizhang.kernel.errors import N_
 
@@ -32,6 +38,17 @@ def passwords() -> Iterator[Discrepancy]:
     for row in rows.iterator():
         parts = [(N_("SHA-256 of the password's hash"), row.seal, row.told["sha256"])]
         yield from compare_parts(N_("account"), row.username, row.pk, parts)
+
+
+@register_comparison("links")
+def links() -> Iterator[Discrepancy]:
+    """Check that each link to another service is the one that the account's user made last."""
+    entries = AuditEntry.objects.filter(subject_id=OuterRef("user"), verb__in=("accounts.link", "accounts.unlink"))
+    entries = entries.alias(service=KT("details__service")).filter(service=OuterRef("provider")).order_by("-number")
+    rows = SocialAccount.objects.order_by("pk").select_related("user")
+    for row in rows.annotate(recorded=Subquery(entries.values("details")[:1])).iterator():
+        parts = [(N_("SHA-256 of the linked identity"), seal_link(row.uid), (row.recorded or {}).get("sha256"))]
+        yield from compare_parts(N_("account"), row.user.username, row.user_id, parts)
 
 
 def _last_day(details: dict[str, Any]) -> str | date | None:

@@ -5,6 +5,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+from allauth.socialaccount.models import SocialAccount
 from django.conf import settings
 from django.contrib.sessions.models import Session
 from django.core.cache.backends.filebased import FileBasedCache
@@ -29,6 +30,13 @@ def sessions(at: datetime) -> int:
 def sign_ins(at: datetime) -> int:
     """Clear last sign-in times past their retention period."""
     return Account.objects.filter(last_login__lt=find_retention_rule("sign-in").before(at)).update(last_login=None)
+
+
+@retention_sweep("links")
+def links(at: datetime) -> int:
+    """Delete links to other services that were not used for so long, and those of closed accounts."""
+    is_unused = Q(last_login__lt=find_retention_rule("links").before(at))
+    return int(SocialAccount.objects.filter(is_unused | Q(user__is_active=False)).delete()[0])
 
 
 @retention_sweep("keys")

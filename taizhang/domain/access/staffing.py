@@ -4,25 +4,27 @@ All of it follows from the rows as they are, so nothing is missed, whichever way
 """
 
 from collections.abc import Mapping
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import Any, cast
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.db.models import Exists, F, Func, IntegerField, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.access.models import Account, Grant, GrantQuerySet, not_ended
+from taizhang.domain.access.models import Account, Grant, GrantQuerySet, has_left, not_ended
 from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.orgs.kind_rules import BRANCHES, KIND_RULES
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Placement, Post
+from taizhang.domain.orgs.models import Membership, Placement, Post
 
 POSTS_WITH_ACCESS = (PostKind.SECRETARY, PostKind.OFFICE_STAFF)  # whose holders cannot work without an account
 REVIEWING_ROLES = tuple(role for role, form in ROLES.items() if Permission.RECORDS_REVIEW in form.permissions)
 OFFICE_KINDS = tuple(kind for kind, rules in KIND_RULES.items() if rules.reviews)
+OFFER_TIME = timedelta(days=30)  # after which a role that outlived a departure is taken to be meant
 
 
 class Task(StrEnum):
@@ -31,17 +33,20 @@ class Task(StrEnum):
     OPEN = "open"  # an account for the holder of a post
     REOPEN = "reopen"  # a closed account, for a new post
     GRANT = "grant"  # the role of a post, to someone who has an account
+    END = "end"  # a role that does not end by itself, of someone who has left
+    CLOSE = "close"  # an account whose last role has ended, or whose person has left the district
     PRINT = "print"  # a sign-in slip
-    CLOSE = "close"  # an account whose last role has ended
 
 
 def find_waiting(task: Task, now: datetime) -> QuerySet[Any]:
-    """Find the posts or accounts that wait for a task; each has `person`, `org_name` and `org_path`."""
+    """Find the posts, grants or accounts that wait for a task; each has `person`, `org_name` and `org_path`."""
     today = timezone.localdate(now)
     if task is Task.PRINT:
         return with_last_role(find_new_accounts(today).filter(has_no_slip(now)))
     if task is Task.CLOSE:
         return with_last_role(Account.objects.filter(_is_idle(today), is_active=True))
+    if task is Task.END:
+        return _find_grants_of_leavers(today)
     posts = _find_posts_with_access(today)
     if task is Task.OPEN:
         unstaffed = Q(organization__in=find_unstaffed_offices(today).values("organization"), kind=PostKind.OFFICE_STAFF)
@@ -65,12 +70,19 @@ def has_no_slip(now: datetime) -> Q:
 
 
 def with_last_role(accounts: QuerySet[Account]) -> QuerySet[Any]:
-    """Annotate accounts with the `role` given last, and the `org_name` and `org_path` of its organisation."""
-    grants = Grant.objects.filter(person=OuterRef("person")).order_by("-starts_on", "-pk")
+    """Annotate accounts with the `role` given last, and the `org_name` and `org_path` of its organisation.
+
+    Without any role, the organisation is that of the last post or membership.
+    """
+    grants, posts, memberships = (
+        model.objects.filter(person=OuterRef("person")).order_by("-starts_on", "-pk")
+        for model in (Grant, Post, Membership)
+    )
+    organizations = (Subquery(rows.values("organization")[:1]) for rows in (grants, posts, memberships))
     places = Placement.objects.filter(organization=OuterRef("role_organization")).order_by("-starts_on")
     return accounts.annotate(
         role=Subquery(grants.values("role")[:1]),
-        role_organization=Subquery(grants.values("organization")[:1]),
+        role_organization=Coalesce(*organizations),
         org_name=Subquery(places.values("name")[:1]),
         org_path=Subquery(places.values("path")[:1]),
     )
@@ -118,15 +130,30 @@ def _find_posts_with_access(on: date) -> QuerySet[Any]:
     return placed.select_related("person")
 
 
+def _find_grants_of_leavers(on: date) -> QuerySet[Any]:
+    """Find the roles of administrators who left the district, and roles without a basis whose holders lately left."""
+    has_moved = _ended_lately(Post.objects.all(), on) | _ended_lately(Membership.objects.all(), on)
+    grants = Grant.objects.without_post(on).filter(Q(role__in=ADMINISTRATORS) | Q(has_moved, basis=""))
+    placed: QuerySet[Any] = grants.placed(on).filter(org_path__isnull=False)
+    return placed.select_related("person")
+
+
+def _ended_lately(tenures: QuerySet[Any], on: date) -> Q:
+    """Build the condition that a post or membership ended lately, during a grant, and its person has no other there."""
+    others = tenures.filter(not_ended(on), person=OuterRef("person"), organization=OuterRef("organization"))
+    ended = tenures.filter(person=OuterRef("person"), ends_on__gte=OuterRef("starts_on"))
+    return Q(Exists(ended.filter(~Exists(others), ends_on__lt=on, ends_on__gte=on - OFFER_TIME)))
+
+
 def _is_administrator(on: date) -> Exists:
     return Exists(Grant.objects.filter(not_ended(on), person=OuterRef("person"), role__in=ADMINISTRATORS))
 
 
 def _is_idle(on: date) -> Q:
-    """Build the condition that an account had roles, and has neither a role nor a post that needs one."""
+    """Build the condition that a person had roles or has left, and has neither a role nor a post that needs one."""
     grants = Grant.objects.filter(person=OuterRef("person"))
     posts = Post.objects.filter(not_ended(on), person=OuterRef("person"), kind__in=POSTS_WITH_ACCESS)
-    return Q(Exists(grants), ~Exists(grants.remaining(on)), ~Exists(posts))
+    return Q(Q(Exists(grants)) | has_left(on), ~Exists(grants.remaining(on)), ~Exists(posts))
 
 
 def _grants_at_post() -> GrantQuerySet:

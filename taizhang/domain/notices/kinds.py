@@ -23,6 +23,7 @@ class Kind(StrEnum):
     RECOVERY_REQUESTED = "recovery-requested"
     RECOVERY_CONFIRMED = "recovery-confirmed"
     FACTOR_REMOVED = "factor-removed"
+    IDENTITY_LINKED = "identity-linked"
     KEY_REVOKED = "key-revoked"
     CIRCULAR = "circular"
     RECALLED = "recalled"

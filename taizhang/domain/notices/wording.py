@@ -59,6 +59,13 @@ RULES: Mapping[Kind, Rule] = {
         safety=True,
         because=N_("Someone else may be using your account."),
     ),
+    Kind.IDENTITY_LINKED: Rule(
+        N_("Another way to sign in"),
+        N_("Your account can now be opened with {about}. If this was not you, unlink it and change your password."),
+        urgent=True,
+        safety=True,
+        because=N_("Someone else may be using your account."),
+    ),
     Kind.KEY_REVOKED: Rule(
         N_("Key revoked"),
         N_("{name} revoked your program key “{about}”. The program that used it no longer has access."),

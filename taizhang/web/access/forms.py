@@ -13,10 +13,12 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.access.actions.accounts import set_password
 from taizhang.domain.access.models import Account, Grant, Key
 from taizhang.domain.access.staffing import find_new_accounts, has_no_slip
+from taizhang.kernel.errors import Refused
 from taizhang.web.access.labels import reach_choices, role_choices
+from taizhang.web.access.lookups import Namesakes
 from taizhang.web.access.receivers import actor_for
 from taizhang.web.ui import clock
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, add_refusal
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -48,27 +50,40 @@ class OwnPasswordForm(ChangePasswordForm):  # type: ignore[misc]  # allauth ship
         set_password(account=self.user, password=form_data["password1"], end_keys=end_keys, by=actor_for(self.user))
 
 
-class AccountForm(forms.Form):
+class NamingForm(forms.Form):
+    """A form in which people or organisations are named by typing."""
+
+    def show_refusal(self, refusal: Refused) -> None:
+        """Show a refusal; where a name fits several, its field becomes the choice between them."""
+        if not isinstance(refusal, Namesakes):
+            add_refusal(self, refusal)
+            return
+        label = self.fields[refusal.field].label
+        self[refusal.field].field = forms.ChoiceField(label=label, choices=refusal.choices, widget=forms.RadioSelect)
+        add_refusal(self, refusal, refusal.field)
+
+
+class AccountForm(NamingForm):
     """An account to open, and whose it is."""
 
     name = forms.CharField(label=_("Name of the person"), max_length=60)
+    person = forms.UUIDField(label=_("Person"), required=False, widget=forms.HiddenInput)  # one of several namesakes
     digits = forms.CharField(
         label=_("Last four digits of the identity number"),
-        help_text=_(
-            "Needed only if several people have the same name. You can also enter all 18 digits. They "
-            "are not shown here."
-        ),
+        help_text=_("All 18 digits are needed only to add someone whose name is already in the register."),
         max_length=18,
         required=False,
     )
     new_person = forms.BooleanField(label=_("Not in the register: add a new person by name"), required=False)
-    username = forms.CharField(label=_("Username"), max_length=60)
+    username = forms.CharField(
+        label=_("Username"), help_text=_("If left empty, it is the name in pinyin."), max_length=60, required=False
+    )
 
 
-class GrantForm(forms.Form):
+class GrantForm(NamingForm):
     """A role to give, to whom, over what, how far and from when."""
 
-    username = forms.CharField(label=_("Username of the person to be given the role"), max_length=60)
+    username = forms.CharField(label=_("Name or username of the person"), max_length=60)
     role = forms.ChoiceField(label=_("Role"), choices=role_choices, widget=forms.RadioSelect)
     organization = forms.CharField(label=_("Organisation, by code or full name"), max_length=200)
     reach = forms.ChoiceField(label=_("Reach"), choices=reach_choices, widget=forms.RadioSelect)

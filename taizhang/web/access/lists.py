@@ -45,6 +45,8 @@ AUDIT = Listing(
             Column("hash", _("Hash"), lambda entry: entry.hash[:12]),
         ),
         order=("-number",),
+        phone=("actor", "verb"),
+        state="at",
     ),
     "access/audit.html",
 )
@@ -111,8 +113,10 @@ def build_grant_listing() -> Listing:
                 Column("by", _("Given by"), "granted_by_name"),
             ),
             order=("person__sort_key", "id"),
+            phone=("role", "organization"),
         ),
         "access/grants.html",
+        chips=("state",),
     )
 
 
@@ -183,8 +187,10 @@ def build_account_listing() -> Listing:
                 Column("identity", _("Identity number"), "person.id_masked"),  # distinguishes namesakes
             ),
             order=("username", "id"),
+            phone=("username", "last_login"),
         ),
         "access/accounts.html",
+        chips=("state",),
     )
 
 

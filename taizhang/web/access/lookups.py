@@ -1,21 +1,40 @@
 """Find the one person or organisation an administrator names, without showing a register."""
 
+from collections.abc import Sequence
+from typing import Any, cast
+from uuid import UUID
+
+from django.db.models import OuterRef, Subquery
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.actions.accounts import note_namesakes_shown
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.staffing import with_last_role
 from taizhang.domain.orgs.actions.people import PersonEntry
-from taizhang.domain.orgs.models import Organization, Person, Placement
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.names import normal_name
 from taizhang.web.ui import clock
 
 FULL, LAST = 18, 4  # digits of an identity number
+SEVERAL_PEOPLE = N_("There are {count} people called {name}. Choose one.")
+SEVERAL_ORGANIZATIONS = N_("There are {count} organisations called {name}. Choose one.")
 
 
-def find_person_by_name(name: str, digits: str) -> Person:
-    """Find the one person of a name; the last four digits of the identity number, or all 18, distinguish namesakes.
+class Namesakes(Refused):
+    """Several have the name that was typed: `choices` are the values of a form's `field` that tell them apart."""
 
-    An inexact match gets the same answer whether the register has the name or not: an administrator who may not see
-    the register cannot find digits one by one, and an account opened to learn a name is in the audit trail.
+    def __init__(self, rule: str, name: str, field: str, choices: Sequence[tuple[str, str]]) -> None:
+        super().__init__(rule, code="access.namesakes", count=len(choices), name=name)
+        self.field, self.choices = field, choices
+
+
+def find_person_by_name(name: str, digits: str, chosen: UUID | None, by: Actor) -> Person:
+    """Find the one person of a name; namesakes are offered with their branches, which the audit trail notes.
+
+    Digits that do not fit get the same answer as a name that the register lacks: they cannot be found one by one.
     """
     people, digits = Person.objects.filter(name=normal_name(name)), digits.strip().upper()
     if len(digits) == FULL:
@@ -24,18 +43,21 @@ def find_person_by_name(name: str, digits: str) -> Person:
         people = people.filter(id_masked__endswith=digits)
     elif digits:
         people = people.none()
-    found = list(people[:2])
-    if len(found) != 1:
+    branches = Membership.objects.on(by.on).placed(by.on).filter(person=OuterRef("pk")).values("org_name")
+    matches: list[Any] = list(people.annotate(branch=Subquery(branches[:1])).order_by("branch", "pk"))
+    if not matches:
         raise Refused(
-            N_("This does not identify exactly one person: {name}."),
-            N_(
-                "Check the name. If several people have the same name, enter the last four digits of the "
-                "identity number, or all 18."
-            ),
+            N_("The register has nobody who fits: {name}."),
+            N_("Check the name and the digits. For someone new, tick “not in the register”."),
             code="access.nobody",
             name=name,
         )
-    return found[0]
+    matches = [person for person in matches if person.pk == chosen] or matches
+    if len(matches) == 1:
+        return cast(Person, matches[0])
+    note_namesakes_shown(people=matches, by=by)
+    choices = [(str(person.pk), _join(person.name, person.branch, _describe_number(person))) for person in matches]
+    raise Namesakes(SEVERAL_PEOPLE, name, "person", choices)
 
 
 def build_new_person(name: str, digits: str) -> PersonEntry:
@@ -67,15 +89,46 @@ def find_person_by_username(username: str) -> Person:
     return account.person
 
 
+def find_account_holder(words: str) -> Person:
+    """Find the person with a username, or else the one with an open account who has this name."""
+    accounts = list(with_last_role(Account.objects.filter(person__name=normal_name(words), is_active=True)))
+    if not accounts or Account.objects.filter(username__iexact=words).exists():
+        return find_person_by_username(words)
+    if len(accounts) > 1:
+        choices = [(row.username, _join(row.person.name, row.org_name, row.username)) for row in accounts]
+        raise Namesakes(SEVERAL_PEOPLE, words, "username", choices)
+    person: Person = accounts[0].person
+    return person
+
+
 def find_organization_by_name(words: str) -> Organization:
-    """Find the organisation with a code, or with a full name that only one has."""
-    places = Placement.objects.on(clock.today()).select_related("organization")
-    matches = list(places.filter(organization__code=words.strip())) or list(places.filter(name=words.strip())[:2])
-    if len(matches) != 1:
+    """Find the organisation with a code, or else a full name, or else a short name."""
+    words, places = words.strip(), Placement.objects.on(clock.today()).select_related("organization").order_by("path")
+    searches = (list(places.filter(**{column: words})) for column in ("organization__code", "name", "short_name"))
+    matches = next(filter(None, searches), [])
+    if not matches:
         raise Refused(
             N_("“{words}” does not identify exactly one organisation."),
             N_("Enter the organisation's code."),
             code="access.which-organization",
             words=words,
         )
+    if len(matches) > 1:
+        parents = places.filter(organization__in={place.parent_id for place in matches})
+        above: dict[UUID | None, str] = dict(parents.values_list("organization", "short_name"))
+        choices = [
+            (place.organization.code, _join(above.get(place.parent_id), place.name, place.organization.code))
+            for place in matches
+        ]
+        raise Namesakes(SEVERAL_ORGANIZATIONS, words, "organization", choices)
     return matches[0].organization
+
+
+def _describe_number(person: Person) -> str:
+    if not person.id_masked:
+        return ""
+    return gettext("identity number ending in %(digits)s") % {"digits": person.id_masked[-LAST:]}
+
+
+def _join(*parts: str | None) -> str:
+    return " · ".join(filter(None, parts))

@@ -22,6 +22,8 @@ from taizhang.domain.access.sessions import end_sessions
 from taizhang.web.ui import clock
 from taizhang.web.ui.middleware import STARTED
 
+METHOD = "sign_in_method"  # in the session, until the sign-in is complete
+
 
 def actor_for(account: Account) -> Actor:
     """Return the person of an account as the actor, now."""
@@ -32,7 +34,7 @@ def actor_for(account: Account) -> Actor:
 def note_signed_in(request: HttpRequest, user: Account, **more: Any) -> None:
     """Record a sign-in, and its time in the session."""
     request.session[STARTED] = int(time.time())
-    method = getattr(request, "sign_in_method", "password")
+    method = getattr(request, "sign_in_method", None) or request.session.pop(METHOD, "password")
     note_sign_in(account=user, method=method, by=actor_for(user))
 
 

@@ -1,14 +1,13 @@
 """What is asked on the first day."""
 
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 from django import forms
 from django.conf import settings
-from django.contrib.auth.password_validation import password_validators_help_texts, validate_password
+from django.contrib.auth.password_validation import validate_password
 from django.utils.crypto import constant_time_compare
-from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.models import Account
@@ -16,6 +15,7 @@ from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.actions.founding import FirstDistrict, FirstPerson
 from taizhang.domain.orgs.kinds import parse_level
+from taizhang.domain.orgs.models import Person
 from taizhang.packs import DEFAULT, NATIONAL, SHIPPED
 from taizhang.web.ui.forms import DayField
 
@@ -24,9 +24,11 @@ PACKS = (
     (DEFAULT.stem, _("The Erqi (Zhengzhou) pack, with local themes and fixed dates, as an example")),
     ("", _("None yet")),
 )
-FIRST = (Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN)
-
-TITLES = {Role.DISTRICT_OFFICE: _("Party-building office of the committee")}  # before the district has a name
+TITLES = {
+    Role.SECURITY_ADMIN: ROLES[Role.SECURITY_ADMIN].name,
+    Role.AUDIT_ADMIN: ROLES[Role.AUDIT_ADMIN].name,
+    Role.DISTRICT_OFFICE: _("Party-building office of the committee"),  # before the district has a name
+}
 
 
 class SetupCodeForm(forms.Form):
@@ -102,18 +104,19 @@ class NewPassword(forms.PasswordInput):
         super().__init__({"autocomplete": "new-password"})
 
 
-class PersonForm(forms.Form):
-    """A user who will sign in. Everything may stay empty when the user is optional."""
+class OwnAccountForm(forms.Form):
+    """The person who sets up, and becomes the system administrator."""
 
-    name = forms.CharField(label=pgettext_lazy("person", "Name"), max_length=60)
+    prefix = Role.SYSTEM_ADMIN.value
+
+    name = forms.CharField(label=_("Your name"), max_length=60)
     username = forms.CharField(label=_("Username"), max_length=60)
-    password = forms.CharField(label=_("Password"), widget=NewPassword)
+    password = forms.CharField(
+        label=_("Password"),
+        help_text=_("Use at least 8 characters. Do not use only digits, your name or a common password."),
+        widget=NewPassword,
+    )
     again = forms.CharField(label=_("Password again"), widget=NewPassword)
-
-    def __init__(self, role: Role, data: Any, *, optional: bool = False) -> None:
-        super().__init__(data, prefix=role.value, empty_permitted=optional, use_required_attribute=not optional)
-        self.role, self.optional = role, optional
-        self.title, self.prose = TITLES.get(role, ROLES[role].name), ROLES[role].prose
 
     def clean(self) -> dict[str, Any]:
         """Check that both passwords match, and are not weak."""
@@ -122,27 +125,39 @@ class PersonForm(forms.Form):
         if password and "again" in cleaned_data and password != cleaned_data["again"]:
             self.add_error("again", gettext("The two passwords do not match. Enter them again."))
         elif password:
+            person = Person(name=cleaned_data.get("name", ""))
             try:
-                validate_password(password, Account(username=cleaned_data.get("username", "")))
+                validate_password(password, Account(username=cleaned_data.get("username", ""), person=person))
             except forms.ValidationError as weak:
                 self.add_error("password", weak)
         return cleaned_data
 
-    def person(self) -> FirstPerson | None:
-        """Return the person as typed; None if left empty."""
+    def person(self) -> FirstPerson:
+        """Return the person as typed."""
         cleaned_data = self.cleaned_data
-        return (
-            FirstPerson(self.role, cleaned_data["name"], cleaned_data["username"], cleaned_data["password"])
-            if cleaned_data.get("name")
-            else None
-        )
+        return FirstPerson(Role.SYSTEM_ADMIN, cleaned_data["name"], cleaned_data["username"], cleaned_data["password"])
 
 
-def person_forms(data: Any) -> list[PersonForm]:
-    """Build the forms of the three administrators, who are three people, and of an optional district officer."""
-    return [*(PersonForm(role, data) for role in FIRST), PersonForm(Role.DISTRICT_OFFICE, data, optional=True)]
+class ColleaguesForm(forms.Form):
+    """The names of those who get sign-in slips; each field is called as its role."""
 
+    security_admin = forms.CharField(
+        label=TITLES[Role.SECURITY_ADMIN], help_text=_("Assign and end roles."), max_length=60
+    )
+    audit_admin = forms.CharField(
+        label=TITLES[Role.AUDIT_ADMIN], help_text=_("View the audit trail and verify its chain."), max_length=60
+    )
+    district_office = forms.CharField(
+        label=TITLES[Role.DISTRICT_OFFICE],
+        help_text=_("Imports the lists of organisations and members."),
+        max_length=60,
+        required=False,
+    )
 
-def password_rules() -> Iterator[str]:
-    """List the password requirements, in sentences."""
-    return (str(text) for text in password_validators_help_texts())
+    def add_prefix(self, field_name: str) -> str:
+        """Call the inputs like that of the system administrator's name."""
+        return f"{field_name}-name"
+
+    def people(self) -> list[FirstPerson]:
+        """Return the people who were named."""
+        return [FirstPerson(Role(role), name) for role, name in self.cleaned_data.items() if name]

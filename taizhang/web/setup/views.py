@@ -2,18 +2,19 @@
 
 from datetime import date
 
-from django.http import Http404, HttpResponse, HttpResponseRedirect
+from django.http import Http404, HttpResponse
+from django.utils import timezone
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.models import Account
-from taizhang.domain.duties.actions.founding import create_district
+from taizhang.domain.duties.actions.founding import FirstAccount, create_district
 from taizhang.kernel.errors import Refused
-from taizhang.web.setup.forms import DistrictForm, PersonForm, SetupCodeForm, password_rules, person_forms
+from taizhang.web.setup.forms import TITLES, ColleaguesForm, DistrictForm, OwnAccountForm, SetupCodeForm
 from taizhang.web.ui import clock
 from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.public_address import find_public_address
 
 
 @page(public=True, methods=("GET", "POST"))
@@ -23,24 +24,26 @@ def setup(request: PageRequest) -> HttpResponse:
         raise Http404
     data = request.POST or None
     district = DistrictForm(data, initial={"founded_on": date(request.today.year, 1, 1)})
-    proof, people = SetupCodeForm(data), person_forms(data)
-    valid = [form.is_valid() for form in (proof, district, *people)]  # all are read, to show every mistake
+    proof, own, colleagues = SetupCodeForm(data), OwnAccountForm(data), ColleaguesForm(data)
+    valid = [form.is_valid() for form in (proof, district, own, colleagues)]  # all are read, to show every mistake
     if all(valid):
+        by = Actor(gettext("First set-up"), clock.now())  # none of the three may do all of it
+        people = [own.person(), *colleagues.people()]
         try:
-            _found(district, people)
+            accounts = create_district(district=district.district(), people=people, pack=district.pack(), by=by)
         except Refused as refusal:
             add_refusal(district, refusal)
         else:
-            show_message(
-                request,
-                gettext("Setup is complete. Sign in. The security administrator assigns roles to everyone else."),
-            )
-            return HttpResponseRedirect("/accounts/login/")
-    context = {"proof": proof, "district": district, "people": people, "rules": password_rules()}
+            return _render_slips(request, accounts)
+    context = {"proof": proof, "district": district, "own": own, "colleagues": colleagues}
     return render_page(request, "setup/setup.html", context)
 
 
-def _found(district: DistrictForm, people: list[PersonForm]) -> None:
-    first = [person for person in (form.person() for form in people) if person is not None]
-    by = Actor(gettext("First set-up"), clock.now())  # none of the three may do all of it
-    create_district(district=district.district(), people=first, pack=district.pack(), by=by)
+def _render_slips(request: PageRequest, accounts: list[FirstAccount]) -> HttpResponse:
+    """Render the only page that ever shows the codes; not even the browser stores it."""
+    own, *slips = accounts
+    context = {"own": own.account, "slips": slips, "titles": TITLES, "address": find_public_address(request)}
+    until = timezone.localdate(slips[0].account.code_until)
+    response = render_page(request, "setup/slips.html", {**context, "until": until})
+    response.headers["Cache-Control"] = "no-store"
+    return response

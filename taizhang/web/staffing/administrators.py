@@ -5,7 +5,8 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
-from django.utils.translation import ngettext
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
 
 from taizhang.domain.access.actions.staffing import (
     open_accounts_of_holders,
@@ -14,10 +15,11 @@ from taizhang.domain.access.actions.staffing import (
 )
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.access.staffing import Task, find_waiting
-from taizhang.domain.notices.actions.rights import grant_roles_of_posts
+from taizhang.domain.notices.actions.rights import end_and_notify, grant_roles_of_posts
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.views.slips import issue_slips
+from taizhang.web.reviews.batch_numbers import batch_number
 from taizhang.web.staffing.forms import SelectionForm
 from taizhang.web.staffing.tasks import TASKS, TaskList, build_task_list
 from taizhang.web.ui.http import see_other, show_message
@@ -31,7 +33,7 @@ ACCOUNT_TASKS = {task.value: task for task, text in TASKS.items() if text.role i
 def list_own_tasks(request: PageRequest, roles: Collection[Role]) -> list[TaskList]:
     """List the tasks of some roles for which somebody waits; one query a task."""
     tasks = (task for task, text in TASKS.items() if text.role in roles)
-    lists = (build_task_list(task, find_waiting(task, request.by.at), MOST_AT_HOME) for task in tasks)
+    lists = (build_task_list(task, _find_rows(request, task), MOST_AT_HOME) for task in tasks)
     return [task_list for task_list in lists if task_list.lines]
 
 
@@ -49,9 +51,20 @@ def waiting_roles(request: PageRequest) -> HttpResponse:
     return _handle(request, Task.GRANT)
 
 
+@page(Permission.GRANTS_MANAGE, methods=("GET", "POST"))
+def roles_of_leavers(request: PageRequest) -> HttpResponse:
+    """List the roles of people who have left; then end them."""
+    return _handle(request, Task.END)
+
+
+def _find_rows(request: PageRequest, task: Task) -> QuerySet[Any]:
+    """Find who waits; not the reader, who could neither give a role to themselves nor undo its end."""
+    return find_waiting(task, request.by.at).exclude(person=request.account.person_id)
+
+
 def _handle(request: PageRequest, task: Task) -> HttpResponse:
     query = request.GET.get("q", "").strip()
-    rows = find_waiting(task, request.by.at)
+    rows = _find_rows(request, task)
     if query:
         rows = rows.filter(matches_words(query, "person__search"))
     if request.method != "POST":
@@ -60,7 +73,9 @@ def _handle(request: PageRequest, task: Task) -> HttpResponse:
     selected = _select(rows, SelectionForm(request.POST))
     if task is Task.PRINT:
         return issue_slips(request, selected)
-    show_message(request, _do(request, task, selected))
+    if task is Task.OPEN:
+        return issue_slips(request, open_accounts_of_holders(posts=selected, by=request.by))
+    _do(request, task, selected)
     return see_other(request.path if "stay" in request.POST else "/")
 
 
@@ -78,14 +93,24 @@ def _select(rows: QuerySet[Any], form: SelectionForm) -> list[Any]:
     )
 
 
-def _do(request: PageRequest, task: Task, rows: list[Any]) -> str:
-    """Do a task, and return the sentence that says so."""
+def _do(request: PageRequest, task: Task, rows: list[Any]) -> None:
+    """Do a task and say so; what takes something away can be undone."""
+    by, undo = request.by, ""
     if task is Task.GRANT:
-        n = len(grant_roles_of_posts(posts=rows, by=request.by))
-        return ngettext("%(n)s role has been granted.", "%(n)s roles have been granted.", n) % {"n": n}
-    if task is Task.CLOSE:
-        n = len(retire_accounts(accounts=rows, by=request.by))
-        return ngettext("%(n)s account has been closed.", "%(n)s accounts have been closed.", n) % {"n": n}
-    open_accounts = open_accounts_of_holders if task is Task.OPEN else reopen_accounts_of_holders
-    n = len(open_accounts(posts=rows, by=request.by))
-    return ngettext("%(n)s account has been opened.", "%(n)s accounts have been opened.", n) % {"n": n}
+        n = len(grant_roles_of_posts(posts=rows, by=by))
+        sentence = ngettext("%(n)s role has been granted.", "%(n)s roles have been granted.", n)
+    elif task is Task.END:
+        n = len(end_and_notify(grant_ids=[grant.pk for grant in rows], by=by))
+        sentence = ngettext("%(n)s grant has been ended.", "%(n)s grants have been ended.", n)
+        undo = reverse("access_grant_restoring", args=[batch_number(by.at)])
+    elif task is Task.CLOSE:
+        n = len(retire_accounts(accounts=rows, by=by))
+        sentence = ngettext("%(n)s account has been closed.", "%(n)s accounts have been closed.", n)
+        undo = reverse("access_account_reopening", args=[rows[0].pk]) if n == 1 else ""
+    else:
+        n = len(reopen_accounts_of_holders(posts=rows, by=by))
+        sentence = ngettext("%(n)s account has been opened.", "%(n)s accounts have been opened.", n)
+    message = sentence % {"n": n}
+    if len(rows) == 1:
+        message = f"{rows[0].person.name}{gettext(': ')}{message}"
+    show_message(request, message, undo=undo)

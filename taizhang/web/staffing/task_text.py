@@ -12,6 +12,7 @@ class TaskText(NamedTuple):
 
     role: Role
     title: StrPromise
+    sentence: StrPromise  # for a `count` of those who wait
     note: StrPromise
     button: StrPromise
     button_for_all: StrPromise

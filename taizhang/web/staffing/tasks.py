@@ -9,9 +9,11 @@ from uuid import UUID
 from django.db.models import QuerySet
 from django.urls import reverse_lazy
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.access.actions.accounts import role_for_post
+from taizhang.domain.access.models import Account
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.access.staffing import Task
@@ -21,13 +23,12 @@ from taizhang.web.staffing.task_text import TaskText
 from taizhang.web.ui.lists.paging import cap_rows_at_once
 
 ORDER = ("org_path", "person__sort_key", "pk")
-
-
 TASKS: Mapping[Task, TaskText] = {
     Task.OPEN: TaskText(
         Role.SYSTEM_ADMIN,
         _("Accounts to open"),
-        _("These people hold a post and have no account. The security administrator then grants the role."),
+        ngettext_lazy("{count:,} person needs an account.", "{count:,} people need an account.", "count"),
+        _("These people have a post but no account. You get the slip; the security administrator grants the role."),
         _("Open the account"),
         _("Open all {count}"),
         reverse_lazy("access_accounts_waiting", args=[Task.OPEN]),
@@ -35,41 +36,60 @@ TASKS: Mapping[Task, TaskText] = {
     Task.REOPEN: TaskText(
         Role.SYSTEM_ADMIN,
         _("Accounts to reopen"),
+        ngettext_lazy("{count:,} account needs to be reopened.", "{count:,} accounts need to be reopened.", "count"),
         _("These people hold a post, but their accounts are closed."),
         _("Open it again"),
         _("Reopen all {count}"),
         reverse_lazy("access_accounts_waiting", args=[Task.REOPEN]),
     ),
+    Task.END: TaskText(
+        Role.SECURITY_ADMIN,
+        _("Roles of people who have left"),
+        ngettext_lazy(
+            "{count:,} role of a leaver still holds.",
+            "{count:,} roles of leavers still hold.",
+            "count",
+        ),
+        _("These people have left a post or their branch, and this role does not end by itself."),
+        _("End the role"),
+        _("End all {count}"),
+        reverse_lazy("access_grants_leaving"),
+    ),
     Task.GRANT: TaskText(
         Role.SECURITY_ADMIN,
         _("Roles to grant"),
+        ngettext_lazy("{count:,} role waits to be granted.", "{count:,} roles wait to be granted.", "count"),
         _("These people have an account and a post, but not yet the role of that post."),
         _("Grant the role"),
         _("Grant all {count}"),
         reverse_lazy("access_grants_waiting"),
     ),
+    Task.CLOSE: TaskText(
+        Role.SYSTEM_ADMIN,
+        _("Accounts to close"),
+        ngettext_lazy("{count:,} account can be closed.", "{count:,} accounts can be closed.", "count"),
+        _("These people have left, or their last role has ended. They can still see their own data."),
+        _("Close the account"),
+        _("Close all {count}"),
+        reverse_lazy("access_accounts_waiting", args=[Task.CLOSE]),
+    ),
     Task.PRINT: TaskText(
         Role.SYSTEM_ADMIN,
         _("Sign-in slips to print"),
+        ngettext_lazy(
+            "{count:,} person has no sign-in slip yet.", "{count:,} people have no sign-in slip yet.", "count"
+        ),
         _("These people have no valid sign-in slip yet. Slips that were handed out stay valid."),
         _("Make the slip"),
         _("Make all {count} slips"),
         reverse_lazy("access_accounts_waiting", args=[Task.PRINT]),
-    ),
-    Task.CLOSE: TaskText(
-        Role.SYSTEM_ADMIN,
-        _("Accounts to close"),
-        _("The last role of these people has ended. Until their accounts are closed they see only their own data."),
-        _("Close the account"),
-        _("Close all {count}"),
-        reverse_lazy("access_accounts_waiting", args=[Task.CLOSE]),
     ),
 }
 
 
 @dataclass(frozen=True, slots=True)
 class WaitingPerson:
-    """A line of a task: the post or account, whose it is, and the role in question."""
+    """A line of a task: the post, grant or account, whose it is, and the role in question."""
 
     key: UUID
     name: str
@@ -94,8 +114,9 @@ class TaskList:
 
 def build_task_list(task: Task, rows: QuerySet[Any], most: int) -> TaskList:
     """Build the list of a task from what `find_waiting` found; one query."""
-    first = cap_rows_at_once(rows.order_by(*ORDER), most)
-    describe = _describe_post if rows.model is Post else _describe_account
+    order = ORDER if rows.model is Account else ("-starts_on", *ORDER)  # who was just appointed is asking for it
+    first = cap_rows_at_once(rows.order_by(*order), most)
+    describe = _describe_post if rows.model is Post else _describe_holder
     return TaskList(TASKS[task], [describe(row) for row in first], first.more)
 
 
@@ -104,6 +125,7 @@ def _describe_post(post: Any) -> WaitingPerson:
     return WaitingPerson(post.pk, post.person.name, post.org_name, ROLES[role].name, post.starts_on)
 
 
-def _describe_account(account: Any) -> WaitingPerson:
-    role = ROLES[Role(account.role)].name if account.role else ""
-    return WaitingPerson(account.pk, account.person.name, account.org_name or "", role, None)
+def _describe_holder(row: Any) -> WaitingPerson:
+    """Describe an account or a grant."""
+    role = ROLES[Role(row.role)].name if row.role else ""
+    return WaitingPerson(row.pk, row.person.name, row.org_name or "", role, None)

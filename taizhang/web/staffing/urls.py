@@ -11,4 +11,5 @@ urlpatterns = [
     path("staffing/summary/", offices.summary, name="staffing_summary"),
     path("accounts-admin/waiting/<slug:name>/", administrators.waiting_accounts, name="access_accounts_waiting"),
     path("grants/waiting/", administrators.waiting_roles, name="access_grants_waiting"),
+    path("grants/leaving/", administrators.roles_of_leavers, name="access_grants_leaving"),
 ]

@@ -14,6 +14,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.orgs.kinds import DistrictWord, by_tier
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
 from taizhang.kernel.identity import mask_numbers
+from taizhang.web.outside.registry import list_services
 from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES, script_addresses
 from taizhang.web.ui.formats import (
@@ -94,6 +95,7 @@ def environment(**options: Any) -> Environment:
         modules=script_addresses,
         once=markup.once,
         organization_name=organization_name,
+        outside_services=list_services,
         query=query,
         static=markup.asset,
         styles=STYLES if settings.DEBUG else (COMBINED_SHEET,),

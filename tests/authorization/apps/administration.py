@@ -14,5 +14,9 @@ rows("grants.manage", "access_grant_restoring", keys=lambda _world, _at: {"numbe
 rows("audit.view", "access_audit", "access_audit_verification")
 rows("audit.view", "access_audit_entry", keys=lambda _world, _at: {"number": 1}, over="whole")
 rows("signed-in", "access_first_password", "access_sessions")
+rows("signed-in", "outside_links", "outside_first")
+rows("signed-in", "outside_unlinking", keys=lambda _world, _at: {"service": "wecom"}, over="whole")
+rows("nobody", "outside_sign_in", "outside_callback", "outside_linking",  # while no service is configured
+     keys=lambda _world, _at: {"service": "wecom"}, over="whole")  # fmt: skip
 rows("public", "language")
 rows("nobody", "setup", "demo_sign_in")  # once a district stands, and where no demo runs, they are not there

@@ -40,7 +40,7 @@ REASONS = {
         elections:submission elections:confirmation elections:return
         exams:bank_removal exams:paper_removal exams:question_checking exams:question_retirement
         exams:question_restoration
-        access_accounts_waiting access_grants_waiting organization_secretary
+        access_accounts_waiting access_grants_waiting access_grants_leaving organization_secretary
         surveys:opening surveys:link surveys:closing surveys:cancellation surveys:marking
         learning:own_answer learning:answer learning:invitation_withdrawal learning:home_lesson_removal learning:roll
         learning:home_lesson_restoration learning:course_cancellation learning:session_removal learning:sharing me:leave
@@ -98,7 +98,7 @@ REASONS = {
     "concerns signing in, or the user's own browser": """
         exams:leaving
         access_first_password access_sessions demo_sign_in access_account_password access_account_second_factor
-        access_slips_printed language
+        access_slips_printed language outside_first outside_sign_in outside_linking outside_unlinking
     """,
     "only reads, checks or tries something": """
         access_audit_verification case_receipt case_value exchange_export exchange_differences me:disclosure

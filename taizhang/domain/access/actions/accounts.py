@@ -22,6 +22,7 @@ from taizhang.core.bulk import insert_many
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.grants import GrantEntry, build_grants
 from taizhang.domain.access.actions.keys import revoke_all_keys
+from taizhang.domain.access.actions.links import unlink_accounts
 from taizhang.domain.access.attempts import clear_attempts
 from taizhang.domain.access.hashers import CodeHasher
 from taizhang.domain.access.models import Account, Grant, not_ended
@@ -77,7 +78,7 @@ def open_accounts(*, entries: Sequence[AccountEntry], by: Actor) -> list[Account
 
 def build_accounts(entries: Sequence[AccountEntry]) -> list[Account]:
     """Build accounts for people who have none, with unused usernames; the calling action checks the permission."""
-    names = [unicodedata.normalize("NFKC", entry.username).strip().lower() for entry in entries]
+    names = [_normalize_username(entry.username) for entry in entries]
     _refuse_bad_names(names)
     _refuse_second_accounts([entry.person for entry in entries])
     hashes: dict[str | None, str] = {None: make_password(None)}
@@ -135,6 +136,10 @@ def set_password(*, account: Account, password: str, end_keys: bool = False, by:
     if end_keys:
         revoke_all_keys(account, by)
     return account
+
+
+def _normalize_username(username: str) -> str:
+    return unicodedata.normalize("NFKC", username).strip().lower()
 
 
 def _set_active(account: Account, active: bool, audit_note: Note) -> Account:
@@ -205,7 +210,10 @@ def create_one_time_codes(*, accounts: Sequence[Account], by: Actor) -> dict[UUI
 
 
 def store_codes(accounts: Sequence[Account], codes: dict[UUID, str], lifetime: timedelta, by: Actor) -> None:
-    """Replace passwords by one-time codes, and unlock the names; the calling action checks the permission."""
+    """Replace passwords by one-time codes, and unlock the names; the calling action checks the permission.
+
+    Links to other services end: whoever knew the old password may have made one.
+    """
     for account in accounts:
         account.password, account.code_until = (
             make_password(codes[account.pk], hasher=CodeHasher()),
@@ -215,6 +223,7 @@ def store_codes(accounts: Sequence[Account], codes: dict[UUID, str], lifetime: t
     details = {"accounts": len(accounts), **hash_ids(accounts)}
     note(Note("accounts.codes", None, by, details=details, subjects=[account.pk for account in accounts]))
     clear_attempts(account.username for account in accounts)
+    unlink_accounts(accounts, by)
 
 
 def find_administrator_grants(on: date) -> QuerySet[Grant]:
@@ -304,10 +313,10 @@ def open_accounts_for_posts(*, posts: Sequence[Post], by: Actor) -> list[Account
     return accounts
 
 
-def make_usernames(names: Sequence[str]) -> list[str]:
-    """Create a username for each name: its pinyin, with a number if it is taken."""
+def make_usernames(names: Sequence[str], reserved: Sequence[str] = ()) -> list[str]:
+    """Create a username for each name: its pinyin, with a number if it is taken or reserved."""
     taken: dict[str, int] = {}
-    for username in Account.objects.values_list("username", flat=True):
+    for username in (*Account.objects.values_list("username", flat=True), *map(_normalize_username, reserved)):
         match = NUMBERED.fullmatch(username)
         stem, number = match.groups() if match else (username, "")
         taken[stem] = max(taken.get(stem, 0), int(number or 1))
@@ -334,6 +343,12 @@ def build_post_grants(posts: Sequence[Post], today: date) -> list[GrantEntry]:
                 entry = GrantEntry(post.person, role, post.organization, reach, since)
                 entries.setdefault((post.person_id, role, post.organization_id), entry)
     return list(entries.values())
+
+
+@action
+def note_namesakes_shown(*, people: Sequence[Person], by: Actor) -> None:
+    """Remember that an administrator, who may not read the register, was shown the branches of some namesakes."""
+    note(Note("accounts.namesakes", None, by, label=people[0].name, subjects=[person.pk for person in people]))
 
 
 @action

@@ -7,7 +7,15 @@ from pathlib import Path
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
-from taizhang.domain.access.actions.accounts import AccountEntry, open_accounts
+from taizhang.domain.access.actions.accounts import (
+    CODE_GROUPS,
+    CODE_LIFETIME,
+    AccountEntry,
+    generate_code,
+    make_usernames,
+    open_accounts,
+    store_codes,
+)
 from taizhang.domain.access.actions.grants import GrantEntry, give_grants
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Reach, Role
@@ -18,18 +26,27 @@ from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.calendar import has_published_holidays
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import N_, Refused
 
 
 @dataclass(frozen=True, slots=True)
 class FirstPerson:
-    """A user who can sign in from the first day."""
+    """A user who can sign in from the first day: by default under the pinyin of the name, with a one-time code."""
 
     role: Role
     name: str
-    username: str
-    password: str
+    username: str = ""
+    password: str | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class FirstAccount:
+    """The account of such a user, and its one-time code if it has no password."""
+
+    role: Role
+    account: Account
+    code: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,7 +62,7 @@ class FirstDistrict:
 @action
 def create_district(
     *, district: FirstDistrict, people: Sequence[FirstPerson], pack: Path | None, by: Actor
-) -> Organization:
+) -> list[FirstAccount]:
     """Found the district with its holidays, enter its first people, open their accounts and give them their roles."""
     lock_tree()  # two set-ups at once: the second waits, and then finds that it is too late
     if Account.objects.exists():
@@ -57,10 +74,7 @@ def create_district(
     top = create_organization(entry=_entry(district), by=by)
     registered = register_people(entries=[PersonEntry(first_person.name) for first_person in people], by=by)
     pairs = list(zip(people, registered, strict=True))
-    open_accounts(
-        entries=[AccountEntry(person, first_person.username, first_person.password) for first_person, person in pairs],
-        by=by,
-    )
+    accounts = _open_accounts(pairs, by)
     give_grants(
         entries=[GrantEntry(person, first_person.role, top, Reach.SUBTREE, by.on) for first_person, person in pairs],
         by=by,
@@ -70,7 +84,22 @@ def create_district(
         seed_calendar(first_year=years[0], last_year=years[-1], by=by)
     if pack is not None:
         publish_pack(pack_file=load_pack_file(pack), by=by)
-    return top
+    return accounts
+
+
+def _open_accounts(pairs: Sequence[tuple[FirstPerson, Person]], by: Actor) -> list[FirstAccount]:
+    chosen = [first.username for first, _person in pairs if first.username]
+    usernames = iter(make_usernames([first.name for first, _person in pairs if not first.username], chosen))
+    entries = [AccountEntry(person, first.username or next(usernames), first.password) for first, person in pairs]
+    accounts = open_accounts(entries=entries, by=by)
+    waiting = [account for account in accounts if not account.has_usable_password()]
+    codes = {account.pk: generate_code(CODE_GROUPS) for account in waiting}
+    if waiting:
+        store_codes(waiting, codes, CODE_LIFETIME, by)
+    return [
+        FirstAccount(first.role, account, codes.get(account.pk, ""))
+        for (first, _person), account in zip(pairs, accounts, strict=True)
+    ]
 
 
 def _entry(district: FirstDistrict) -> OrganizationEntry:

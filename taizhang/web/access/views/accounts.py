@@ -3,12 +3,14 @@
 from typing import Any
 from uuid import UUID
 
+from allauth.socialaccount.models import SocialAccount
 from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access.actions.accounts import (
     close_account,
+    make_usernames,
     reopen_account,
 )
 from taizhang.domain.access.actions.recoveries import needs_confirmation, open_account_with_code
@@ -23,8 +25,8 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.forms import AccountForm
 from taizhang.web.access.lists import AccountFilter, build_account_listing
 from taizhang.web.access.lookups import build_new_person, find_person_by_name
+from taizhang.web.outside.registry import name_service
 from taizhang.web.ui import clock
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -45,6 +47,7 @@ def account(request: PageRequest, key: UUID) -> HttpResponse:
     context = {
         "one": user_account,
         "keys": _keys(key),
+        "links": [name_service(link.provider) for link in SocialAccount.objects.filter(user=key).order_by("pk")],
         "is_new": find_new_accounts(request.today).filter(pk=key).exists(),
         "has_second_factor": has_second_factor(user_account),
         "needs_confirmation": needs_confirmation(user_account, request.by),
@@ -59,10 +62,11 @@ def new_account(request: PageRequest) -> HttpResponse:
     form = AccountForm(request.POST or None, initial={"new_person": "new_person" in request.GET})
     if request.method == "POST" and form.is_valid():
         try:
-            holder, username = _find_holder(form.cleaned_data), form.cleaned_data["username"]
+            holder = _find_holder(request, form.cleaned_data)
+            username = form.cleaned_data["username"] or make_usernames([holder.name])[0]
             user_account, code = open_account_with_code(holder=holder, username=username, by=request.by)
         except Refused as refusal:
-            add_refusal(form, refusal)
+            form.show_refusal(refusal)
         else:
             return _code_page(request, user_account, code)
     return render_page(request, "access/account_new.html", {"form": form})
@@ -101,9 +105,10 @@ def reopening(request: PageRequest, key: UUID) -> HttpResponse:
     return HttpResponseRedirect(reverse("access_account", args=[key]))
 
 
-def _find_holder(form_data: dict[str, Any]) -> Person | PersonEntry:
-    find = build_new_person if form_data["new_person"] else find_person_by_name
-    return find(form_data["name"], form_data["digits"])
+def _find_holder(request: PageRequest, form_data: dict[str, Any]) -> Person | PersonEntry:
+    if form_data["new_person"]:
+        return build_new_person(form_data["name"], form_data["digits"])
+    return find_person_by_name(form_data["name"], form_data["digits"], form_data["person"], request.by)
 
 
 def _keys(account: UUID) -> list[str]:

@@ -19,9 +19,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.access.forms import GrantForm
 from taizhang.web.access.labels import describe_roles
 from taizhang.web.access.lists import GrantFilter, build_grant_listing
-from taizhang.web.access.lookups import find_organization_by_name, find_person_by_username
+from taizhang.web.access.lookups import find_account_holder, find_organization_by_name
 from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
@@ -56,7 +55,7 @@ def new_grant(request: PageRequest) -> HttpResponse:
         try:
             grant = grant_and_notify(entry=_build_entry(form.cleaned_data), by=request.by)
         except Refused as refusal:
-            add_refusal(form, refusal)
+            form.show_refusal(refusal)
         else:
             values = {"name": grant.person.name, "role": ROLES[Role(grant.role)].name}
             show_message(request, gettext("%(name)s now has the role %(role)s.") % values)
@@ -92,7 +91,7 @@ def restoring(request: PageRequest, number: int) -> HttpResponse:
 
 def _build_entry(form_data: dict[str, Any]) -> GrantEntry:
     return GrantEntry(
-        person=find_person_by_username(form_data["username"]),
+        person=find_account_holder(form_data["username"]),
         role=Role(form_data["role"]),
         organization=find_organization_by_name(form_data["organization"]),
         reach=Reach(form_data["reach"]),

@@ -7,6 +7,7 @@ from allauth.account.views import LoginView, LogoutView
 from django.conf import settings
 from django.contrib.auth import login, update_session_auth_hash
 from django.http import Http404, HttpRequest, HttpResponse, HttpResponseBase, HttpResponseRedirect
+from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.utils.translation import gettext
 
@@ -16,6 +17,8 @@ from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.forms import PasswordForm
+from taizhang.web.outside.pending import find_identity
+from taizhang.web.outside.registry import name_service
 from taizhang.web.ui import clock
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
@@ -38,9 +41,12 @@ class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
         return response
 
     def get_context_data(self, **values: Any) -> dict[str, Any]:
-        """Add the people that the demo offers."""
+        """Add the people that the demo offers, and the service whose identity waits to be linked."""
         context: dict[str, Any] = super().get_context_data(**values)
-        return {**context, "demo_people": demo_people(self.request)}
+        is_linking = context["redirect_field_value"] == reverse("outside_first")
+        identity = find_identity(self.request) if is_linking else None
+        linking = name_service(identity.service) if identity else ""
+        return {**context, "demo_people": demo_people(self.request), "linking": linking}
 
 
 class SignOut(LogoutView):  # type: ignore[misc]  # allauth ships no types
@@ -112,7 +118,7 @@ def first_password(request: PageRequest) -> HttpResponse:
         else:
             update_session_auth_hash(request, account)
             show_message(request, gettext("Your password is set. You no longer need the sign-in slip."))
-            return HttpResponseRedirect("/")
+            return HttpResponseRedirect(reverse("outside_first") if find_identity(request) else "/")
     return render_page(request, "access/first_password.html", {"form": form})
 
 

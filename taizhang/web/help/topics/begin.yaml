@@ -36,6 +36,7 @@
     en: The system administrator opens accounts. You cannot register yourself. After five wrong passwords in a row, the username is locked for 15 minutes. If you forget your password, ask the system administrator to reset it.
   steps:
     - {zh: "在右上角自己的菜单里{Change password}；建议同时开启动态验证码。", en: "Open your own menu at the top right and choose {Change password}. It is a good idea to turn on one-time codes as well."}
+    - {zh: "登录页上有企业微信、钉钉、飞书等按钮的，第一次用时输一次密码或登录码，绑定后就不用再输。在“{Other ways to sign in}”里可以解除。", en: "If the sign-in page offers WeCom, DingTalk, Feishu or another service, enter your password or sign-in code once to link it. You can unlink it under “{Other ways to sign in}”."}
     - {zh: "一段时间不操作会自动退出，正在填写的内容留作草稿。", en: "If you do nothing for a while, you are signed out automatically. What you were typing is saved as a draft."}
 
 - code: languages

@@ -1,0 +1,42 @@
+"""Check the services through which people may sign in; only those that are configured are called."""
+
+from collections.abc import Iterator
+
+from taizhang.config.doctor.district import SAFETY
+from taizhang.config.doctor.remark import Remark, failed, notice, passed
+from taizhang.kernel.errors import N_
+
+
+def check_outside_services(site: str) -> Iterator[Remark]:
+    """Say whether each service answers and which address it must know, and name links that lead nowhere."""
+    from allauth.socialaccount.models import SocialAccount
+    from django.urls import reverse
+
+    from taizhang.web.outside.errors import ServiceError
+    from taizhang.web.outside.registry import list_services, load_provider
+
+    services = list_services()
+    for key, name in services.items():
+        try:
+            load_provider(None, key).check()
+        except ServiceError as error:
+            yield failed(
+                SAFETY,
+                N_("Nobody can sign in with {name}: {why}"),
+                N_("Check the variables {prefix}*, and that this server can reach the service."),
+                name=name,
+                why=str(error),
+                prefix=f"TAIZHANG_{key.upper()}_",
+            )
+        else:
+            address = site + reverse("outside_callback", args=[key])
+            yield passed(
+                SAFETY, N_("{name} answers. It must allow the return to {address}."), name=name, address=address
+            )
+    if count := SocialAccount.objects.exclude(provider__in=services).count():
+        yield notice(
+            SAFETY,
+            N_("Links to sign-in services that are not configured: {count}."),
+            N_("These people need their passwords. Unused links are deleted after a year."),
+            count=count,
+        )

@@ -1,0 +1,71 @@
+"""Link accounts to the identities that their people have in other services, and unlink them."""
+
+import hmac
+from collections.abc import Collection
+from hashlib import sha256
+
+from allauth.socialaccount.models import SocialAccount
+from django.db import IntegrityError
+from django.db.models import QuerySet
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.tracking import derive_key
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.sessions import end_sessions
+from taizhang.kernel.errors import N_, Refused
+
+
+def hash_identity(company: str, identifier: str) -> str:
+    """Return what is stored of an identity: identifiers are often telephone numbers, and unique in one company only."""
+    return hmac.new(derive_key(b"outside identity"), f"{company}\n{identifier}".encode(), "sha256").hexdigest()
+
+
+def seal_link(uid: str) -> str:
+    """Return by which the audit trail knows a link."""
+    return sha256(uid.encode()).hexdigest()
+
+
+@action
+def link_identity(*, account: Account, service: str, uid: str, by: Actor) -> Account:
+    """Link one's own account to an identity that a service has just confirmed, instead of an earlier one."""
+    _require_owner(account, by)
+    Account.objects.select_for_update(of=("self",)).get(pk=account.pk)
+    _delete(SocialAccount.objects.filter(user=account, provider=service), by)
+    try:
+        SocialAccount.objects.create(user=account, provider=service, uid=uid)
+    except IntegrityError:
+        raise Refused(
+            N_("This identity is already linked to another account."),
+            N_("Unlink it there first, or ask the system administrator."),
+            code="access.linked-elsewhere",
+        ) from None
+    note(Note("accounts.link", account, by, details={"service": service, "sha256": seal_link(uid)}))
+    return account
+
+
+@action
+def unlink_identity(*, account: Account, service: str, keep: str | None, by: Actor) -> Account:
+    """Unlink one's own account, and end its sessions but the one with the key `keep`: a lost phone may hold one."""
+    _require_owner(account, by)
+    if _delete(SocialAccount.objects.filter(user=account, provider=service), by):
+        end_sessions(account, keep=keep)
+    return account
+
+
+def unlink_accounts(accounts: Collection[Account], by: Actor) -> None:
+    """Remove all links of some accounts; the calling action checks the permission."""
+    _delete(SocialAccount.objects.filter(user__in=accounts), by)
+
+
+def _delete(links: QuerySet[SocialAccount], by: Actor) -> int:
+    deleted = list(links.select_related("user"))
+    for link in deleted:
+        note(Note("accounts.unlink", link.user, by, details={"service": link.provider}))
+        link.delete()
+    return len(deleted)
+
+
+def _require_owner(account: Account, by: Actor) -> None:
+    if account.person_id != by.person_id:
+        raise Refused(N_("{name} does not have permission to do this."), code="access.not-allowed", name=by.name)
