@@ -21,7 +21,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.views.slips import issue_slips
 from taizhang.web.reviews.batch_numbers import batch_number
 from taizhang.web.staffing.forms import SelectionForm
-from taizhang.web.staffing.tasks import TASKS, TaskList, build_task_list
+from taizhang.web.staffing.tasks import TASKS, TaskList, build_task_lists
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -31,10 +31,9 @@ ACCOUNT_TASKS = {task.value: task for task, text in TASKS.items() if text.role i
 
 
 def list_own_tasks(request: PageRequest, roles: Collection[Role]) -> list[TaskList]:
-    """List the tasks of some roles for which somebody waits; one query a task."""
-    tasks = (task for task, text in TASKS.items() if text.role in roles)
-    lists = (build_task_list(task, _find_rows(request, task), MOST_AT_HOME) for task in tasks)
-    return [task_list for task_list in lists if task_list.lines]
+    """List the tasks of some roles for which somebody waits; one query."""
+    waiting = {task: _find_rows(request, task) for task, text in TASKS.items() if text.role in roles}
+    return [task_list for task_list in build_task_lists(waiting, MOST_AT_HOME) if task_list.lines]
 
 
 @page(Permission.ACCOUNTS_MANAGE, methods=("GET", "POST"))
@@ -68,7 +67,7 @@ def _handle(request: PageRequest, task: Task) -> HttpResponse:
     if query:
         rows = rows.filter(matches_words(query, "person__search"))
     if request.method != "POST":
-        context = {"task": build_task_list(task, rows, MOST_LISTED), "q": query}
+        context = {"task": build_task_lists({task: rows}, MOST_LISTED)[0], "q": query}
         return render_page(request, "staffing/waiting.html", context)
     selected = _select(rows, SelectionForm(request.POST))
     if task is Task.PRINT:

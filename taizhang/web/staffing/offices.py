@@ -30,7 +30,7 @@ from taizhang.web.orgs.context import organization_url
 from taizhang.web.orgs.forms import FormPage, handle_form
 from taizhang.web.orgs.views.changes import build_breadcrumbs
 from taizhang.web.staffing.forms import SecretaryForm, StaffForm
-from taizhang.web.staffing.tasks import build_task_list
+from taizhang.web.staffing.tasks import build_task_lists
 from taizhang.web.ui.lists.paging import cap_rows_at_once
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
@@ -96,7 +96,7 @@ def _build_page(place: Placement, title: str, lead: str, act: Callable[[dict[str
 def overview(request: PageRequest) -> HttpResponse:
     """Show where nobody works yet, and who waits for which administrator."""
     place, scope = _find_scope(request)
-    lists = (build_task_list(task, rows, MOST_LISTED) for task, rows in _find_tasks(scope, request.by.at).items())
+    lists = build_task_lists(_find_tasks(scope, request.by.at), MOST_LISTED)
     gaps = {
         key: cap_rows_at_once(rows.select_related("organization").order_by("path"), MOST_LISTED)
         for key, rows in _find_gaps(scope, request.today).items()

@@ -6,7 +6,9 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import Count, QuerySet, Window
+from django.db.models.functions import JSONObject
 from django.urls import reverse_lazy
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext_lazy
@@ -18,9 +20,8 @@ from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.access.staffing import Task
 from taizhang.domain.orgs.kinds import Kind, PostKind
-from taizhang.domain.orgs.models import Post
+from taizhang.domain.orgs.models import Organization, Post
 from taizhang.web.staffing.task_text import TaskText
-from taizhang.web.ui.lists.paging import cap_rows_at_once
 
 ORDER = ("org_path", "person__sort_key", "pk")
 TASKS: Mapping[Task, TaskText] = {
@@ -112,20 +113,29 @@ class TaskList:
         return len(self.lines) + self.more
 
 
-def build_task_list(task: Task, rows: QuerySet[Any], most: int) -> TaskList:
-    """Build the list of a task from what `find_waiting` found; one query."""
+def build_task_lists(waiting: Mapping[Task, QuerySet[Any]], most: int) -> list[TaskList]:
+    """Build the lists of tasks from what `find_waiting` found, all in one query."""
+    if not waiting:
+        return []
+    any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
+    arrays = any_row.values_list(*(_select(rows, most) for rows in waiting.values()))[0]
+    return [
+        TaskList(TASKS[task], [_describe(row) for row in rows], rows[0]["of"] - len(rows) if rows else 0)
+        for task, rows in zip(waiting, arrays, strict=True)
+    ]
+
+
+def _select(rows: QuerySet[Any], most: int) -> ArraySubquery:
     order = ORDER if rows.model is Account else ("-starts_on", *ORDER)  # who was just appointed is asking for it
-    first = cap_rows_at_once(rows.order_by(*order), most)
-    describe = _describe_post if rows.model is Post else _describe_holder
-    return TaskList(TASKS[task], [describe(row) for row in first], first.more)
+    columns = {name: name for name in (("kind", "org_kind", "starts_on") if rows.model is Post else ("role",))}
+    row = JSONObject(key="pk", name="person__name", organization="org_name", of=Window(Count("pk")), **columns)
+    return ArraySubquery(rows.order_by(*order).values(as_json=row)[:most])
 
 
-def _describe_post(post: Any) -> WaitingPerson:
-    role, _reach = role_for_post(PostKind(post.kind), Kind(post.org_kind))
-    return WaitingPerson(post.pk, post.person.name, post.org_name, ROLES[role].name, post.starts_on)
-
-
-def _describe_holder(row: Any) -> WaitingPerson:
-    """Describe an account or a grant."""
-    role = ROLES[Role(row.role)].name if row.role else ""
-    return WaitingPerson(row.pk, row.person.name, row.org_name or "", role, None)
+def _describe(row: dict[str, Any]) -> WaitingPerson:
+    """Describe a post, or else an account or a grant."""
+    key, name, organization = UUID(row["key"]), row["name"], row["organization"] or ""
+    if "kind" not in row:
+        return WaitingPerson(key, name, organization, ROLES[Role(row["role"])].name if row["role"] else "", None)
+    role, _reach = role_for_post(PostKind(row["kind"]), Kind(row["org_kind"]))
+    return WaitingPerson(key, name, organization, ROLES[role].name, date.fromisoformat(row["starts_on"]))
