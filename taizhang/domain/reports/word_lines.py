@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any
 from lxml import etree
 
 from taizhang.domain.reports.word_file import find_list_level, open_word_file
+from taizhang.kernel.questions.figures import write_figures
 from taizhang.kernel.questions.lines import PICTURE, UNDERLINE, Line, Styles
 from taizhang.kernel.tables.cells import Sheet
 
@@ -44,20 +45,22 @@ def _read_table(table: Table, numbers: _Numbers) -> Sheet:
     for row in table.rows:
         cells: list[str] = []
         for before, cell in pairwise([None, *row.cells]):
-            lines = () if cell is None or cell is before else _list_paragraphs(cell)
-            cells.append(Line.of(*(part for line in lines for part in (_read_line(line, numbers), "\n"))).cut(0))
+            lines = () if cell is None or cell is before else _list_lines(cell, numbers)
+            cells.append(Line.of(*(part for line in lines for part in (line, "\n"))).cut(0))
         rows.append(cells)
     return Sheet("", rows)
 
 
-def _list_paragraphs(cell: Any) -> Iterator[Paragraph]:
-    """Yield the paragraphs of a cell, and of the tables in it."""
+def _list_lines(cell: Any, numbers: _Numbers) -> Iterator[str]:
+    """Yield the paragraphs of a cell, and of the tables in it; those of figures keep their rows."""
     for part in cell.iter_inner_content():
-        if hasattr(part, "rows"):
-            inner = dict.fromkeys(inner for row in part.rows for inner in row.cells)
-            yield from (line for inner_cell in inner for line in _list_paragraphs(inner_cell))
+        if not hasattr(part, "rows"):
+            yield _read_line(part, numbers)
+        elif figures := write_figures([[inner.text for inner in row.cells] for row in part.rows]):
+            yield from figures
         else:
-            yield part
+            inner = dict.fromkeys(inner for row in part.rows for inner in row.cells)
+            yield from (line for inner_cell in inner for line in _list_lines(inner_cell, numbers))
 
 
 def _read_line(paragraph: Paragraph, numbers: _Numbers) -> Line:

@@ -28,3 +28,14 @@ def test_each_list_is_counted_and_letters_begin_anew_below_the_next_number():
     file = BytesIO()
     word.save(file)
     assert read_word_lines(file.getvalue()) == ["1.几年？", "A、二", "B、三", "2.几人？", "A、七", "答案"]
+
+
+def test_a_table_of_figures_within_a_cell_keeps_its_rows():
+    word, file = Document(), BytesIO()
+    outer = word.add_table(1, 1).cell(0, 0)
+    outer.text = "哪一年党员最多？"
+    cells = (cell for row in outer.add_table(2, 2).rows for cell in row.cells)
+    for cell, text in zip(cells, ("年份", "党员数", "2016", "30"), strict=True):
+        cell.text = text
+    word.save(file)
+    assert read_word_lines(file.getvalue())[0].rows == [["哪一年党员最多？\n｜年份｜党员数｜\n｜2016｜30｜"]]
