@@ -91,7 +91,7 @@ def meetings(request: PageRequest) -> HttpResponseBase:
     years = find_visible_meetings(request).order_by("-year").values_list("year", flat=True).distinct()
     context: dict[str, Any] = {"stages": STAGE_LABELS, "mine": list(due)}
     context["may_call"] = request.on == request.today and policy.may(request.account, HOLD, on=request.today)
-    listing = Listing(_("Review meetings"), _table(offices), "reviewing/meetings.html")
+    listing = Listing(_("Review meetings"), _table(offices), "reviewing/meetings.html", chips=("stage",))
     options = {"year": [(str(year), str(year)) for year in years]}
     return render_list(request, listing, chosen, rows, options=options, context=context)
 
@@ -117,6 +117,8 @@ def _table(offices: OfficeNames) -> Table:
         ),
         order=("-year", "-held_on", "-id"),
         load=offices.load,
+        phone=("held_on", "handed_in"),
+        state="stage",
     )
 
 
@@ -163,6 +165,8 @@ def _build_result_table() -> Table:
             Column("comment", pgettext_lazy("review", "Comment"), shown=FILE),
         ),
         order=("org_path", "id"),
+        phone=("cast", "abstained"),
+        state="middle",
     )
 
 

@@ -14,6 +14,7 @@ urlpatterns = [
     path("review-meetings/<uuid:key>/closing/", meetings.closing, name="closing"),
     path("review-meetings/<uuid:key>/calling-off/", meetings.calling_off, name="calling_off"),
     path("review-meetings/<uuid:key>/screen/", meetings.screen, name="screen"),
+    path("review-meetings/<uuid:key>/paper/", meetings.paper, name="paper"),
     path("review-meetings/<uuid:key>/results/", lists.results, name="results"),
     path("review-meetings/<uuid:key>/reports/", reports.report_adding, name="adding"),
     path("review-meetings/<uuid:key>/seats/", meetings.seats, name="seats"),

@@ -40,7 +40,7 @@ MEETING_STAGE_NAMES = {
     ReviewStage.CALLED_OFF: N_("has been cancelled"),
 }
 GRADE_OPTIONS = tuple(Option(grade, label.zh) for grade, label in REVIEW_GRADES.items())
-MOST_REPORTS = 80  # a panel cannot judge more than this fairly
+MOST_REPORTS = 300  # all streets and units of the largest district
 LONGEST_SEAT_NAME, MOST_SEATS = 80, 200
 
 

@@ -1,5 +1,6 @@
 """Hold review meetings: panel, codes, opening and closing."""
 
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Count, Q
@@ -30,7 +31,7 @@ from taizhang.web.ballots.slips import draw_slip_code
 from taizhang.web.ballots.views import render_unstored
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.review_meetings.forms import AddingForm, MeetingForm, SeatsForm
-from taizhang.web.review_meetings.lists import STAGE_LABELS
+from taizhang.web.review_meetings.lists import GRADE_LABELS, STAGE_LABELS
 from taizhang.web.review_meetings.lookups import (
     HOLD,
     VIEW,
@@ -45,6 +46,8 @@ from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import is_htmx, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
+
+MOST_UNFOLDED = 20  # reports; more are grouped by how far they have come
 
 
 @page(HOLD, methods=("GET", "POST"))
@@ -82,6 +85,7 @@ def meeting(request: PageRequest, key: UUID) -> HttpResponse:
         "meeting": review_meeting,
         "office": _office(request, review_meeting),
         "held": is_holder,
+        "most_unfolded": MOST_UNFOLDED,
         **count_ballots(review_meeting),
     }
     context["stage"] = STAGE_LABELS[review_meeting.stage]
@@ -89,7 +93,10 @@ def meeting(request: PageRequest, key: UUID) -> HttpResponse:
     context["mine"] = set(find_own_reports(request).filter(meeting=key).values_list("pk", flat=True))
     context["printing"] = None if is_htmx(request) else find_printing(review_meeting)
     if is_holder:
-        context["seats"] = list(review_meeting.seats.select_related("organization"))
+        context["seats"] = seats = list(review_meeting.seats.select_related("organization"))
+        context["seat_names"] = office_names(
+            {seat.organization_id for seat in seats if seat.organization_id}, request.on
+        )
         context |= {"seats_form": SeatsForm(None), "adding_form": AddingForm(None)}
     return render_page(request, "reviewing/meeting.html", context, block="cast")
 
@@ -145,6 +152,20 @@ def screen(request: PageRequest, key: UUID) -> HttpResponse:
         **count_ballots(review_meeting),
     }
     return render_page(request, "reviewing/screen.html", context, block="cast")
+
+
+@page(HOLD)
+def paper(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the ballot as a table to print, on which a panel marks its grades while it listens."""
+    review_meeting = find_held_meeting(request, key)
+    reports: Any = review_meeting.reports.select_related("organization").placed(review_meeting.held_on)
+    context = {
+        "meeting": review_meeting,
+        "office": _office(request, review_meeting),
+        "reports": list(reports.order_by("org_path", "organization__code")),
+        "grades": list(GRADE_LABELS.values()),
+    }
+    return render_page(request, "reviewing/paper.html", context)
 
 
 @page(HOLD, methods=("GET", "POST"))

@@ -97,17 +97,18 @@ def report(request: PageRequest, key: UUID) -> HttpResponse:
         (sentence.words(), source_url(sentence, found.organization.code, meeting.year, day.date()))
         for sentence in read_self_report(found.drawn)
     ]
-    closed = meeting.stage == ReviewStage.CLOSED
+    may_comment = meeting.stage in LIVE and bool(day) and may_hold(request, meeting)
     context = {
         "report": found,
         "meeting": meeting,
         "office": office_names([meeting.organization_id], request.on)[meeting.organization_id],
         "stage": STAGE_LABELS[meeting.stage],
         "lines": lines,
-        "votes": count_votes(found.votes) if closed else None,
+        "votes": count_votes(found.votes) if meeting.stage == ReviewStage.CLOSED else None,
         "grades": GRADE_LABELS,
-        "may_comment": meeting.stage in LIVE and bool(day) and may_hold(request, meeting),
+        "may_comment": may_comment,
         "mine": find_own_reports(request).filter(pk=key).exists(),
+        "next_id": _find_next_to_comment(found) if may_comment else None,
         "longest": LONGEST_COMMENT,
         "edit": _edit_comment(request, found),
     }
@@ -153,6 +154,13 @@ def taking_back(request: PageRequest, key: UUID) -> HttpResponse:
     reopen_self_report(report=find_own_report(request, key), by=request.by)
     show_message(request, gettext("The report has been withdrawn. Change it and hand it in again."))
     return see_other(reverse("reviewing:writing", args=[key]))
+
+
+def _find_next_to_comment(report: Any) -> UUID | None:
+    """Find the first other report of the meeting that waits for its comment."""
+    waiting = report.meeting.reports.filter(handed_in_at__isnull=False, comment="").exclude(pk=report.pk)
+    key: UUID | None = waiting.placed(report.meeting.held_on).order_by("org_path").values_list("pk", flat=True).first()
+    return key
 
 
 def _with(name: str, query: dict[str, object]) -> str:
