@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.cases.texts import LONGEST_TEXT
-from taizhang.domain.inspections.findings.responsible_office import find_responsible_people
+from taizhang.domain.inspections.findings.responsible_office import find_responsible_people, find_secretary_id
 from taizhang.domain.inspections.models import CameToLight, Finding, Severity, Shortfall
 from taizhang.domain.inspections.texts import MAX_HELPER_LENGTH, MAX_TEXT_LENGTH, MAX_WITNESS_LENGTH
 from taizhang.domain.orgs.fields import LONGEST_REASON
@@ -53,10 +53,13 @@ class UndertakingForm(forms.Form):
 
     def __init__(self, finding: Finding, today: date, data: Any = None) -> None:
         what = finding.rectification
-        initial = {"measures": what.measures, "responsible": what.responsible_id, "helper": what.helper}
+        responsible_id = what.responsible_id or find_secretary_id(finding.organization_id, today)
+        initial = {"measures": what.measures, "responsible": responsible_id, "helper": what.helper}
         super().__init__(data, initial=initial)
         people: Any = self.fields["responsible"]
         people.offer(find_responsible_people(finding.organization_id, today))
+        if responsible_id and not what.responsible_id:
+            people.help_text = _("The secretary is proposed. You can choose somebody else.")
 
 
 class AcceptanceForm(forms.Form):
@@ -105,7 +108,7 @@ class SelfCheckForm(FindingForm):
 
     id = forms.UUIDField(widget=forms.HiddenInput)
     organization = OrganizationField(label=_("Organisation"), help_text=_("Enter the code, name or pinyin initials."))
-    institution = forms.ChoiceField(label=pgettext_lazy("finding", "What is not kept"))
+    institution = forms.ChoiceField(label=pgettext_lazy("finding", "What is not kept"), widget=forms.RadioSelect)
     seen_on = DayField(label=pgettext_lazy("finding", "Seen on"))
     account = forms.CharField(
         label=_("How it was checked, and what was seen"), max_length=LONGEST_TEXT, widget=TextArea({"rows": 3})
@@ -122,7 +125,9 @@ class AccountForm(SelfCheckForm):
 
     came_to_light = forms.ChoiceField(
         label=_("Source of the finding"),
-        choices=[(light.value, light.label) for light in (CameToLight.COMPLAINT, CameToLight.REVIEW)],
+        choices=[
+            (light.value, light.label) for light in (CameToLight.RECORDS, CameToLight.COMPLAINT, CameToLight.REVIEW)
+        ],
     )
     seen_by = forms.CharField(label=pgettext_lazy("finding", "Seen by"), max_length=MAX_WITNESS_LENGTH)
 

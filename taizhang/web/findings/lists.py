@@ -1,7 +1,7 @@
 """The list of findings and its columns."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 from uuid import UUID
@@ -12,6 +12,7 @@ from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.domain.inspections.findings.models import IS_OPEN
 from taizhang.domain.inspections.models import Finding, FindingQuerySet, FindingState
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.orgs.models import Organization, Placement
@@ -23,8 +24,8 @@ from taizhang.web.findings.lookups import RAISE, RECTIFY, VIEW, find_visible_fin
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, match_number
-from taizhang.web.ui.lists.tables import FILE, Column, Count, Table
-from taizhang.web.ui.lists.views import Listing, render_list, summarize_by_state
+from taizhang.web.ui.lists.tables import FILE, Column, Table
+from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page
 
 ORDER = ("-year", "-serial", "id")  # the newest first
@@ -68,7 +69,7 @@ def build_table(on: date, offices: Mapping[UUID, str]) -> Table:
         Column("deducted", pgettext_lazy("finding", "Points taken off"), "deducted", shown=FILE),
         Column("state", _("State"), state),
     )
-    return Table(columns, ORDER, load=load_columns, loading=LOADED_COLUMNS)
+    return Table(columns, ORDER, load=load_columns, loading=LOADED_COLUMNS, phone=("words", "organization"))
 
 
 def load_columns(rows: Sequence[Finding]) -> None:
@@ -186,7 +187,7 @@ def _find_shown(request: PageRequest, place: Placement | None) -> FindingQuerySe
 
 @page(VIEW)
 def finding_list(request: PageRequest) -> HttpResponseBase:
-    """List the findings at organisations within reach, the newest first."""
+    """List the findings at organisations within reach, those overdue first."""
     chosen = FindingFilter.from_query(request.GET)
     place = find_chosen_organization(request, chosen)
     codes = dict(_list_offices(request))
@@ -200,7 +201,7 @@ def finding_list(request: PageRequest) -> HttpResponseBase:
     context = {"badge_of": labels.find_badge, "time_left": labels.describe_time_left, "today": request.today}
     context |= {"may_raise": is_permitted(request, RAISE), "may_rectify": is_permitted(request, RECTIFY)}
     rows = _find_shown(request, place)
-    listing = _build_listing(build_table(request.today, names), rows, chosen)
+    listing = _build_listing(build_table(request.today, names), request.today)
     return render_list(request, listing, chosen, rows, options=options, context=context)
 
 
@@ -211,16 +212,12 @@ def _list_offices(request: PageRequest) -> QuerySet[Finding, tuple[UUID, str]]:
     return rows.values_list("dealing", "dealing_code").distinct()
 
 
-def _build_listing(columns: Table, rows: FindingQuerySet, chosen: FindingFilter) -> Listing:
-    """Build the list with the number in each state, even if not shown; its own rows are counted with them."""
-    all_states = replace(chosen, state=None, sort="", columns="")
-    found = all_states.apply(rows).by_state()
-    counts = {state: found[0][state.name] if found else 0 for state in FindingState}
+def _build_listing(columns: Table, on: date) -> Listing:
     return Listing(
         _("Findings"),
         columns,
         "findings/list.html",
         file=str(_("Correction ledger")),
-        count=Count(counts[chosen.state] if chosen.state else sum(counts.values())),
-        summary=lambda _found: summarize_by_state(counts, dict(FindingState.choices), chosen),
+        chips=("overdue", "state"),
+        urgent=(IS_OPEN & Q(rectification__due_on__lt=on), IS_OPEN),
     )

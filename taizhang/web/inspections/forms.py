@@ -11,6 +11,7 @@ from taizhang.domain.inspections.models import Round
 from taizhang.domain.inspections.texts import MAX_LENGTHS
 from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.queries import distinct_names
 from taizhang.web.orgs.forms import OrganizationField, PersonField
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.pages import PageRequest
@@ -56,17 +57,29 @@ class VisitForm(forms.Form):
         label=_("Organisations to visit"), help_text=_("Enter the code, name or pinyin initials.")
     )
     visits_on = DayField(label=_("Day"))
+    people = forms.MultipleChoiceField(label=_("Who comes"), required=False, widget=forms.CheckboxSelectMultiple)
     visitors = forms.CharField(
-        label=_("Who comes"),
+        label=_("Who else comes"),
         max_length=MAX_LENGTHS["visitors"],
+        required=False,
         help_text=_("Keep the group small. Enter names or the number of people."),
     )
     purpose = forms.CharField(label=_("What for"), max_length=MAX_LENGTHS["purpose"])
 
-    def __init__(self, data: Any, initial: dict[str, Any], rounds: Iterable[Round]) -> None:
+    def __init__(self, data: Any, initial: dict[str, Any], rounds: Iterable[Round], people: Iterable[Person]) -> None:
         super().__init__(data, initial=initial)
         offered = [(str(each.pk), f"{each.title} · {each.get_kind_display()}") for each in rounds]
         self.fields["round"].choices = [("", _("by itself")), *offered]  # type: ignore[attr-defined]
+        self.offered = {str(person.pk): person for person in people}
+        self.fields["people"].choices = list(distinct_names(self.offered.values()).items())  # type: ignore[attr-defined]
+
+    def clean_visitors(self) -> str:
+        """Return those who were ticked and those who were typed as one text."""
+        names = [self.offered[key].name for key in self.cleaned_data.get("people", ())]
+        visitors = "、".join(filter(None, [*names, self.cleaned_data["visitors"]]))
+        if not visitors:
+            raise forms.ValidationError(_("Tick or enter who comes."))
+        return visitors
 
 
 class InspectorForm(forms.Form):

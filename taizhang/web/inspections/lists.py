@@ -1,6 +1,6 @@
 """The list of visits."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any
 
@@ -10,7 +10,8 @@ from django.http import HttpResponseBase
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from taizhang.domain.inspections.models import RoundKind, VisitQuerySet
+from taizhang.domain.access import policy
+from taizhang.domain.inspections.models import RoundKind, Visit, VisitQuerySet
 from taizhang.domain.inspections.offices import office_name
 from taizhang.domain.inspections.visits.observations import has_offline_visits
 from taizhang.domain.orgs.models import Placement
@@ -18,6 +19,7 @@ from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.periods import Period
 from taizhang.web.inspections.labels import STATES, outcome, state_of
 from taizhang.web.inspections.lookups import (
+    PLAN,
     VIEW,
     find_visible_visits,
 )
@@ -47,8 +49,10 @@ VISIT_LISTING = Listing(
             Column("result", pgettext_lazy("visit", "Result"), outcome, align="end", shown=ASKED),
         ),
         order=("-visits_on", "id"),
+        phone=("visits_on", "purpose"),
     ),
     "inspections/visits.html",
+    chips=("state",),
 )
 PLAN_LISTING = Listing(
     _("Inspection plans"),
@@ -61,6 +65,8 @@ PLAN_LISTING = Listing(
             Column("visits", _("Visits"), "visited", align="end", heading=pgettext_lazy("workbook", "Visits")),
         ),
         order=("-year", "organization__code", "id"),
+        phone=("office", "visits"),
+        state="year",
     ),
     "inspections/plans.html",
 )
@@ -142,6 +148,7 @@ def visit_list(request: PageRequest) -> HttpResponseBase:
         options["organization"] = [(chosen.organization, place.short_name)]
     has_offline = has_offline_visits(request.account.person_id, request.today)
     context = {"state_of": state_of, "today": request.today, "goes": has_offline}
-    return render_list(
-        request, VISIT_LISTING, chosen, find_visits_below(request, place), options=options, context=context
-    )
+    context["may_plan"] = policy.may(request.account, PLAN, on=request.today)
+    unreported = Q(pk__in=Visit.objects.missing(request.today).values("pk"))
+    listing = replace(VISIT_LISTING, urgent=(unreported,))
+    return render_list(request, listing, chosen, find_visits_below(request, place), options=options, context=context)

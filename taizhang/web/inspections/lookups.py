@@ -6,10 +6,12 @@ from uuid import UUID
 from django.db.models import Q, QuerySet
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Plan, PlanQuerySet, Round, RoundKind, Visit, VisitQuerySet
 from taizhang.domain.inspections.visits.queries import assigned_to, visible_to
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.home.desk import REMEMBERED
 from taizhang.web.ui.pages import PageRequest, within
 
 VIEW, PLAN = Permission.VISITS_VIEW, Permission.VISITS_PLAN
@@ -73,6 +75,17 @@ def find_own_plan(request: PageRequest, key: UUID) -> Plan:
     if not isinstance(plan, Plan):
         raise _unknown_plan()
     return plan
+
+
+def find_current_plan(request: PageRequest) -> Plan | None:
+    """Find this year's plan of the reader's office; of several offices that of their home page."""
+    grants = policy.held(request.account, request.today)
+    offices = [grant.organization_id for grant in grants if PLAN in ROLES[grant.role].permissions]
+    plans = list(Plan.objects.filter(organization__in=offices, year=request.today.year).select_related("organization"))
+    chosen = request.session.get(REMEMBERED)
+    return min(
+        plans, key=lambda plan: (plan.organization.code != chosen, offices.index(plan.organization_id)), default=None
+    )
 
 
 def find_visit(request: PageRequest, key: UUID) -> Any:

@@ -10,6 +10,7 @@ app_name = "inspections"
 urlpatterns = [
     path("draws/verify_draw.py", draws.verification_script, name="script"),
     path("visits/", lists.visit_list, name="visits"),
+    path("visits/new/", visits.visit_entrance, name="new_visit"),
     path("visits/plans/", plans.plan_list, name="plans"),
     path("visits/plans/new/", plans.new_plan, name="new_plan"),
     path("visits/plans/<uuid:key>/", plans.plan, name="plan"),

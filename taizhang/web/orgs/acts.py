@@ -56,6 +56,13 @@ def select_act_columns(request: PageRequest) -> dict[str, Any]:
     return columns
 
 
+def offer_finding(request: PageRequest, place: Any) -> list[Act]:
+    """Offer to raise a finding at a placement; on its own page only, as a home offers help first."""
+    if request.on != request.today or not has_permission_over(request, Permission.FINDINGS_RAISE, place):
+        return []
+    return [Act(gettext("Raise a finding"), reverse("findings:new", query={"organization": place.organization.code}))]
+
+
 def list_acts(request: PageRequest, place: Any) -> list[Act]:
     """List the acts for a placement with its organisation and `select_act_columns`; a past day has none."""
     if request.on != request.today:

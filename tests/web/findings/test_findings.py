@@ -63,13 +63,13 @@ def test_what_was_not_met_is_offered_and_only_what_is_chosen_becomes_a_finding(o
     assert "三次党员大会没有表决记录" in said(office.get(f"/visits/{visit.pk}/"))
 
 
-def test_the_chart_counts_findings_by_state_and_opens_them(office, branch, town, visit):
+def test_the_chips_count_findings_by_state_and_open_them(office, branch, town, visit):
     handed_in(office, branch, town, visit)
     office.post(at("of_visit", visit.pk), {"raise-K2.2": "on", **form("K2-2")})
     for query in ("", "?state=told"):  # whatever state the table shows
         page = said(office.get(at("findings") + query))
-        bars = re.findall(r'class="tz-summary-bar" href="([^"]+)".*?<b>(\d+)</b>', page, re.S)
-        assert bars == [("?state=told", "1"), ("?state=handed-in", "1")]
+        bars = re.findall(r'class="tz-count-chip" href="([^"]+)".*?<b>(\d+)</b>', page, re.S)
+        assert bars == [("?show=all", "2"), ("?state=told", "1"), ("?state=handed-in", "1")]
 
 
 def test_a_finding_without_words_or_with_a_past_day_is_refused_beside_its_form(office, visit):

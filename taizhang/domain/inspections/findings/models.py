@@ -64,6 +64,7 @@ class CameToLight(models.TextChoices):
     RANDOM = RoundKind.RANDOM.value, RoundKind.RANDOM.label
     UNANNOUNCED = RoundKind.UNANNOUNCED.value, RoundKind.UNANNOUNCED.label
     REVIEW = "review", _("review meeting")  # 评议
+    RECORDS = "records", _("everyday work")  # 日常工作
     SELF_CHECK = "self-check", _("self-check")  # 自查
     COMPLAINT = "complaint", _("complaint investigation")  # 信访
     RECHECK = "recheck", _("re-check")  # 回头看

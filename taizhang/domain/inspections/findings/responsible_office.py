@@ -13,6 +13,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Finding, FindingState
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
 from taizhang.domain.reviews.actions.transitions import apply_move
 from taizhang.kernel.errors import N_, Refused
@@ -85,6 +86,12 @@ def _notify(
 def build_finding_note(verb: str, finding: Finding, by: Actor, **details: object) -> Note:
     """Build the audit note of an act on a finding."""
     return Note(verb, finding, by, label=str(finding), details=details)
+
+
+def find_secretary_id(organization_id: UUID, on: date) -> UUID | None:
+    """Return the secretary of an organisation on a day, who nearly always answers for a correction."""
+    posts = Post.objects.on(on).filter(organization=organization_id, kind=PostKind.SECRETARY)
+    return posts.values_list("person_id", flat=True).first()
 
 
 def find_responsible_people(organization_id: UUID, on: date) -> QuerySet[Person]:

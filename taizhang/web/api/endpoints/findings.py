@@ -250,7 +250,7 @@ class SelfCheckSent(FindingSent):
 class AccountSent(SelfCheckSent):
     """A reported problem that an office checked."""
 
-    came_to_light: Literal["complaint", "review"]
+    came_to_light: Literal["complaint", "review", "records"]
     seen_by: Annotated[Word, Field(max_length=MAX_WITNESS_LENGTH)]
 
 

@@ -8,8 +8,11 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Reach
 from taizhang.domain.cases.models import Case
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.findings.actions.findings import (
     FindingEntry,
     FindingSource,
@@ -22,6 +25,7 @@ from taizhang.domain.inspections.visits.models import VisitQuerySet
 from taizhang.domain.inspections.visits.observations import find_unmet_observations
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import REVIEWING, placement, reviewer_of
+from taizhang.domain.records.models import Activity
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -31,7 +35,9 @@ from taizhang.web.findings.detail import suggest_due_date
 from taizhang.web.findings.forms import AccountForm, FindingForm, SelfCheckForm
 from taizhang.web.findings.lookups import RAISE, RECTIFY
 from taizhang.web.findings.views.findings import find_own_organizations
+from taizhang.web.inspections.choices import offer_organizations
 from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
@@ -165,21 +171,43 @@ def _redirect_to_visit(request: PageRequest, visit: Visit, findings: list[Findin
 
 @page(RAISE, methods=("GET", "POST"))
 def reported_finding(request: PageRequest) -> HttpResponse:
-    """Raise a finding on a reported problem that an office checked; ?case= names the complaint behind it."""
+    """Raise a finding that an office checked; ?organization=, ?record= or ?case= says where it was seen."""
     case = _find_case(request)
     about = case.organization.code if case and case.organization else request.GET.get("organization", "")
-    initial = _build_initial(request) | {"organization": about, "came_to_light": "complaint" if case else None}
-    return _render_form(request, AccountForm(request.POST or None, _list_institutions(request), initial=initial), case)
+    source = CameToLight.COMPLAINT if case else CameToLight.RECORDS
+    initial = _build_initial(request) | {"organization": about, "came_to_light": source} | _describe_record(request)
+    form = AccountForm(request.POST or None, _list_institutions(request), initial=initial)
+    own = [
+        grant.organization_id for grant in policy.held(request.account, request.today) if grant.part.reach != Reach.OWN
+    ]
+    offer_organizations(form, within(request, Placement.objects.exclude(organization__in=own), RAISE))
+    return _render_form(request, form, case)
 
 
 @page(RECTIFY, methods=("GET", "POST"))
 def self_check(request: PageRequest) -> HttpResponse:
     """Raise an organisation's own finding: it is rectified like any other, and the office above may help."""
-    organization = Organization.objects.filter(pk__in=find_own_organizations(request)).order_by("code").first()
+    own = find_own_organizations(request)
+    organization = Organization.objects.filter(pk__in=own).order_by("code").first()
     initial = _build_initial(request) | {"organization": organization.code if organization else ""}
-    return _render_form(
-        request, SelfCheckForm(request.POST or None, _list_institutions(request), initial=initial), None
-    )
+    form = SelfCheckForm(request.POST or None, _list_institutions(request), initial=initial)
+    offer_organizations(form, Placement.objects.on(request.today).filter(organization__in=own))
+    return _render_form(request, form, None)
+
+
+def _describe_record(request: PageRequest) -> dict[str, Any]:
+    """Fill in what the record named in the address says: its organisation, its one institution, and itself."""
+    keys = list(read_identifiers(request.GET.getlist("record")))
+    records = within(request, Activity.objects.filter(pk__in=keys).select_related("organization"), RAISE)
+    record = records.first() if keys else None
+    if record is None:
+        return {}
+    account = gettext("Seen in the record “%(title)s” of %(day)s.")
+    return {
+        "organization": record.organization.code,
+        "institution": record.institutions[0] if len(record.institutions) == 1 else None,
+        "account": account % {"title": record.title, "day": format_day(record.held_on)},
+    }
 
 
 def _render_form(request: PageRequest, form: Any, case: Case | None) -> HttpResponse:
@@ -240,7 +268,8 @@ def _find_office(request: PageRequest, of: Organization) -> Organization:
 
 
 def _list_institutions(request: PageRequest) -> list[tuple[str, str]]:
-    return [(code, f"{code} {name}") for code, name in labels.list_institutions(request.today)]
+    pack = find_pack(request.today)
+    return [(rule.code, in_words(rule.short)) for rule in pack.institutions] if pack else []
 
 
 def _build_initial(request: PageRequest) -> dict[str, Any]:

@@ -9,14 +9,13 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.access.models import Grant
-from taizhang.domain.access.roles import Role
 from taizhang.domain.inspections.models import Inspector, Plan
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.inspections.visits.actions.visits import add_inspector, remove_inspector
-from taizhang.domain.orgs.models import Person, Post
+from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.inspections.choices import find_office_people
 from taizhang.web.inspections.forms import InspectorForm
 from taizhang.web.inspections.lookups import (
     PLAN,
@@ -27,7 +26,6 @@ from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 MAX_INSPECTORS = 12  # of the office, offered
-OFFICE_ROLES = (Role.OFFICE, Role.DISTRICT_OFFICE)
 
 
 @page(PLAN, methods=("GET", "POST"))
@@ -80,11 +78,8 @@ def inspector_return(request: PageRequest, key: UUID, inspector: UUID) -> HttpRe
 
 def find_staff(office: UUID, on: date) -> list[Person]:
     """Find the staff of an office who are no inspectors of it yet: from any branch, they are added by a tap."""
-    posts = Post.objects.on(on).filter(organization=office).values("person")
-    grants = Grant.objects.on(on).filter(organization=office, role__in=OFFICE_ROLES).values("person")
     inspectors = Inspector.objects.on(on).filter(organization=office).values("person")
-    people = Person.objects.filter(Q(pk__in=posts) | Q(pk__in=grants)).exclude(pk__in=inspectors)
-    return list(people.order_by("sort_key", "pk")[:MAX_INSPECTORS])
+    return list(find_office_people(office, on).exclude(pk__in=inspectors)[:MAX_INSPECTORS])
 
 
 def _find_inspector(plan: Plan, key: UUID) -> Inspector:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.inspections.models import Conclusion, Inspector, Picture, Plan, RoundKind, Visit
 from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.inspections.texts import MAX_LENGTHS
 from taizhang.domain.inspections.visits.actions.observations import (
     conclude_visit,
     reopen_visit,
@@ -36,18 +37,21 @@ from taizhang.domain.inspections.visits.rules import (
     find_day_conflicts,
 )
 from taizhang.domain.orgs.calendar import load_calendar
-from taizhang.domain.orgs.models import Organization, Person
+from taizhang.domain.orgs.models import Organization, Person, Placement
+from taizhang.domain.orgs.names import placement
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.records.evidence import served
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.findings.lookups import find_visit_findings
 from taizhang.web.inspections import labels as web_labels
+from taizhang.web.inspections.choices import find_office_people, offer_organizations
 from taizhang.web.inspections.forms import VisitForm
 from taizhang.web.inspections.labels import STATES, state_of
 from taizhang.web.inspections.lookups import (
     PLAN,
     VIEW,
+    find_current_plan,
     find_own_plan,
     find_own_visit,
     find_reportable_visit,
@@ -244,13 +248,21 @@ def restoration(request: PageRequest, key: UUID) -> HttpResponse:
     return see_other(reverse("inspections:visit", args=[found.pk]))
 
 
+@page(PLAN)
+def visit_entrance(request: PageRequest) -> HttpResponse:
+    """Lead to a new visit within this year's plan of the user's office, or first to drawing that plan up."""
+    plan = find_current_plan(request)
+    if plan is None:
+        show_message(request, gettext("Visits are planned within the annual plan. Draw up this year's plan first."))
+        return see_other(reverse("inspections:new_plan"))
+    return see_other(reverse("inspections:arranging", args=[plan.pk], query=request.GET or None))
+
+
 @page(PLAN, methods=("GET", "POST"))
 def new_visit(request: PageRequest, key: UUID) -> HttpResponse:
     """Create a visit; ?organization=&visits_on= also shows what is scheduled around that day."""
     plan = find_own_plan(request, key)
-    initial = {"id": uuid7(), **{name: request.GET[name] for name in FORM_FIELDS if request.GET.get(name)}}
-    rounds = plan.rounds.exclude(kind=RoundKind.RANDOM).filter(last_on__gte=request.today)
-    form = VisitForm(request.POST or None, initial, rounds)
+    form = _build_visit_form(request, plan)
     if request.method == "POST" and form.is_valid():
         try:
             created = _plan_from_form(request, plan, form.cleaned_data)
@@ -269,6 +281,18 @@ def new_visit(request: PageRequest, key: UUID) -> HttpResponse:
     return render_page(
         request, "inspections/arranging.html", context, block="outlook", status=422 if form.errors else 200
     )
+
+
+def _build_visit_form(request: PageRequest, plan: Plan) -> VisitForm:
+    """Build the form of a visit; it proposes that the user goes, for the subject of the plan."""
+    initial: dict[str, Any] = {name: request.GET[name] for name in FORM_FIELDS if request.GET.get(name)}
+    initial["people"] = request.GET.getlist("people") if "purpose" in request.GET else [request.account.person_id]
+    initial = {"id": uuid7(), "purpose": plan.subject[: MAX_LENGTHS["purpose"]], **initial}
+    rounds = plan.rounds.exclude(kind=RoundKind.RANDOM).filter(last_on__gte=request.today)
+    form = VisitForm(request.POST or None, initial, rounds, find_office_people(plan.organization_id, request.today))
+    path = placement(plan.organization_id, request.today).path
+    offer_organizations(form, within(request, Placement.objects.under(path).exclude(path=path), PLAN))
+    return form
 
 
 def _edit_assignment(request: PageRequest, visit: Visit, pool: Sequence[Candidate]) -> Edit:

@@ -42,7 +42,7 @@ from taizhang.kernel.periods import Period
 from taizhang.web.additions import organization_page, read_lines
 from taizhang.web.duties.labels import LightDetail, describe_duty, group_backlog
 from taizhang.web.home.months import build_year
-from taizhang.web.orgs.acts import build_phone_url, list_acts, select_act_columns
+from taizhang.web.orgs.acts import build_phone_url, list_acts, offer_finding, select_act_columns
 from taizhang.web.orgs.context import (
     day_context,
     has_permission_over,
@@ -134,7 +134,9 @@ def organization(request: PageRequest, code: str) -> HttpResponse:
         context |= _status_context(request, place, day, glance.reviews)
     if has_permission_over(request, Permission.VISITS_VIEW, place):
         context["supervisor"] = find_supervisor(place, request.on)
-    context["acts"] = [] if holds_grant_at(request, place) else list_acts(request, glance)
+    context["acts"] = (
+        [] if holds_grant_at(request, place) else list_acts(request, glance) + offer_finding(request, glance)
+    )
     context["phone_url"] = build_phone_url(place.organization.contact_phone)
     context["added"] = read_lines(organization_page.collect(request, place))
     return render_page(request, "orgs/overview.html", context)

@@ -1,0 +1,78 @@
+"""Offer the organisations and people of a visit or finding to be chosen rather than typed."""
+
+from collections import Counter
+from collections.abc import Sequence
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django import forms
+from django.db.models import Q, QuerySet
+
+from taizhang.domain.access.models import Grant
+from taizhang.domain.access.roles import Role
+from taizhang.domain.inspections.models import Inspector
+from taizhang.domain.orgs.models import Person, Placement, Post
+from taizhang.kernel import trees
+
+MOST_BUTTONS = 100  # organisations; more stand in a list
+MOST_LISTED = 200  # more are typed, with suggestions
+OFFICE_ROLES = (Role.OFFICE, Role.DISTRICT_OFFICE)
+
+
+def offer_organizations(form: forms.BaseForm, places: QuerySet[Placement]) -> None:
+    """Let the field `organization` offer some places; the one that was given is shown by its name.
+
+    It stays a text field, so that a code or a name is understood as before, and the action refuses a wrong one.
+    """
+    field: Any = form.fields["organization"]
+    given = (form.data if form.is_bound else form.initial).get("organization", "")
+    offered = list(places.select_related("organization").order_by("path")[: MOST_LISTED + 1])
+    if not offered or len(offered) > MOST_LISTED:
+        if given and not form.is_bound:
+            form.initial = {**form.initial, "organization": _find_typed_name(places, given)}
+        return
+    field.choices, field.help_text = _label_places(offered), ""
+    if given and given not in dict(field.choices):
+        field.choices.insert(0, (given, given))
+    if len(offered) <= MOST_BUTTONS and not given:
+        field.widget, field.rows = forms.RadioSelect(), _arrange_places(offered)
+    else:
+        field.widget, field.choices = forms.Select(), [("", "—"), *field.choices]
+
+
+def find_office_people(office_id: UUID, on: date) -> QuerySet[Person]:
+    """Find the staff and the inspectors of an office, by name."""
+    posts = Post.objects.on(on).filter(organization=office_id).values("person")
+    grants = Grant.objects.on(on).filter(organization=office_id, role__in=OFFICE_ROLES).values("person")
+    inspectors = Inspector.objects.on(on).filter(organization=office_id).values("person")
+    return Person.objects.filter(Q(pk__in=posts) | Q(pk__in=grants) | Q(pk__in=inspectors)).order_by("sort_key", "pk")
+
+
+def _label_places(places: Sequence[Placement]) -> list[tuple[str, str]]:
+    """Call each by its short name, after that of the one above if that is offered too: many are a first branch."""
+    short = {place.path: place.short_name for place in places}
+    names = {place.path: short.get(trees.parent(place.path), "") + place.short_name for place in places}
+    uses = Counter(names.values())
+    return [
+        (place.organization.code, names[place.path] if uses[names[place.path]] == 1 else place.name) for place in places
+    ]
+
+
+def _arrange_places(places: Sequence[Placement]) -> list[list[Placement]]:
+    """Put each place that has others below it into one row with them; those that stand alone share the last row."""
+    rows: list[list[Placement]] = []
+    for place in places:
+        if rows and trees.under(place.path, rows[-1][0].path):
+            rows[-1].append(place)
+        else:
+            rows.append([place])
+    alone = [row[0] for row in rows if len(row) == 1]
+    return [row for row in rows if len(row) > 1] + ([alone] if alone else [])
+
+
+def _find_typed_name(places: QuerySet[Placement], code: str) -> str:
+    """Return the full name for a code, unless it would mean another place too."""
+    name = places.filter(organization__code=code).values("name")
+    names = list(places.filter(Q(name__in=name) | Q(short_name__in=name)).values_list("name", flat=True)[:2])
+    return names[0] if len(names) == 1 else code

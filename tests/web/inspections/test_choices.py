@@ -1,0 +1,57 @@
+"""Visits and findings are offered where they are seen, with organisation and people filled in or to be chosen."""
+
+import re
+
+import pytest
+
+from taizhang.domain.inspections.models import Finding, Visit
+from taizhang.kernel.ids import uuid7
+from taizhang.web.inspections import choices
+from tests.factories import inspections
+from tests.web.district import browser_of, gathering
+
+pytestmark = pytest.mark.django_db
+
+
+def read(browser, address: str) -> str:
+    return browser.get(address, follow=True).content.decode()
+
+
+def test_a_visit_proposes_its_planner_and_the_subject_of_the_plan(town):
+    browser, me = browser_of(town.street_officer), town.street_officer.person
+    assert "请先制定今年的计划" in read(browser, "/visits/new/")
+    plan = inspections.plan(town.street)
+    page = read(browser, "/visits/new/")
+    assert f'type="radio" name="organization" value="{town.first.code}"' in page
+    assert re.search(f'name="people" value="{me.pk}"[^>]* checked', page)
+    assert f'name="purpose" value="{plan.subject}"' in page
+    assert f'value="{town.first.code}" selected' in read(browser, f"/visits/new/?organization={town.first.code}")
+
+    address = f"/visits/plans/{plan.pk}/visits/"
+    form = {"id": uuid7(), "organization": town.first.code, "visits_on": "2018-09-20", "purpose": "查看"}
+    assert "请勾选或填写检查人员" in browser.post(address, form).content.decode()
+    assert browser.post(address, form | {"people": [town.secretary.person_id]}).status_code == 422
+    browser.post(address, form | {"people": [me.pk], "visitors": "一名社区干部"})
+    assert Visit.objects.get().visitors == f"{me.name}、一名社区干部"
+
+
+def test_a_finding_is_raised_from_a_record_or_a_branch_and_its_secretary_is_proposed(town, monkeypatch):
+    record, office = gathering(town, "L05", by=town.recorder), browser_of(town.street_officer)
+    of_record, of_branch = f"/findings/new/?record={record.pk}", f"/findings/new/?organization={town.first.code}"
+    assert of_record in read(office, f"/records/{record.pk}/")
+    assert of_record not in read(browser_of(town.secretary), f"/records/{record.pk}/")
+    assert of_branch in read(office, f"/organizations/{town.first.code}/")
+    page = read(office, of_record)
+    assert f'value="{town.first.code}" selected' in page
+    assert re.search(r'value="L05"[^>]* checked', page)
+    assert f"“{record.title}”时发现" in page
+    assert not re.search(r'name="institution"[^>]* checked', read(office, "/findings/new/?record=nonsense"))
+    monkeypatch.setattr(choices, "MOST_LISTED", 1)
+    assert re.search(r'name="organization" value="[^"]*第一[^"]*"', read(office, of_branch))
+
+    days = {"seen_on": "2018-05-31", "due_on": "2018-06-30"}
+    texts = {"words": "没有写明议定事项", "account": "已电话核实", "seen_by": "街道党建办", "came_to_light": "records"}
+    kinds = {"institution": "L05", "shortfall": "not-kept", "severity": "minor"}
+    office.post("/findings/new/", {"id": uuid7(), "organization": town.first.code, **days, **texts, **kinds})
+    page = read(browser_of(town.recorder), f"/findings/{Finding.objects.get().pk}/")
+    assert f'value="{town.secretary.person_id}" selected' in page
