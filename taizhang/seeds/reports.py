@@ -19,6 +19,7 @@ from taizhang.domain.orgs.kinds import Kind as Form
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.reports.actions import reports as actions
+from taizhang.domain.reports.actions.handovers import approve_and_pass
 from taizhang.domain.reports.actions.templates import publish_template, upload_template
 from taizhang.domain.reports.documents import find_kind
 from taizhang.domain.reports.models import Report, Template
@@ -33,6 +34,7 @@ from taizhang.seeds.steps import Step
 from taizhang.seeds.stories import Policy
 
 LABEL = N_("Reports and bulletins")
+MARCH = Period.parse("2018-M03")
 APRIL = Period.parse("2018-M04")
 TITLES = {"monthly-report": "{{office.short}}{{period.name}}党建情况", "minutes": "{{meeting.title}}纪要"}
 END = ("执行情况从系统的日常记录中读取，基层不另报材料。", "本文件自印发之日起施行。")
@@ -263,12 +265,24 @@ def _enter_key_items(report: Report, period: Period, by: Actor) -> None:
 
 
 def _street_steps() -> Iterator[Step]:
-    """Yield the monthly reports of four streets, each one move further than the last."""
+    """Yield the monthly reports of four streets, each one move further than the last, and an earlier one."""
     offices = Grant.objects.filter(role=Role.OFFICE.value, organization__placements__kind=Form.STREET)
     keys = list(dict.fromkeys(offices.order_by("id").values_list("organization", flat=True)))[:4]
+    first = Organization.objects.get(pk=keys[0])
+    yield _build_step(first, "monthly-report", MARCH, partial(_pass_street_report, first))
     for moves, key in enumerate(keys):
         office = Organization.objects.get(pk=key)
         yield _build_step(office, "monthly-report", APRIL, partial(_write_street_report, office, moves))
+
+
+def _pass_street_report(office: Organization) -> None:
+    """Let the district check the report of March, which then waits for a leader by name."""
+    day = date(2018, 5, 3)
+    writer = next(_find_holders(Role.OFFICE, office, day))
+    _first, reader = islice(_find_holders(Role.DISTRICT_OFFICE, None, day), 2)
+    leaders = Grant.objects.filter(role=Role.LEADER.value, organization__placements__kind=Form.DISTRICT)
+    report = actions.draft_report(kind="monthly-report", office=office, period=MARCH, by=writer)
+    approve_and_pass(report=report, person_id=leaders.earliest("id").person_id, by=reader)
 
 
 def _write_street_report(office: Organization, moves: int) -> None:

@@ -74,6 +74,10 @@ RULES: Mapping[Kind, Rule] = {
     ),
     Kind.CIRCULAR: Rule(N_("Circular"), N_("{issuer} issued “{about}”.")),
     Kind.RECALLED: Rule(N_("Circular recalled"), N_("{issuer} recalled “{about}”: {because}")),
+    Kind.REPORT_TO_CHECK: Rule(N_("Report to check"), N_("{name} asks you to check “{about}”.")),
+    Kind.REPORT_TO_SIGN: Rule(N_("Report to sign"), N_("{name} asks you to sign “{about}”.")),
+    Kind.REPORT_TO_ISSUE: Rule(N_("Report to issue"), N_("“{about}” has been signed. You can issue it.")),
+    Kind.REPORT_RETURNED: Rule(N_("Report returned"), N_("{name} returned “{about}”: {because}")),
     Kind.CASE_OPENED: Rule(N_("Case to answer"), N_("Answer “{about}” by {due_on}.")),
     Kind.CASE_ANSWERED: Rule(N_("Case answered"), N_("“{about}” has been answered.")),
     Kind.HELP_OFFERED: Rule(

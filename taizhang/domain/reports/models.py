@@ -77,6 +77,8 @@ class Report(BaseModel):
     corrects = models.ForeignKey("self", models.PROTECT, null=True, related_name="corrections")
     written_by_id = models.UUIDField(null=True)  # who last changed its wording
     written_by_name = models.CharField(max_length=120)
+    passed_to_id = models.UUIDField(null=True)  # who was asked to make its next move
+    passed_to_name = models.CharField(max_length=120, blank=True, default="", db_default="")
 
     objects = ReportQuerySet.as_manager()
 
@@ -99,6 +101,10 @@ class Report(BaseModel):
 
     def __str__(self) -> str:
         return self.title
+
+    def get_absolute_url(self) -> str:
+        """Return the address of its page."""
+        return f"/reports/{self.pk}/"
 
     @property
     def signed(self) -> bool:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from itertools import takewhile
+from itertools import pairwise, takewhile
 
 from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader, require_field
 from taizhang.domain.reports.fields.scope import NUMBER_PATTERN, CountedNumber, FieldValue, FieldValues, Subject
@@ -26,6 +26,9 @@ CHINESE_DIGITS = "一二三四五六七八九十"
 HEADING_PATTERNS = tuple(
     map(re.compile, (rf"[{CHINESE_DIGITS}]+、", rf"（[{CHINESE_DIGITS}]+）", r"\d+[.．](?!\d)", r"（\d+）"))
 )
+OPTIONAL_HINT = re.compile(r"（选填[：:][^{}]*）")  # stands for a paragraph that may stay empty, and is never printed
+SILENT_AT_ZERO = ".waived"  # such a field is an exception, and “，免办0次” tells nothing
+CLAUSE_START, CLAUSE_END = re.compile(r"，[^，。；：（）]*$"), re.compile(r"[项次个](?=[，。；])")
 TABLE_MARKER = re.compile(r"【表[：:]\s*(.+?)\s*】")
 
 
@@ -53,6 +56,13 @@ def check_wording(wording: Wording, of: Subject) -> None:
         for name in FIELD.findall(text):
             require_field(name, of)
         repeated_group(text)
+    if group := repeated_group(wording.title):
+        raise Refused(
+            N_("“{group}” is listed one by one, so it cannot stand in the title."),
+            N_("Put it in its own paragraph."),
+            code="reports.list-in-title",
+            group=FIELD_GROUPS[group].zh,
+        )
 
 
 def _require_closed(text: str) -> None:
@@ -77,7 +87,7 @@ def repeated_group(text: str) -> str:
             N_("One line uses {groups}, which each repeat separately."),
             N_("Put each of them in its own paragraph or row."),
             code="reports.two-groups",
-            groups=groups,
+            groups=[FIELD_GROUPS[group].zh for group in groups],
         )
     return groups[0] if groups else ""
 
@@ -105,6 +115,28 @@ def drop_empty_headings(written: Sequence[Block], filled: Sequence[tuple[Block, 
     return tuple(block for place, found in enumerate(filled) if stands(place) for block in found)
 
 
+def is_optional(line: str) -> bool:
+    """Check whether a line is the hint of a paragraph that may stay empty."""
+    return OPTIONAL_HINT.fullmatch(line) is not None
+
+
+def restore_optional(wording: Wording, *earlier: Wording) -> Wording:
+    """Put the hint back below a heading whose optional paragraph was deleted, lest the heading be printed alone."""
+    hints = {
+        heading: hint
+        for source in earlier
+        for heading, hint in pairwise(source.blocks)
+        if isinstance(heading, Paragraph) and heading.level and isinstance(hint, Paragraph) and is_optional(hint.text)
+    }
+    blocks: list[Block] = []
+    for block, following in pairwise((*wording.blocks, Paragraph((), 1))):
+        blocks.append(block)
+        next_level = following.level if isinstance(following, Paragraph) else 0
+        if isinstance(block, Paragraph) and block in hints and 0 < next_level <= block.level:
+            blocks.append(hints[block])
+    return replace(wording, blocks=tuple(blocks))
+
+
 class _Writer:
     """Puts values in the place of fields, and remembers under which key each number is cited."""
 
@@ -124,13 +156,15 @@ class _Writer:
 
     def _paragraphs(self, block: Paragraph) -> Iterator[Block]:
         text = block.text
+        if is_optional(text):
+            return
         if text.startswith("{{charts.") and (alone := FIELD.fullmatch(text.strip())):
             value = self.fields.one(alone[1])
             if isinstance(value, Chart):
                 yield value
                 return
         for line, place in self._repeated(text):
-            yield Paragraph(self.runs(text, line, place), block.level)
+            yield Paragraph(_drop_zero_clauses(self.runs(text, line, place)), block.level)
 
     def _rows(self, row: tuple[tuple[Run, ...], ...]) -> Iterator[tuple[tuple[Run, ...], ...]]:
         for line, place in self._repeated("".join(map(plain_text, row))):
@@ -165,6 +199,19 @@ class _Writer:
             N_("Put it in its own paragraph."),
             code="reports.chart-in-text",
         )
+
+
+def _drop_zero_clauses(runs: tuple[Run, ...]) -> tuple[Run, ...]:
+    """Leave out each clause that only says that an exception did not occur."""
+    kept = list(runs)
+    for position in range(1, len(kept) - 1):
+        before, number, after = kept[position - 1 : position + 2]
+        is_zero = isinstance(number, Number) and number.text == "0" and number.citation.endswith(SILENT_AT_ZERO)
+        if is_zero and isinstance(before, str) and isinstance(after, str):
+            start, end = CLAUSE_START.search(before), CLAUSE_END.match(after)
+            if start and end:
+                kept[position - 1 : position + 2] = before[: start.start()], "", after[end.end() :]
+    return tuple(run for run in kept if run != "")
 
 
 def _find_numeric_columns(rows: Sequence[tuple[tuple[Run, ...], ...]]) -> frozenset[int]:

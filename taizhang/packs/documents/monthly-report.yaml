@@ -1,4 +1,5 @@
 # 基层党建工作月报: the numbers of a month by institution, category and unit; the words around them are an office's to change.
+# A line （选填：…） is an empty paragraph: until somebody writes there, neither it nor its heading is printed.
 document: monthly-report
 name: {zh: 基层党建工作月报, en: Monthly report}
 about: {zh: 一个月的组织生活、活动和各单位完成情况。, en: "Duties and gatherings of a month, by institution, category and unit."}
@@ -22,7 +23,11 @@ text: |
   【表：按单位统计】
   五、近期活动
   {{latest.day}}，{{latest.organization}}：{{latest.title}}。
-  六、说明
+  六、存在问题
+  （选填：本月工作中的不足和原因。）
+  七、下月安排
+  （选填：下个月要做的几件事。）
+  八、说明
   数据截至{{period.known}}，由系统根据各级党组织已有记录生成，基层无需另行报送。
 tables:
   - name: 按制度统计

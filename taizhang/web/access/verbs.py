@@ -318,6 +318,8 @@ VERBS: Mapping[str, StrPromise] = {
     "reports.draft": _("generated a draft report"),
     "reports.drop": _("deleted a draft report"),
     "reports.issue": _("issued a report"),
+    "reports.pass": _("passed a report on"),
+    "reports.withdraw-handover": _("took back a report that was passed on"),
     "reports.recall": _("recalled a report"),
     "reports.renew": _("recalculated the figures in a draft report"),
     "reports.return": _("returned a checked report"),

@@ -49,7 +49,7 @@ class ReportForm(forms.Form):
 
 
 class WordingForm(forms.Form):
-    """The text of a draft, with fields as placeholders."""
+    """The text of a draft, with its fields by their names."""
 
     title = forms.CharField(label=pgettext_lazy("report", "Title"), max_length=120)
     text = forms.CharField(
@@ -60,6 +60,12 @@ class WordingForm(forms.Form):
             "Enter one paragraph per line. Headings begin with 一、 or （一） and are renumbered automatically."
         ),
     )
+
+
+class HandoverForm(forms.Form):
+    """To whom a report is passed."""
+
+    to = forms.UUIDField(error_messages=dict.fromkeys(("required", "invalid"), _("Choose who is to get the report.")))
 
 
 class KeyItemForm(forms.Form):

@@ -43,6 +43,7 @@ def list_fields(of: Subject) -> list[dict[str, Any]]:
         {
             "name": group.zh if chinese else group.en,
             "many": group.many,
+            "code": code,
             "parts": [(f"{{{{{code}.{part}}}}}", names[0 if chinese else 1]) for part, names in group.parts.items()],
         }
         for code, group in find_groups(of).items()

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from taizhang.web.reports.views import drafts, printouts, reports, templates, verification
+from taizhang.web.reports.views import drafts, moves, printouts, reports, templates, verification
 
 app_name = "reports"
 ONE = "reports/<uuid:key>/"
@@ -27,11 +27,14 @@ urlpatterns = [
     path(ONE + "wording/", drafts.report_edit, name="wording"),
     path(ONE + "renewal/", drafts.report_refresh, name="renewal"),
     path(ONE + "removal/", drafts.report_removal, name="removal"),
-    path(ONE + "approval/", drafts.report_approval, name="approval"),
-    path(ONE + "return/", drafts.report_return, name="return"),
-    path(ONE + "signature/", drafts.report_signature, name="signature"),
-    path(ONE + "issue/", drafts.report_issue, name="issue"),
-    path(ONE + "recall/", drafts.report_recall, name="recall"),
+    path(ONE + "handover/", moves.report_handover, name="handover"),
+    path(ONE + "handover/withdrawal/", moves.handover_withdrawal, name="handover_withdrawal"),
+    path(ONE + "approval/", moves.report_approval, name="approval"),
+    path(ONE + "return/", moves.report_return, name="return"),
+    path(ONE + "signature/", moves.report_signature, name="signature"),
+    path(ONE + "release/", moves.report_release, name="release"),
+    path(ONE + "issue/", moves.report_issue, name="issue"),
+    path(ONE + "recall/", moves.report_recall, name="recall"),
     path(ONE + "correction/", drafts.report_correction, name="correction"),
     path(ONE + "today/", verification.report_differences, name="today"),
     path(ONE + "measures/", verification.report_measurements, name="measures"),

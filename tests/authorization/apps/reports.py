@@ -122,6 +122,9 @@ rows("reports.write", "reports:items", keys=draft)
 rows("reports.write", "reports:item_removal", keys=item_of_draft)
 MOVES = ("wording", "renewal", "removal", "approval", "return", "issue", "correction")
 rows("reports.write", *(f"reports:{name}" for name in MOVES), keys=draft, body=lambda _at: {"because": "有误"})
+rows("reports.write", "reports:handover", "reports:handover_withdrawal", "reports:release", keys=draft)
+rows("reports.write", "api:report_handover", keys=draft, json=True,
+     body=lambda at: {**alone(at), "person": str(uuid7())})  # fmt: skip
 rows("reports.write", "reports:templates")
 rows("reports.write", "reports:template", "reports:template_file", keys=minutes, over="whole")
 rows("reports.write", "reports:template_version", "reports:template_publication", keys=template)

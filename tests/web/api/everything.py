@@ -121,6 +121,7 @@ def everything() -> Everything:
         | course_bodies(cast)
         | list_dues_bodies(cast.member.person_id)
         | bodies(cast, waits)
+        | {"report_handover": {"id": new(), "person": str(person.pk)}}
         | exam_bodies
         | bank_bodies(),
     )

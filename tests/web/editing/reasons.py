@@ -60,6 +60,7 @@ REASONS = {
         records:check_in records:draft_removal records:withdrawal recounts:removal registers:receiving
         registers:refusal registers:removal registers:confirmation registers:return registers:row_removal
         registers:row_confirmation registers:row_return registers:withdrawal reports:item_removal reports:renewal
+        reports:handover reports:handover_withdrawal reports:release
         reports:removal reports:approval reports:return reports:signature reports:issue reviewing:opening
         reviewing:closing reviewing:calling_off reviewing:codes reviewing:seat_removal reviewing:removal
         reviews:approvals reviews:approval reviews:return rounds:withdrawal rounds:removal rounds:casting

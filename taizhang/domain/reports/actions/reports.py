@@ -32,6 +32,7 @@ from taizhang.domain.reports.documents import (
     report_wording,
 )
 from taizhang.domain.reports.files import save_files
+from taizhang.domain.reports.handovers import end_handover, hand_back_to_checker, notify_author_of_return
 from taizhang.domain.reports.models import Citation, KeyItem, Report, ReportStep
 from taizhang.domain.reports.moves import LIFE
 from taizhang.domain.reports.states import ReportMove, ReportState
@@ -43,7 +44,7 @@ from taizhang.domain.reports.typesetting.document import (
     pack_document,
     unpack_document,
 )
-from taizhang.domain.reports.wording import Wording
+from taizhang.domain.reports.wording import Wording, is_optional, restore_optional
 from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
@@ -150,7 +151,7 @@ def change_wording(*, report: Report, wording: Wording, by: Actor) -> Report:
     """Change a draft's wording; numbers stay fields, so no one types one."""
     report = lock_report(report)
     require_draft(report)
-    fill_report(report, wording, by)
+    fill_report(report, restore_optional(wording, report_wording(report), find_kind(report.kind).wording), by)
     note(_report_note("reports.reword", report, by))
     return report
 
@@ -177,6 +178,7 @@ def delete_draft(*, report: Report, by: Actor) -> None:
             code="reports.given-back",
             title=report.title,
         )
+    end_handover(report)
     note(_report_note("reports.drop", report, by))
     report.delete()
 
@@ -199,6 +201,8 @@ def fill_report(report: Report, wording: Wording, by: Actor, *, same_hand: bool 
     report.wording, report.content = pack_wording(wording), pack_document(document)
     if not same_hand:
         report.written_by_id, report.written_by_name = by.person_id, by.name
+    if has_written(report, report.passed_to_id):
+        end_handover(report)
     report.save()
     report.citations.all().delete()
     Citation.objects.bulk_create(build_citations(report, filled))
@@ -348,20 +352,28 @@ def approve_report(*, report: Report, by: Actor) -> Report:
             N_("Ask a colleague in your office to check it."),
             code="reports.own-hand",
         )
-    if hints := find_hints(find_kind(report.kind).wording) & find_hints(report_wording(report)):
+    require_written(report)
+    return _move(report, ReportMove.CHECK, by)
+
+
+def require_written(report: Report) -> None:
+    """Refuse a draft that still has a hint where its office must write."""
+    hints = find_hints(find_kind(report.kind).wording) & find_hints(report_wording(report))
+    if unwritten := [hint for hint in hints if not is_optional(hint)]:
         raise Refused(
             N_("“{text}” is still in a place where your office must write its own text."),
             N_("Write them, or delete the line."),
             code="reports.unwritten",
-            text=min(hints),
+            text=min(unwritten),
         )
-    return _move(report, ReportMove.CHECK, by)
 
 
 @action
 def return_report(*, report: Report, because: str, by: Actor) -> Report:
-    """Give a checked report back to be changed, with a reason."""
-    return _move(lock_report(report), ReportMove.RETURN, by, require_reason(because))
+    """Give a report that was checked, or passed on to be checked, back to its author with a reason."""
+    report, because = lock_report(report), require_reason(because)
+    notify_author_of_return(report, because, by)
+    return _move(report, ReportMove.RETURN, by, because)
 
 
 @action
@@ -408,11 +420,6 @@ def recall_report(*, report: Report, because: str, by: Actor) -> Report:
     return _move(report, ReportMove.RECALL, by, because)
 
 
-def report_url(report: Report) -> str:
-    """Return a report's URL."""
-    return f"/reports/{report.pk}/"
-
-
 def _build_covering_circular(report: Report, audience: Audience) -> CircularEntry:
     """Build the circular that forwards a report, with its text to be weighed."""
     document: Document = unpack_document(report.content)
@@ -424,13 +431,18 @@ def _build_covering_circular(report: Report, audience: Audience) -> CircularEntr
         text=text,
         audience=audience,
         weight=Weight.OVERALL,
-        link=report_url(report),
+        link=report.get_absolute_url(),
         covers=True,
     )
 
 
 def _move(report: Report, move: ReportMove, by: Actor, because: str = "") -> Report:
-    report.state = LIFE.after(ReportState(report.state), move).value
+    is_unchecked_return = move is ReportMove.RETURN and report.state == ReportState.DRAFT and report.passed_to_id
+    state = ReportState.DRAFT if is_unchecked_return else LIFE.after(ReportState(report.state), move)
+    end_handover(report)
+    report.state = state.value
+    if move is ReportMove.SIGN:
+        hand_back_to_checker(report, by)
     report.save()
     ReportStep.add(
         report=report, move=move.value, because=because, by_person_id=by.person_id, by_name=by.name, at=by.at

@@ -113,7 +113,7 @@ def duties_by_month(scope: Scope) -> FieldValues:
         "yAxis": {"type": "value", "max": 100},
         "series": [{"type": "bar", "data": list(shares.values()), "barMaxWidth": 36}],
     }
-    return {"completion": Chart(option, "本年各月制度事项完成率（%）")}
+    return {"completion": Chart(option, "本年各月组织生活完成率（%）")}
 
 
 def count_gatherings(scope: Scope) -> FieldValues:

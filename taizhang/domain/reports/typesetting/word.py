@@ -210,6 +210,7 @@ def _drawing(word: Word, block: Chart | Picture) -> None:
     )
     line = _line(word, "", align=ALIGN.CENTER)
     line.paragraph_format.line_spacing, line.paragraph_format.space_before = 1.0, Pt(8)
+    line.paragraph_format.keep_with_next = True  # its caption
     line.add_run().add_picture(BytesIO(svg_to_png(svg)), width=Mm(width))
     add_paragraph(word.add_paragraph(block.caption), PLAIN_STYLE).alignment = ALIGN.CENTER
 

@@ -12,6 +12,7 @@ from pydantic import Field
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
+from taizhang.domain.reports.actions import handovers
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.models import Report as Told
@@ -43,6 +44,7 @@ from taizhang.web.api.schemas import (
     organization_of,
     organization_ref,
 )
+from taizhang.web.reports.editor import find_report_tables
 from taizhang.web.reports.lookups import (
     SIGN,
     VIEW,
@@ -53,7 +55,6 @@ from taizhang.web.reports.lookups import (
     refuse_unknown_report,
     visible_reports,
 )
-from taizhang.web.reports.views.drafts import find_report_tables
 from taizhang.web.reports.views.reports import ReportFilter
 from taizhang.web.ui.pages import PageRequest, find_organization
 
@@ -90,6 +91,7 @@ class Report(ReportLine):
     text: str = Field(description="A paragraph a line; tables are named, the page and the files have them")
     key_items: list[KeyItem]
     written_by: str = Field(description="Who last changed its words, and does not check it")
+    passed_to: str = Field(description="Who was asked to check, sign or issue it; empty if nobody was")
     moves: list[Move] = Field(description="Checked, given back, signed, issued, recalled")
     people: int | None = Field(description="To how many it was issued")
     corrects: str | None
@@ -114,6 +116,7 @@ def report(request: PageRequest, key: UUID) -> Report:
         text=wording_as_text(Wording(document.title, document.blocks)),
         key_items=_items(request, found),
         written_by=found.written_by_name,
+        passed_to=found.passed_to_name,
         moves=[
             Move(move=step.move, at=step.at, by=step.by_name, because=step.because)
             for step in found.steps.order_by("at", "id")
@@ -291,6 +294,19 @@ class IssueSent(Sent):
     kinds: list[Kind] = Field(default=[], max_length=len(Kind), description="All when none is named")
     categories: list[Category] = Field(default=[], max_length=len(Category), description="All when none is named")
     posts: list[PostKind] = Field(default=[PostKind.SECRETARY], min_length=1, max_length=len(PostKind))
+
+
+class HandoverSent(Sent):
+    """Who is to make the next move."""
+
+    person: UUID = Field(description="A person who may check, sign or issue the report, whichever is next")
+
+
+@post("reports/{uuid:key}/handover", "report_handover", WRITE, Report, matched=True)
+def handover(request: PageRequest, key: UUID, body: HandoverSent) -> Report | Created:
+    """Pass a report to a person, on whose home page it then waits."""
+    act = partial(handovers.pass_report, person_id=body.person)
+    return change_report(request, find_own_report(request, key), body, act)
 
 
 @post("reports/{uuid:key}/approval", "report_approval", WRITE, Report, matched=True)

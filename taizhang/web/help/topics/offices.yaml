@@ -114,9 +114,9 @@
     zh: "在[/reports/]点一下，系统按记录成稿，数字都能点开。支部什么也不用报。"
     en: "One click in [/reports/] is enough. The system writes the report from the records, and you can open every number. Branches do not have to send anything."
   steps:
-    - {zh: "点“{Can be drafted now}”里的一项，读一遍，需要时点“{Edit the text}”补几句话。", en: "Choose an item under “{Can be drafted now}” and read it. If necessary, press “{Edit the text}” and add a few sentences."}
-    - {zh: "请同事点“{Checked and correct}”核稿，再由领导“{Sign}”；签发后编号，文字和数字不再变。", en: "Ask a colleague to check it and press “{Checked and correct}”. A leader then presses “{Sign}”. The report gets a number, and its text and figures no longer change."}
-    - {zh: "“{Issue}”送达下级，随每周摘要到，不单独打扰；发现有误可以“{Recall}”再更正。", en: "Press “{Issue}” to send it to the organisations below. It arrives with the weekly digest, so it does not disturb anyone. If you find a mistake, press “{Recall}” and correct it."}
+    - {zh: "点“{Can be drafted now}”里的一项，直接在正文里补几句话；带底色的数字不能改写，可以从“{Insert a number}”里添加。空着的段落不印出。", en: "Choose an item under “{Can be drafted now}” and type in the text itself. You cannot type over the shaded numbers; add more from “{Insert a number}”. An empty paragraph is not printed."}
+    - {zh: "点名送同事核稿，报告就出现在对方首页；核稿人再送领导“{Sign}”。签发后编号，文字和数字不再变。", en: "Pass it to a colleague by name: it appears on their home page. They check it and pass it to a leader, who presses “{Sign}”. The report gets a number, and its text and figures no longer change."}
+    - {zh: "“印发”送达下级，随每周摘要到，不单独打扰；发现有误可以“{Recall}”再更正。", en: "Issue it to the organisations below. It arrives with the weekly digest, so it does not disturb anyone. If you find a mistake, press “{Recall}” and correct it."}
     - {zh: "方案、办法等制度文件也从“{Draft another}”开始：选“制度文件”，写上标题，文字由人来写。", en: "Policy documents, such as plans and measures, also start with “{Draft another}”. Choose “Policy document” and enter a title. You write the text yourself."}
     - {zh: "收到的文件真不真，用“{Check a file}”核验。", en: "To check whether a file you received is genuine, use “{Check a file}”."}
 

@@ -1,4 +1,4 @@
-"""Views to draft, edit, check, sign, issue and recall reports, and to edit key items."""
+"""Views to draft, edit and correct reports, and to edit key items."""
 
 from uuid import UUID
 
@@ -9,17 +9,16 @@ from django.utils.translation import gettext
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import children, placement
 from taizhang.domain.reports.actions import reports as actions
-from taizhang.domain.reports.documents import find_kind, report_wording
-from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.models import KeyItem, Report
-from taizhang.domain.reports.typesetting.document import Table
-from taizhang.domain.reports.wording import Wording, parse_wording, table_marker, wording_as_text
+from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.notices.lookups import list_issuers
-from taizhang.web.reports import labels
-from taizhang.web.reports.forms import IssueForm, KeyItemForm, ReportForm, WordingForm
-from taizhang.web.reports.lookups import SIGN, WRITE, find_office, find_own_report
+from taizhang.web.reports.editor import build_texts, find_report_tables
+from taizhang.web.reports.field_names import read_field_names
+from taizhang.web.reports.forms import KeyItemForm, ReportForm, WordingForm
+from taizhang.web.reports.lookups import WRITE, find_office, find_own_report
+from taizhang.web.reports.views.reports import build_editing, build_sheet
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
@@ -47,39 +46,23 @@ def report_create(request: PageRequest) -> HttpResponse:
 @page(WRITE, methods=("GET", "POST"))
 @edits
 def report_edit(request: PageRequest, key: UUID) -> HttpResponse:
-    """Edit the text of a draft; fields are placeholders for its numbers."""
+    """Edit the text of a draft; its numbers are fields that cannot be typed over."""
     report = find_own_report(request, key)
-    said_now = report_wording(report)
-    initial = {"title": said_now.title, "text": wording_as_text(said_now)}
-    form = WordingForm(request.POST or None, initial=initial)
+    form = WordingForm(request.POST or None, initial=build_texts(report))
     edit = merge_form(request, form, report)
     if request.method == "POST" and form.is_valid():
-        form_data = form.cleaned_data
         try:
-            changed = parse_wording(form_data["title"], form_data["text"], find_report_tables(report))
+            title, text = (read_field_names(form.cleaned_data[name]) for name in ("title", "text"))
+            changed = parse_wording(title, text, find_report_tables(report))
             actions.change_wording(report=report, wording=changed, by=request.by)
         except Refused as refusal:
             add_refusal(form, refusal)
         else:
             show_message(request, gettext("The text has been changed and the numbers have been recalculated."))
             return see_other(_redirect_to("report", key))
-    context = {
-        "report": report,
-        "form": form,
-        "groups": labels.list_fields(Subject.OFFICE),
-        "tables": {table.caption: table_marker(table.caption) for table in find_report_tables(report)},
-    }
+    context = build_sheet(report)
+    context |= build_editing(context, form)
     return render_page(request, "reports/wording.html", context, status=422 if edit.conflicts else 200)
-
-
-def find_report_tables(found: Report) -> list[Table]:
-    """List the tables allowed in a report: those of its kind and those it has."""
-    return find_tables(find_kind(found.kind).wording, report_wording(found))
-
-
-def find_tables(*said: Wording) -> list[Table]:
-    """List the tables of some texts, any of which is allowed in others of their kind."""
-    return [block for wording in said for block in wording.blocks if isinstance(block, Table)]
 
 
 @page(WRITE, methods=("POST",))
@@ -96,61 +79,6 @@ def report_removal(request: PageRequest, key: UUID) -> HttpResponse:
     actions.delete_draft(report=find_own_report(request, key), by=request.by)
     show_message(request, gettext("The draft has been deleted. You can generate it again at any time."))
     return see_other(reverse("reports:list"))
-
-
-@page(WRITE, methods=("POST",))
-def report_approval(request: PageRequest, key: UUID) -> HttpResponse:
-    """Say that a draft was read and is right."""
-    actions.approve_report(report=find_own_report(request, key), by=request.by)
-    show_message(request, gettext("The report has been checked and can be signed."), undo=_redirect_to("return", key))
-    return see_other(_redirect_to("report", key))
-
-
-@page(WRITE, methods=("POST",))
-def report_return(request: PageRequest, key: UUID) -> HttpResponse:
-    """Give a checked report back."""
-    because = request.POST.get("because") or gettext("withdrawn by the person who checked it")
-    actions.return_report(report=find_own_report(request, key), because=because, by=request.by)
-    show_message(request, gettext("The report has been returned to draft."))
-    return see_other(_redirect_to("report", key))
-
-
-@page(SIGN, methods=("POST",))
-def report_signature(request: PageRequest, key: UUID) -> HttpResponse:
-    """Sign a checked report."""
-    signed = actions.sign_report(report=find_own_report(request, key, SIGN), by=request.by)
-    show_message(request, gettext("Signed as number %(number)s of this year.") % {"number": signed.serial})
-    return see_other(_redirect_to("report", key))
-
-
-@page(WRITE, methods=("GET", "POST"))
-def report_issue(request: PageRequest, key: UUID) -> HttpResponse:
-    """Send a signed report to people below."""
-    report = find_own_report(request, key)
-    form = IssueForm(request.POST or None)
-    if request.method == "POST" and form.is_valid():
-        try:
-            issued = actions.issue_report(report=report, audience=form.audience(), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
-            people = issued.circular.people if issued.circular else 0
-            message = gettext(
-                "Issued to %(people)s people. It arrives with the weekly digest and does not disturb anyone."
-            ) % {"people": people}
-            show_message(request, message)
-            return see_other(_redirect_to("report", key))
-    return render_page(request, "reports/issue.html", {"report": report, "form": form})
-
-
-@page(SIGN, methods=("POST",))
-def report_recall(request: PageRequest, key: UUID) -> HttpResponse:
-    """Let a signed report hold no longer."""
-    actions.recall_report(
-        report=find_own_report(request, key, SIGN), because=request.POST.get("because", ""), by=request.by
-    )
-    show_message(request, gettext("The report has been withdrawn. You can write a correction."))
-    return see_other(_redirect_to("report", key))
 
 
 @page(WRITE, methods=("POST",))

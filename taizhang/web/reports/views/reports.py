@@ -1,10 +1,11 @@
 """List reports, and show and download one."""
 
-from dataclasses import dataclass, replace
+import json
+from dataclasses import dataclass
+from hashlib import sha256
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, QuerySet
 from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
@@ -16,7 +17,9 @@ from taizhang.domain.assessments.models import Assessment
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.reports.actions.reports import has_written
 from taizhang.domain.reports.documents import DocumentKind, count_characters, find_kinds
+from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.files import report_file
+from taizhang.domain.reports.handovers import NEXT_PERMISSIONS
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.typesetting.document import Document, number_headings, unpack_document
@@ -24,12 +27,16 @@ from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES
 from taizhang.kernel.periods import Period
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports import labels
+from taizhang.web.reports.editor import EditorBuilder, build_texts
+from taizhang.web.reports.forms import WordingForm
 from taizhang.web.reports.lookups import SIGN, VIEW, WRITE, find_report, visible_reports
+from taizhang.web.reports.next_steps import build_issuing, find_precedent, list_next_people
+from taizhang.web.ui.editing import merge_form
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import download_response
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
-from taizhang.web.ui.lists.views import Listing, Summary, render_list, summarize_by_state
+from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 MOST_WAITING = 12  # waiting reports that are offered as buttons
@@ -67,16 +74,9 @@ def report_list(request: PageRequest) -> HttpResponseBase:
         pgettext_lazy("office", "Reports"),
         _report_table(),
         "reports/list.html",
-        summary=lambda _found: _state_summary(rows, filters),
+        chips=("state",),
     )
     return render_list(request, listing, filters, rows, options=options, context=context)
-
-
-def _state_summary(rows: QuerySet[Report], filters: ReportFilter) -> Summary:
-    """Count the reports in each state, whatever state the table shows."""
-    reports = replace(filters, state="").apply(rows).order_by()
-    counts = dict(reports.values_list("state").annotate(Count("pk")))
-    return summarize_by_state({state: counts.get(state, 0) for state in labels.STATES}, _STATES, filters)
 
 
 def find_waiting_reports(request: PageRequest) -> list[WaitingReport]:
@@ -117,6 +117,7 @@ def _report_table() -> Table:
             Column("as_of", _("Numbers as of"), by=("as_of",)),
         ),
         order=("-as_of", "-id"),
+        phone=("office", "period"),
     )
 
 
@@ -126,25 +127,65 @@ def report_detail(request: PageRequest, key: UUID) -> HttpResponse:
     return render_page(request, "reports/report.html", report_context(request, find_report(request, key)))
 
 
-def report_context(request: PageRequest, found: Report) -> dict[str, Any]:
-    """Build the context of a report's page."""
-    document: Document = unpack_document(found.content)
-    kind = find_kinds().get(found.kind)
-    return {
-        "report": found,
-        "document": document,
-        "blocks": list(number_headings(document.blocks)),
-        "citations": dict(found.citations.values_list("key", "pk")),
-        "length": count_characters(document.blocks),
+def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
+    """Build the context of a report's page; its author types in a draft that is still with them."""
+    kind, context = find_kinds().get(report.kind), build_sheet(report) | _allowed_actions(request, report)
+    context |= {
+        "length": count_characters(context["document"].blocks),
         "longest": kind.longest if kind else None,
         "lists_items": kind is not None and kind.items,
-        "kind": labels.kind_name(found.kind),
-        "number": labels.report_number(found),
-        "state": labels.STATES[ReportState(found.state)],
-        "steps": [_step_context(step) for step in found.steps.all()],
-        "issued": _notice_counts(found),
-        **_allowed_actions(request, found),
+        "kind": labels.kind_name(report.kind),
+        "number": labels.report_number(report),
+        "state": labels.STATES[ReportState(report.state)],
+        "steps": [_step_context(step) for step in report.steps.all()],
+        "issued": _notice_counts(report),
+        "version": build_version(report),
     }
+    if context["may_write"] and report.state in NEXT_PERMISSIONS:
+        context |= _build_next_steps(request, report, context["own_hand"])
+    if kind and context["may_write"] and context["own_hand"] and _is_with_author(report):
+        form = WordingForm(initial=build_texts(report))
+        merge_form(request, form, report)
+        context |= build_editing(context, form)
+    return context
+
+
+def build_sheet(report: Report) -> dict[str, Any]:
+    """Build the context of a report as it is printed."""
+    document: Document = unpack_document(report.content)
+    numbers = list(report.citations.only("report", "key", "text"))
+    return {
+        "report": report,
+        "document": document,
+        "numbers": numbers,
+        "blocks": list(number_headings(document.blocks)),
+        "citations": {number.key: number.pk for number in numbers},
+    }
+
+
+def build_editing(sheet: dict[str, Any], form: WordingForm) -> dict[str, Any]:
+    """Build the context for typing in a sheet, with the text that a form holds."""
+    builder = EditorBuilder(sheet["report"], sheet["document"], sheet["numbers"])
+    editor = builder.build(form["title"].value() or "", form["text"].value() or "")
+    return {"form": form, "editor": editor, "groups": labels.list_fields(Subject.OFFICE)}
+
+
+def build_version(report: Report) -> str:
+    """Return a digest of the text and numbers, by which a move names what its user has read."""
+    return sha256(json.dumps(report.content, sort_keys=True).encode()).hexdigest()
+
+
+def _is_with_author(report: Report) -> bool:
+    return report.state == ReportState.DRAFT and report.passed_to_id is None
+
+
+def _build_next_steps(request: PageRequest, report: Report, own_hand: bool) -> dict[str, Any]:
+    """Offer the author people to check a draft; offer others people to sign, and to issue it themselves."""
+    precedent = find_precedent(report)
+    if report.state == ReportState.DRAFT and own_hand:
+        return {"people": list_next_people(request, report, ReportState.DRAFT, precedent)}
+    signers = [] if report.signed else list_next_people(request, report, ReportState.CHECKED, precedent)
+    return {"people": signers, "issuing": build_issuing(request, report, precedent.audience)}
 
 
 def _notice_counts(report: Report) -> dict[str, int] | None:

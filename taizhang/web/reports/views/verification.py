@@ -188,4 +188,5 @@ def _row_table(request: PageRequest, source: RowSource) -> Table:
             Column("day", _("Day"), day, by=(source.day,)),
         ),
         order=(source.day, "id"),
+        phone=("organization", "day"),
     )

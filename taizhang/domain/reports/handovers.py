@@ -1,0 +1,67 @@
+"""Find who may make the next move of a report, put it before one of them, and notify them."""
+
+from collections.abc import Mapping
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.reports.models import Report
+from taizhang.domain.reports.states import ReportMove, ReportState
+
+# By the state of a report: what its next move takes, and the notice that asks for it.
+NEXT_PERMISSIONS: Mapping[str, Permission] = {
+    ReportState.DRAFT: Permission.REPORTS_WRITE,
+    ReportState.CHECKED: Permission.REPORTS_SIGN,
+    ReportState.SIGNED: Permission.REPORTS_WRITE,
+}
+REQUESTS: Mapping[str, Kind] = {
+    ReportState.DRAFT: Kind.REPORT_TO_CHECK,
+    ReportState.CHECKED: Kind.REPORT_TO_SIGN,
+    ReportState.SIGNED: Kind.REPORT_TO_ISSUE,
+}
+
+
+def find_next_people(report: Report, state: str, on: date, path: str | None = None) -> list[UUID]:
+    """Find who may move a report on from a state, nearest first; `path` is its office's place, if that is known."""
+    if state not in NEXT_PERMISSIONS:
+        return []
+    people = policy.holders(NEXT_PERMISSIONS[state], on=on, path=path, organization_id=report.organization_id)
+    return [key for key in people if state != ReportState.DRAFT or key != report.written_by_id]
+
+
+def hand_over(report: Report, person: Person, by: Actor) -> None:
+    """Put a report before a person instead of anybody else; the calling action saves it."""
+    end_handover(report)
+    report.passed_to_id, report.passed_to_name = person.pk, person.name
+    _notify(report, person.pk, REQUESTS[report.state], by)
+
+
+def end_handover(report: Report) -> None:
+    """Let a report wait for nobody by name, and withdraw the unread request; the calling action saves it."""
+    if report.passed_to_id is not None:
+        withdraw_notices(kind=REQUESTS[report.state], about_ids=[report.pk])
+        report.passed_to_id, report.passed_to_name = None, ""
+
+
+def hand_back_to_checker(report: Report, by: Actor) -> None:
+    """Put a report that was just signed before the person who checked it, as a leader cannot issue."""
+    checker_id = report.steps.filter(move=ReportMove.CHECK).values_list("by_person_id", flat=True).last()
+    if checker_id in find_next_people(report, ReportState.SIGNED, by.on):
+        hand_over(report, Person.objects.get(pk=checker_id), by)
+
+
+def notify_author_of_return(report: Report, because: str, by: Actor) -> None:
+    """Notify the author of a returned report, if they still write for its office."""
+    writers = policy.holders(Permission.REPORTS_WRITE, on=by.on, organization_id=report.organization_id)
+    if report.written_by_id in writers:
+        _notify(report, report.written_by_id, Kind.REPORT_RETURNED, by, because=because)
+
+
+def _notify(report: Report, person_id: UUID, kind: Kind, by: Actor, **values: str) -> None:
+    about, link = About("report", report.pk, report.title), report.get_absolute_url()
+    notify(people=[person_id], kind=kind, about=about, link=link, values={"name": by.name, **values}, by=by)

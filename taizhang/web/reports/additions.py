@@ -1,0 +1,73 @@
+"""Put the reports that wait for somebody into their inbox."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import timedelta
+from uuid import UUID
+
+from django.db.models import Q
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext
+
+from taizhang.domain.reports.models import Report
+from taizhang.domain.reports.states import ReportState
+from taizhang.web.additions import Addition, Lookup, Section, ToDo
+from taizhang.web.home.desk import Desk
+from taizhang.web.reports.lookups import SIGN, WRITE
+from taizhang.web.ui.pages import PageRequest, within
+
+MOST_REPORTS, MOST_ALERTS = 20, 3
+FORGOTTEN_AFTER = timedelta(days=60)  # a report that nobody has passed on or touched since then leaves the inbox
+
+
+@dataclass(frozen=True, slots=True)
+class WaitingReport:
+    """A report in an inbox."""
+
+    id: UUID
+    title: str
+    state: ReportState
+    passed_to_id: UUID | None
+    written_by_name: str
+
+    @property
+    def url(self) -> str:
+        """The address of its page."""
+        return reverse("reports:report", args=[self.id])
+
+
+def list_reports(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Add those passed to the reader; of those passed to nobody the own drafts, and what the office is to sign."""
+    if not desk.may(SIGN):
+        return
+    person_id = request.account.person_id
+    own = Q(state=ReportState.CHECKED, organization=desk.place.organization_id)
+    if desk.may(WRITE):
+        own |= Q(state=ReportState.DRAFT, written_by_id=person_id)
+    unpassed = Q(own, passed_to_id=None, as_of__gte=request.by.at - FORGOTTEN_AFTER)
+    reports = within(request, Report.objects.filter(Q(passed_to_id=person_id) | unpassed), SIGN)
+    yield Lookup(reports.order_by("as_of", "id")[:MOST_REPORTS], WaitingReport, _describe)
+
+
+def _describe(reports: list[WaitingReport]) -> Iterator[ToDo]:
+    """Yield a line for each; a full inbox must hide neither a request by name nor the way to the latest draft."""
+    requests = [report for report in reports if report.passed_to_id and report.state is not ReportState.SIGNED]
+    for report in reports:
+        note, action = _describe_step(report)
+        section = Section.ALERT if report in requests[:MOST_ALERTS] else Section.WAITING
+        is_passed = report.passed_to_id is not None
+        yield ToDo(report.title, note, report.url, "report", action, urgent=is_passed, section=section)
+    for draft in [report for report in reports if report.state is ReportState.DRAFT and not report.passed_to_id][-1:]:
+        what = gettext("Draft: %(title)s") % {"title": draft.title}
+        yield ToDo(what, "", draft.url, "report", section=Section.SHORTCUT)
+
+
+def _describe_step(report: WaitingReport) -> tuple[str, str]:
+    if report.state is ReportState.SIGNED:
+        return gettext("Signed, not issued yet"), pgettext("report", "Issue")
+    if report.state is ReportState.CHECKED:
+        return gettext("Checked, waiting for a signature"), gettext("Sign")
+    if report.passed_to_id is None:
+        return gettext("Your draft, not passed on yet"), gettext("Open the draft")
+    note = gettext("Written by %(name)s, waiting for you to check it") % {"name": report.written_by_name}
+    return note, pgettext("report", "Check")

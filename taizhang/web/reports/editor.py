@@ -1,0 +1,177 @@
+"""Lay a draft out for typing in it: its text line by line, with each field as a chip that shows its value.
+
+Nothing is counted here. Values are read from the stored document, so they are those that would be printed.
+"""
+
+import re
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+
+from django.urls import reverse
+from django.utils import timezone
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reports.documents import find_hints, find_kind, report_wording
+from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader
+from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reports.models import Citation, Report
+from taizhang.domain.reports.typesetting.document import Block, Chart, Document, Number, Paragraph, Run, Table
+from taizhang.domain.reports.wording import (
+    HEADING_PATTERNS,
+    TABLE_MARKER,
+    Wording,
+    is_optional,
+    parse_paragraph,
+    table_marker,
+    wording_as_text,
+)
+from taizhang.kernel.periods import Period
+from taizhang.web.reports.field_names import list_field_names, list_named_fields, name_fields
+
+NAME = re.compile(r"(〖[^〖〗]+〗)")
+HEADING_GROUPS = ("period", "office")  # known without a query
+CHART_GROUP = "charts"
+
+
+@dataclass(frozen=True, slots=True)
+class Chip:
+    """A field within a line: its name in the text, its value if that is known, and the address of its rows."""
+
+    name: str
+    group: str
+    value: str = ""
+    url: str = ""
+
+    @property
+    def label(self) -> str:
+        """The name without its brackets."""
+        return self.name[1:-1]
+
+
+@dataclass(frozen=True, slots=True)
+class Line:
+    """A line to type in. `hint` stands in it while it is empty; `repeats` follow it, locked, as they are printed."""
+
+    parts: tuple[str | Chip, ...] = ()
+    level: int = 0
+    hint: str = ""
+    repeats: tuple[Paragraph, ...] = ()
+
+
+@dataclass(frozen=True, slots=True)
+class Figure:
+    """A table or chart: the line that stands for it in the text, and itself unless it is empty or new."""
+
+    name: str
+    label: str
+    block: Block | None = None
+
+
+@dataclass(frozen=True, slots=True)
+class Editor:
+    """The title and lines of a draft, and what can be inserted: chips by the names of their groups, and figures."""
+
+    title: Line
+    lines: Sequence[Line | Figure]
+    chips: Mapping[str, Sequence[Chip]]
+    figures: Sequence[Figure]
+    heading_patterns: Sequence[str] = tuple(pattern.pattern for pattern in HEADING_PATTERNS)
+    table_pattern: str = TABLE_MARKER.pattern
+
+
+def build_texts(report: Report) -> dict[str, str]:
+    """Return the title and text of a report as its form holds them."""
+    wording = report_wording(report)
+    return {"title": name_fields(wording.title), "text": name_fields(wording_as_text(wording))}
+
+
+def find_report_tables(report: Report) -> list[Table]:
+    """List the tables allowed in a report: those of its kind and those it has."""
+    return find_tables(find_kind(report.kind).wording, report_wording(report))
+
+
+def find_tables(*wordings: Wording) -> list[Table]:
+    """List the tables of some texts, any of which is allowed in others of their kind."""
+    return [block for wording in wordings for block in wording.blocks if isinstance(block, Table)]
+
+
+class EditorBuilder:
+    """Builds the editor of a report that was found with its place."""
+
+    def __init__(self, report: Report, document: Document, citations: Iterable[Citation]) -> None:
+        self.citations = {citation.key: citation for citation in citations}
+        self.paragraphs = [block for block in document.blocks if isinstance(block, Paragraph)]
+        self.hints = find_hints(find_kind(report.kind).wording)
+        self.chips = self._build_chips(report)
+        self.figures = {figure.name: figure for figure in _list_figures(report, document)}
+
+    def build(self, title: str, text: str) -> Editor:
+        """Lay out a title and a text, stored or just typed."""
+        lines = [self._build_line(line.strip()) for line in name_fields(text).splitlines() if line.strip()]
+        groups: dict[str, list[Chip]] = {}
+        for chip in self.chips.values():
+            groups.setdefault(chip.group, []).append(chip)
+        return Editor(Line(self._split(name_fields(title))), lines or [Line()], groups, list(self.figures.values()))
+
+    def _build_chips(self, report: Report) -> dict[str, Chip]:
+        values: dict[str, Run] = dict(_read_headings(report))
+        values |= {key: Number(citation.text, key) for key, citation in self.citations.items()}
+        chips = {}
+        for field, name in list_field_names().items():
+            group = field.partition(".")[0]
+            if group != CHART_GROUP:
+                chips[name] = self._fill(Chip(name, group), values.get(field, ""))
+        return chips
+
+    def _build_line(self, line: str) -> Line | Figure:
+        table = TABLE_MARKER.fullmatch(line)
+        if figure := self.figures.get(table_marker(table[1]) if table else line):
+            return figure
+        if line in self.hints or is_optional(line):
+            return Line(hint=line)
+        paragraph = parse_paragraph(line)
+        number, parts = line.removesuffix(paragraph.text), self._split(paragraph.text)
+        printed = [block for block in self.paragraphs if block.level == paragraph.level and _fits(parts, block.runs)]
+        if printed:
+            parts = tuple(self._fill_part(part, run) for part, run in zip(parts, printed[0].runs, strict=True))
+        repeats = any(isinstance(part, Chip) and FIELD_GROUPS[part.group].many for part in parts)
+        return Line((number, *parts), paragraph.level, repeats=tuple(printed[1:]) if repeats else ())
+
+    def _split(self, text: str) -> tuple[str | Chip, ...]:
+        return tuple(self.chips.get(piece, piece) for piece in NAME.split(text) if piece)
+
+    def _fill_part(self, part: str | Chip, run: Run) -> str | Chip:
+        return self._fill(part, run) if isinstance(part, Chip) and not part.value else part
+
+    def _fill(self, chip: Chip, run: Run) -> Chip:
+        if isinstance(run, str):
+            return replace(chip, value=run)
+        return replace(chip, value=run.text, url=reverse("reports:number", args=[self.citations[run.citation].pk]))
+
+
+def _read_headings(report: Report) -> Iterator[tuple[str, str]]:
+    """Yield the fields of period and office, which no citation holds."""
+    place = Placement(name=report.org_name, short_name=report.org_short)  # type: ignore[attr-defined]  # placed
+    reader = FieldReader(Scope(place, Period.parse(report.period), timezone.localdate(report.as_of)))
+    for group in HEADING_GROUPS:
+        yield from ((f"{group}.{part}", str(value)) for part, value in reader.lines(group)[0].items())
+
+
+def _list_figures(report: Report, document: Document) -> Iterator[Figure]:
+    tables = {block.caption: block for block in document.blocks if isinstance(block, Table)}
+    for table in find_report_tables(report):
+        yield Figure(table_marker(table.caption), table.caption, tables.get(table.caption))
+    chart = next((block for block in document.blocks if isinstance(block, Chart)), None)
+    for part, (label, _en) in FIELD_GROUPS[CHART_GROUP].parts.items():
+        yield Figure(list_field_names()[f"{CHART_GROUP}.{part}"], label, chart)
+
+
+def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:
+    """Check whether a printed paragraph comes from a line: the same text around the same fields."""
+    return len(parts) == len(runs) and all(map(_is_printed_as, parts, runs))
+
+
+def _is_printed_as(part: str | Chip, run: Run) -> bool:
+    if isinstance(part, str):
+        return part == run
+    return isinstance(run, str) or re.sub(r"\[\d+]", "", run.citation) == list_named_fields()[part.name]

@@ -1,0 +1,65 @@
+"""Work out what the reader of a report can do next: to whom to pass it, and to whom it would be issued."""
+
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Subquery
+from django.utils.translation import gettext
+
+from taizhang.domain.notices.circulars import Audience, find_recipients
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.queries import distinct_names
+from taizhang.domain.reports.handovers import find_next_people
+from taizhang.domain.reports.models import Report, ReportStep
+from taizhang.domain.reports.states import ReportMove, ReportState
+from taizhang.web.reports.forms import IssueForm
+from taizhang.web.ui.pages import PageRequest
+
+MOVES = {ReportState.DRAFT: ReportMove.CHECK, ReportState.CHECKED: ReportMove.SIGN}
+
+
+@dataclass(frozen=True, slots=True)
+class Precedent:
+    """Who last checked and signed an office's reports of a kind, and to whom the last was issued."""
+
+    people: dict[ReportMove, UUID | None]
+    audience: Audience
+
+
+@dataclass(frozen=True, slots=True)
+class Issuing:
+    """The form that says whom a report is for, the same in words, and how many people they are."""
+
+    form: IssueForm
+    audience: str
+    people: int
+
+
+def find_precedent(report: Report) -> Precedent:
+    """Find what to propose for a report; one query."""
+    reports = Report.objects.filter(organization=report.organization_id, kind=report.kind)
+    steps = ReportStep.objects.filter(report__in=reports).order_by("-at", "-id")
+    movers = [Subquery(steps.filter(move=move).values("by_person_id")[:1]) for move in MOVES.values()]
+    issued = Subquery(steps.filter(move=ReportMove.ISSUE).values("report__circular__audience")[:1])
+    audience, *people = Report.objects.filter(pk=report.pk).values_list(issued, *movers).get()
+    return Precedent(dict(zip(MOVES.values(), people, strict=True)), Audience.of(audience) if audience else Audience())
+
+
+def list_next_people(
+    request: PageRequest, report: Any, state: ReportState, precedent: Precedent
+) -> list[tuple[UUID, str]]:
+    """List to whom a placed report in a state can be passed: the one of last time first, its author last."""
+    keys = find_next_people(report, state, request.today, report.org_path)
+    keys = [key for key in keys if key != request.account.person_id]
+    keys.sort(key=lambda key: (key != precedent.people[MOVES[state]], key == report.written_by_id))
+    names = distinct_names(Person.objects.filter(pk__in=keys))
+    return [(key, names[key]) for key in keys]
+
+
+def build_issuing(request: PageRequest, report: Any, audience: Audience) -> Issuing:
+    """Build the form that issues a placed report, with an audience ticked; one query."""
+    reached = find_recipients(audience, path=report.org_path, on=request.today) if report.org_path else {}
+    groups = (audience.categories, audience.kinds, audience.posts)
+    words = " · ".join(gettext(", ").join(str(choice.label) for choice in group) for group in groups if group)
+    return Issuing(IssueForm(initial=audience.kept()), words, len(set().union(*reached.values())))

@@ -1,0 +1,134 @@
+"""Views to pass reports on, and to check, return, sign, issue and recall them."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from uuid import UUID
+
+from django.db import transaction
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.reports.actions import handovers
+from taizhang.domain.reports.actions import reports as actions
+from taizhang.domain.reports.models import Report
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.cases.forms import clean_form
+from taizhang.web.reports.forms import HandoverForm, IssueForm
+from taizhang.web.reports.lookups import SIGN, WRITE, find_own_report
+from taizhang.web.reports.views.reports import build_version
+from taizhang.web.ui.forms import add_refusal
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+
+@page(WRITE, methods=("POST",))
+def report_handover(request: PageRequest, key: UUID) -> HttpResponse:
+    """Ask a person to check or sign a report."""
+    report = handovers.pass_report(report=find_own_report(request, key), person_id=_read_person(request), by=request.by)
+    _show_passed(request, report, undo="reports:handover_withdrawal")
+    return see_other(report.get_absolute_url())
+
+
+@page(WRITE, methods=("POST",))
+def handover_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take a report back from the person to whom it was passed."""
+    report = handovers.withdraw_handover(report=find_own_report(request, key), by=request.by)
+    show_message(request, gettext("The report no longer waits for anybody by name."))
+    return see_other(report.get_absolute_url())
+
+
+@page(WRITE, methods=("POST",))
+def report_approval(request: PageRequest, key: UUID) -> HttpResponse:
+    """Say that a draft was read and is right; `to` names who is to sign it."""
+    with _as_read(request, find_own_report(request, key)) as report:
+        if "to" in request.POST:
+            passed = handovers.approve_and_pass(report=report, person_id=_read_person(request), by=request.by)
+            _show_passed(request, passed, undo="reports:return")
+        else:
+            actions.approve_report(report=report, by=request.by)
+            undo = reverse("reports:return", args=[key])
+            show_message(request, gettext("The report has been checked and can be signed."), undo=undo)
+    return see_other(report.get_absolute_url())
+
+
+@page(WRITE, methods=("POST",))
+def report_return(request: PageRequest, key: UUID) -> HttpResponse:
+    """Give a report back to its author."""
+    because = request.POST.get("because") or gettext("withdrawn by the person who checked it")
+    report = actions.return_report(report=find_own_report(request, key), because=because, by=request.by)
+    show_message(request, gettext("The report has been returned to draft."))
+    return see_other(report.get_absolute_url())
+
+
+@page(SIGN, methods=("POST",))
+def report_signature(request: PageRequest, key: UUID) -> HttpResponse:
+    """Sign a checked report."""
+    with _as_read(request, find_own_report(request, key, SIGN)) as report:
+        signed = actions.sign_report(report=report, by=request.by)
+    show_message(request, gettext("Signed as number %(number)s of this year.") % {"number": signed.serial})
+    return see_other(report.get_absolute_url())
+
+
+@page(WRITE, methods=("POST",))
+def report_release(request: PageRequest, key: UUID) -> HttpResponse:
+    """Check, sign and issue a report in one act, for a user who may do each."""
+    find_own_report(request, key, SIGN)
+    form = IssueForm(request.POST)
+    with _as_read(request, find_own_report(request, key)) as report:
+        clean_form(form)
+        _show_issued(request, handovers.release_report(report=report, audience=form.audience(), by=request.by))
+    return see_other(report.get_absolute_url())
+
+
+@page(WRITE, methods=("GET", "POST"))
+def report_issue(request: PageRequest, key: UUID) -> HttpResponse:
+    """Send a signed report to people below."""
+    report = find_own_report(request, key)
+    form = IssueForm(request.POST or None)
+    if request.method == "POST" and form.is_valid():
+        try:
+            _show_issued(request, actions.issue_report(report=report, audience=form.audience(), by=request.by))
+        except Refused as refusal:
+            add_refusal(form, refusal)
+        else:
+            return see_other(report.get_absolute_url())
+    return render_page(request, "reports/issue.html", {"report": report, "form": form})
+
+
+@page(SIGN, methods=("POST",))
+def report_recall(request: PageRequest, key: UUID) -> HttpResponse:
+    """Let a signed report hold no longer."""
+    because = request.POST.get("because", "")
+    report = actions.recall_report(report=find_own_report(request, key, SIGN), because=because, by=request.by)
+    show_message(request, gettext("The report has been withdrawn. You can write a correction."))
+    return see_other(report.get_absolute_url())
+
+
+@contextmanager
+def _as_read(request: PageRequest, report: Report) -> Iterator[Report]:
+    """Lock a report for a move; refuse if its text or numbers are no longer those that the user's page showed."""
+    with transaction.atomic():
+        current = actions.lock_report(report)
+        if not current.signed and request.POST.get("version", "") not in ("", build_version(current)):
+            raise Refused(
+                N_("The report was changed after you opened it."),
+                N_("Read it again before you check or sign it."),
+                code="reports.changed",
+            )
+        yield current
+
+
+def _read_person(request: PageRequest) -> UUID:
+    person_id: UUID = clean_form(HandoverForm(request.POST))["to"]
+    return person_id
+
+
+def _show_passed(request: PageRequest, report: Report, undo: str) -> None:
+    message = gettext("Passed to %(name)s, who finds it on their home page.") % {"name": report.passed_to_name}
+    show_message(request, message, undo=reverse(undo, args=[report.pk]))
+
+
+def _show_issued(request: PageRequest, report: Report) -> None:
+    message = gettext("Issued to %(people)s people. It arrives with the weekly digest and does not disturb anyone.")
+    show_message(request, message % {"people": report.circular.people if report.circular else 0})

@@ -1,0 +1,213 @@
+// Typing in the sheet of a report. The browser does the editing, so that input methods and undo work as everywhere;
+// this only copies the result into the form's two fields, in which numbers stand by their names.
+const NAME = /(〖[^〖〗]+〗)/;
+const TABLE_LINE = new RegExp(`^${document.querySelector("[data-table-line]").dataset.tableLine}$`);
+const BLOCKS = "p, div, li, h1, h2, h3, h4";
+const NO_WIDTH = "\u200b"; // text for the caret to stand in; never saved
+const OWN_TYPE = "application/x-taizhang-report"; // on the clipboard: what was copied here keeps its numbers
+
+const forAll = (selector, change) => document.querySelectorAll(selector).forEach(change);
+
+export function enhance(form) {
+  const areas = [...form.querySelectorAll("[data-input]")];
+  const body = areas.at(-1);
+  const headings = form.dataset.headings.split(" ").map((pattern) => new RegExp(`^${pattern}`));
+  const models = new Map([...document.querySelectorAll("[data-insert]")].map((button) => [button.dataset.insert, button.querySelector("template").content.firstElementChild]));
+  const known = (name) => models.get(name)?.cloneNode(true);
+  let caret = null;
+  let isUnsaved = false;
+
+  const markUnsaved = () => {
+    isUnsaved = true;
+    forAll("[data-save], [data-unsaved-note]", (part) => (part.hidden = false));
+    forAll("[data-after-saving] :is(button, summary)", (control) => (control.inert = true));
+  };
+  const changed = (area) => {
+    form.elements[area.dataset.input].value = readLines(area.cloneNode(true)).join(area === body ? "\n" : "");
+    decorate(body, headings);
+    markUnsaved();
+  };
+  // Going back, a browser puts earlier input into the fields, not into the sheet.
+  const restore = () => {
+    for (const area of areas) {
+      const field = form.elements[area.dataset.input];
+      if (isUnsaved || field.value === field.defaultValue) continue;
+      const lines = field.value.split("\n").map((line) => buildLine(line, known));
+      area.replaceChildren(...(area === body ? lines : lines[0].childNodes));
+    }
+    if (areas.some(({ dataset: { input } }) => form.elements[input].value !== form.elements[input].defaultValue)) changed(body);
+  };
+
+  for (const area of areas) {
+    makeEditable(area, area === body);
+    area.addEventListener("compositionstart", () => closeLines(area));
+    area.addEventListener("input", () => changed(area));
+    area.addEventListener("beforeinput", (event) => refuseFormats(event, area === body));
+    area.addEventListener("copy", copy);
+    area.addEventListener("cut", copy);
+    area.addEventListener("paste", (event) => paste(event, area === body, known));
+    area.addEventListener("drop", (event) => event.preventDefault());
+  }
+  document.addEventListener("selectionchange", () => {
+    const range = getSelection().rangeCount ? getSelection().getRangeAt(0) : null;
+    if (range && elementOf(range.startContainer).closest("[contenteditable]")?.dataset.input) caret = range.cloneRange();
+  });
+  forAll("[data-insert]", (button) => {
+    button.disabled = false;
+    button.addEventListener("click", () => changed(insert(known(button.dataset.insert), caret, body)));
+  });
+  body.addEventListener("click", (event) => {
+    if (!event.target.closest("[data-remove]")) return;
+    event.target.closest("[data-figure]").remove();
+    changed(body);
+  });
+
+  const leave = () => (isUnsaved = false);
+  form.addEventListener("submit", leave);
+  form.querySelector("[data-discard]").addEventListener("click", leave);
+  window.addEventListener("beforeunload", (event) => isUnsaved && event.preventDefault());
+  window.addEventListener("pageshow", () => setTimeout(restore));
+  forAll("[data-plain]", (part) => (part.hidden = true));
+  forAll("[data-report-sheet], [data-inserts], [data-remove]", (part) => (part.hidden = false));
+  document.execCommand("defaultParagraphSeparator", false, "p");
+  restore();
+  if ("unsaved" in form.dataset) markUnsaved();
+}
+
+const elementOf = (node) => (node.nodeType === Node.ELEMENT_NODE ? node : node.parentElement);
+
+function makeEditable(area, isBody) {
+  area.contentEditable = "true";
+  area.spellcheck = false;
+  area.setAttribute("role", "textbox");
+  area.setAttribute("aria-label", area.dataset.label);
+  area.setAttribute("aria-multiline", String(isBody));
+}
+
+// Only attributes change here: touching the text would end the composition of an input method.
+function decorate(body, headings) {
+  for (const line of body.querySelectorAll(":scope > p")) {
+    const text = defuse(line.textContent).trim();
+    line.dataset.level = headings.findIndex((heading) => heading.test(text)) + 1;
+    line.toggleAttribute("data-empty", !text);
+    if (line.dataset.hint && line.dataset.hint === line.previousElementSibling?.dataset.hint) delete line.dataset.hint;
+  }
+  for (const button of body.querySelectorAll("[data-remove][hidden]")) button.hidden = false;
+}
+
+// Behind a chip that ends its line, Chrome would leave the first letter of an input method standing.
+function closeLines(area) {
+  for (const chip of area.querySelectorAll("[data-field]")) {
+    if (!chip.nextSibling?.textContent) chip.after(NO_WIDTH);
+  }
+}
+
+function refuseFormats(event, isBody) {
+  const isBreak = ["insertParagraph", "insertLineBreak"].includes(event.inputType);
+  if (event.inputType.startsWith("format") || (isBreak && !isBody)) event.preventDefault();
+}
+
+function copy(event) {
+  const selection = getSelection();
+  if (selection.isCollapsed) return;
+  event.preventDefault();
+  event.clipboardData.setData("text/plain", selection.toString());
+  event.clipboardData.setData(OWN_TYPE, readLines(selection.getRangeAt(0).cloneContents()).join("\n"));
+  if (event.type === "cut") document.execCommand("delete");
+}
+
+function paste(event, isBody, known) {
+  event.preventDefault();
+  const own = event.clipboardData.getData(OWN_TYPE);
+  const lines = (own || defuse(event.clipboardData.getData("text/plain"))).split(/[\r\n]+/).filter((line) => line.trim());
+  (isBody ? lines : [lines.join("")]).forEach((text, number) => {
+    if (number) document.execCommand("insertParagraph");
+    const line = buildLine(text, own ? known : () => null);
+    if (line.dataset.figure) placeFigure(line, event.currentTarget);
+    else if (line.children.length) placeInline(line);
+    else document.execCommand("insertText", false, text);
+  });
+  event.currentTarget.dispatchEvent(new Event("input"));
+}
+
+// Puts a chip or figure where the user last stood, else into a new last line; returns the area that has changed.
+function insert(node, caret, body) {
+  const last = caret && elementOf(caret.startContainer).closest("[data-input]");
+  const area = last && !node.dataset.figure ? last : body;
+  area.focus({ preventScroll: true });
+  if (area === last) {
+    getSelection().removeAllRanges();
+    getSelection().addRange(caret);
+  } else getSelection().collapse(body.appendChild(document.createElement("p")), 0);
+  if (node.dataset.figure) placeFigure(node, body);
+  else placeInline(lineOf(node));
+  elementOf(getSelection().anchorNode).scrollIntoView({ block: "nearest" });
+  return area;
+}
+
+// As a command, so that it can be undone. Without text on both sides, Chrome would put a chip outside its line.
+function placeInline(line) {
+  document.execCommand("insertText", false, NO_WIDTH.repeat(2));
+  const { anchorNode, anchorOffset } = getSelection();
+  getSelection().collapse(anchorNode, anchorOffset - 1);
+  document.execCommand("insertHTML", false, line.innerHTML);
+  const chip = elementOf(getSelection().anchorNode).closest("[data-field]");
+  if (chip) getSelection().collapse(chip.nextSibling, 0);
+}
+
+function placeFigure(figure, body) {
+  const line = [...body.children].find((child) => child.contains(getSelection().anchorNode));
+  if (line) line.after(figure);
+  else body.append(figure);
+}
+
+// What is typed or pasted stays text: signs that would make a field of it become their look-alikes.
+const defuse = (text) =>
+  text
+    .replaceAll(NO_WIDTH, "")
+    .replace(/〖/g, "【")
+    .replace(/〗/g, "】")
+    .replace(/\{{2,}/g, (run) => "｛".repeat(run.length))
+    .replace(/\}{2,}/g, (run) => "｝".repeat(run.length))
+    .replace(/\u00a0/g, " ");
+
+function readLines(root) {
+  const lines = [];
+  let line = "";
+  const end = () => {
+    if (line.trim()) lines.push(line.trim().replace(TABLE_LINE, (marker) => `［${marker.slice(1, -1)}］`));
+    line = "";
+  };
+  const read = (node) => {
+    if (node.nodeType === Node.TEXT_NODE) line += defuse(node.data);
+    else if (node.nodeType !== Node.ELEMENT_NODE || "repeats" in node.dataset) return;
+    else if (node.dataset.field) line += node.dataset.field;
+    else if (node.matches("br")) end();
+    else if (node.matches(BLOCKS)) readBlock(node);
+    else node.childNodes.forEach(read);
+  };
+  const readBlock = (node) => {
+    end();
+    if (node.dataset.figure) lines.push(node.dataset.figure);
+    else if (node.dataset.hint && !defuse(node.textContent).trim()) lines.push(node.dataset.hint);
+    else node.childNodes.forEach(read);
+    end();
+  };
+  root.normalize();
+  root.childNodes.forEach(read);
+  end();
+  return lines;
+}
+
+// `known` gives the chip, table or chart of a name, or nothing.
+function buildLine(text, known) {
+  const figure = known(text);
+  if (figure?.dataset.figure) return figure;
+  return lineOf(...text.split(NAME).map((piece) => known(piece) ?? piece));
+}
+
+function lineOf(...pieces) {
+  const line = document.createElement("p");
+  line.append(...pieces);
+  return line;
+}

@@ -1,0 +1,77 @@
+"""The text of a draft is typed in its sheet; without scripts, in a form that names the numbers."""
+
+import html
+import re
+
+import pytest
+
+from taizhang.domain.reports.documents import report_wording
+from taizhang.domain.reports.typesetting.document import Paragraph, unpack_document
+from taizhang.domain.reports.wording import wording_as_text
+from taizhang.web.reports.field_names import list_field_names, list_named_fields
+from tests.web.district import browser_of
+
+pytestmark = pytest.mark.django_db
+
+
+def list_printed(report) -> list[str]:
+    report.refresh_from_db()
+    return [block.text for block in unpack_document(report.content).blocks if isinstance(block, Paragraph)]
+
+
+def read_form(page: str) -> dict[str, str]:
+    patterns = {
+        "title": r'name="title" value="(.*?)"',
+        "shown": r'name="shown" value="(.*?)"',
+        "text": r"<textarea.*?>(.*?)</",
+    }
+    return {name: html.unescape(re.search(pattern, page, re.DOTALL)[1]) for name, pattern in patterns.items()}
+
+
+def test_no_two_fields_have_one_name():
+    assert len(list_named_fields()) == len(list_field_names())
+
+
+def test_numbers_stand_by_their_names_and_are_stored_as_fields(town, draft):
+    browser, address, stored = browser_of(town.street_officer), f"/reports/{draft.pk}/wording/", draft.wording
+    for page in (browser.get(f"/reports/{draft.pk}/").content.decode(), browser.get(address).content.decode()):
+        assert "duties.owed" not in page
+        assert "office.short" not in page
+        assert f"/reports/numbers/{draft.citations.get(key='duties.owed').pk}/" in page
+    form = read_form(page)
+    browser.post(address, form)
+    draft.refresh_from_db()
+    assert draft.wording == stored
+
+    refused = browser.post(address, form | {"text": "共〖制度事项·应该完成〗次。"}).content.decode()
+    assert "〖制度事项·应完成〗" in refused.split("tz-alert-wrong")[1][:1000]
+    assert "不能放在标题里" in browser.post(address, form | {"title": "〖近期活动·日期〗"}).content.decode()
+    browser.post(address, form | {"text": "共〖制度事项·应完成〗次。"})
+    draft.refresh_from_db()
+    assert wording_as_text(report_wording(draft)) == "共{{duties.owed}}次。"
+
+
+def test_an_empty_paragraph_is_not_printed_nor_is_its_heading(town, draft):
+    browser, address = browser_of(town.street_officer), f"/reports/{draft.pk}/wording/"
+    assert not [text for text in list_printed(draft) if re.search("存在问题|下月安排|选填", text)]
+    browser.post(address, {"title": "四月", "text": "一、存在问题\n党课偏少。\n二、下月安排"})
+    assert list_printed(draft) == ["存在问题", "党课偏少。"]
+    browser.post(address, {"title": "四月", "text": "一、存在问题\n二、下月安排\n补上党课。\n三、各支部要按时开会。"})
+    assert list_printed(draft) == ["下月安排", "补上党课。", "各支部要按时开会。"]
+
+
+def test_a_clause_about_no_waivers_is_left_out_and_other_zeros_stay(town, draft):
+    text = "已完成{{duties.met}}次，免办{{duties.waived}}次。其中免办{{duties.waived}}次。"
+    browser_of(town.street_officer).post(f"/reports/{draft.pk}/wording/", {"title": "四月", "text": text})
+    assert list_printed(draft) == ["已完成0次。其中免办0次。"]
+
+
+def test_the_second_of_two_editors_is_asked_and_keeps_what_they_typed(town, draft):
+    first, second = browser_of(town.street_officer), browser_of(town.district_officer)
+    address = f"/reports/{draft.pk}/wording/"
+    form = read_form(second.get(address).content.decode())
+    first.post(address, read_form(first.get(address).content.decode()) | {"text": "先写的。"})
+    asked = second.post(address, form | {"text": "后写的。"})
+    assert asked.status_code == 422
+    assert "后写的。" in asked.content.decode().split('data-input="text"')[1]
+    assert list_printed(draft) == ["先写的。"]

@@ -1,0 +1,88 @@
+"""A report is passed on by name, from its author to a checker and a signer; it still takes two people."""
+
+import re
+
+import pytest
+
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.reports.states import ReportState
+from tests.web.district import browser_of
+
+pytestmark = pytest.mark.django_db
+
+
+def read(account, address: str) -> str:
+    return browser_of(account).get(address).content.decode()
+
+
+def move(account, report, name: str, **data) -> str:
+    """Post a move; return the page that follows."""
+    response = browser_of(account).post(f"/reports/{report.pk}/{name}/", data, follow=True)
+    report.refresh_from_db()
+    return response.content.decode()
+
+
+def list_notices(account) -> list[str]:
+    return list(Notice.objects.of(account.person_id).filter(about_kind="report").values_list("kind", flat=True))
+
+
+def test_it_waits_on_the_home_and_in_the_notices_of_one_person_after_another(town, draft):
+    author, checker, signer, page = town.street_officer, town.district_officer, town.leader, f"/reports/{draft.pk}/"
+    assert page in read(author, "/")
+    assert f"送{checker.person.name}核稿" in read(author, page)
+
+    move(author, draft, "handover", to=checker.person_id)
+    assert page in read(checker, "/")
+    assert page not in read(author, "/")
+    assert list_notices(checker) == ["report-to-check"]
+    assert f"核稿无误，送{signer.person.name}签发" in read(checker, page)
+
+    move(checker, draft, "approval", to=signer.person_id)
+    assert page in read(signer, "/")
+    assert (list_notices(checker), list_notices(signer)) == ([], ["report-to-sign"])
+
+    move(signer, draft, "signature")
+    assert (list_notices(checker), list_notices(signer)) == (["report-to-issue"], [])
+    assert re.search(r">印发</button>", read(checker, page))
+
+    move(checker, draft, "issue", posts=["secretary"])
+    assert (draft.state, draft.passed_to_id, list_notices(checker)) == (ReportState.ISSUED, None, [])
+    assert "不需要再送给别人" in move(author, draft, "handover", to=checker.person_id)
+
+
+def test_it_is_passed_only_to_those_who_may_make_the_next_move(town, draft):
+    for account in (town.street_officer, town.leader, town.secretary):
+        assert "不能办理" in move(town.street_officer, draft, "handover", to=account.person_id)
+    assert "请选择送给谁" in move(town.street_officer, draft, "handover", to="somebody")
+    move(town.district_officer, draft, "approval", to=town.secretary.person_id)
+    assert (draft.state, draft.passed_to_id) == (ReportState.DRAFT, None)
+
+
+def test_it_comes_back_when_it_is_taken_back_returned_or_reworded(town, draft):
+    author, checker = town.street_officer, town.district_officer
+    move(author, draft, "handover", to=checker.person_id)
+    move(author, draft, "handover/withdrawal")
+    assert (draft.passed_to_id, list_notices(checker)) == (None, [])
+
+    move(author, draft, "handover", to=checker.person_id)
+    move(checker, draft, "return", because="请补上存在问题")
+    assert (draft.passed_to_id, list_notices(author)) == (None, ["report-returned"])
+    assert "退回了这份稿：请补上存在问题" in read(author, f"/reports/{draft.pk}/")
+
+    move(author, draft, "handover", to=checker.person_id)
+    assert f"送{author.person.name}核稿" in move(checker, draft, "wording", title="四月情况", text="情况良好。")
+    assert draft.passed_to_id is None
+
+
+def test_a_second_person_checks_signs_and_issues_what_they_read_at_once_or_not_at_all(town, draft):
+    author, checker = town.street_officer, town.district_officer
+    assert "拟稿人不能核自己的稿" in move(author, draft, "release", posts=["secretary"])
+    move(checker, draft, "release", posts=["secretary"], kinds=["street"])  # there is none below a street
+    assert (draft.state, draft.serial, draft.steps.count()) == (ReportState.DRAFT, None, 0)
+
+    version = re.search(r'name="version" value="(\w+)"', read(checker, f"/reports/{draft.pk}/"))[1]
+    move(author, draft, "wording", title="四月情况", text="情况良好。")
+    assert "又被改过" in move(checker, draft, "release", posts=["secretary"], version=version)
+
+    move(checker, draft, "release", posts=["secretary"])
+    assert [step.move for step in draft.steps.all()] == ["check", "sign", "issue"]
