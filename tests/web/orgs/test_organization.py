@@ -74,5 +74,5 @@ def test_a_part_of_the_tree_stands_by_its_name_among_the_conditions(signed_in, c
     page = (
         signed_in("district_officer").get(f"/organizations/?street={cast.district.code}&light=green").content.decode()
     )
-    chips = page.split('class="tz-chips"')[1].split("</ul>")[0]
+    chips = page.split('class="tz-chips" aria-label')[1].split("</ul>")[0]
     assert f"<b>{cast.district.placements.get().short_name}</b>" in chips
