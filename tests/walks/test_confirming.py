@@ -28,6 +28,8 @@ def visit(screen: Page, live: str, found: Entry, account: Account | None = None,
 def take(screen: Page, step: str, on: date = MAY, words: str = "") -> None:
     """Take a step on the page of its entry, unfolding it if it may never come."""
     form = screen.locator("form", has=screen.locator("button", has_text=f"登记“{step}”")).first
+    form.wait_for(state="attached")  # the page may still be loading
+    screen.wait_for_load_state()
     if not form.is_visible():
         screen.locator("summary", has_text=step).first.click()
     form.locator("[name=on]").fill(on.isoformat())
