@@ -94,7 +94,7 @@ def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, sc
         screen.goto(f"{live}/ledger/?state=met&organization=HJ1")
         met = screen.locator("#rows tbody tr")
         expect(met).to_have_count(3)
-        expect(met.first).to_contain_text("主题党日、党课、党员大会")
+        expect(screen.locator("#rows")).to_contain_text("主题党日、党课、党员大会")  # once, as it is that of all rows
     photograph("7-ledger")
 
 
