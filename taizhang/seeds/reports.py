@@ -19,7 +19,6 @@ from taizhang.domain.orgs.kinds import Kind as Form
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.reports.actions import reports as actions
-from taizhang.domain.reports.actions.handovers import approve_and_pass
 from taizhang.domain.reports.actions.templates import publish_template, upload_template
 from taizhang.domain.reports.documents import find_kind
 from taizhang.domain.reports.models import Report, Template
@@ -269,20 +268,19 @@ def _street_steps() -> Iterator[Step]:
     offices = Grant.objects.filter(role=Role.OFFICE.value, organization__placements__kind=Form.STREET)
     keys = list(dict.fromkeys(offices.order_by("id").values_list("organization", flat=True)))[:4]
     first = Organization.objects.get(pk=keys[0])
-    yield _build_step(first, "monthly-report", MARCH, partial(_pass_street_report, first))
+    yield _build_step(first, "monthly-report", MARCH, partial(_check_earlier_report, first))
     for moves, key in enumerate(keys):
         office = Organization.objects.get(pk=key)
         yield _build_step(office, "monthly-report", APRIL, partial(_write_street_report, office, moves))
 
 
-def _pass_street_report(office: Organization) -> None:
-    """Let the district check the report of March, which then waits for a leader by name."""
+def _check_earlier_report(office: Organization) -> None:
+    """Let an officer of the district check the report of March, who is then proposed for that of April."""
     day = date(2018, 5, 3)
     writer = next(_find_holders(Role.OFFICE, office, day))
     _first, reader = islice(_find_holders(Role.DISTRICT_OFFICE, None, day), 2)
-    leaders = Grant.objects.filter(role=Role.LEADER.value, organization__placements__kind=Form.DISTRICT)
     report = actions.draft_report(kind="monthly-report", office=office, period=MARCH, by=writer)
-    approve_and_pass(report=report, person_id=leaders.earliest("id").person_id, by=reader)
+    actions.approve_report(report=report, by=reader)
 
 
 def _write_street_report(office: Organization, moves: int) -> None:

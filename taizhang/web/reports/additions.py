@@ -9,6 +9,7 @@ from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.days import end_of_day
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportState
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
@@ -44,7 +45,7 @@ def list_reports(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     own = Q(state=ReportState.CHECKED, organization=desk.place.organization_id)
     if desk.may(WRITE):
         own |= Q(state=ReportState.DRAFT, written_by_id=person_id)
-    unpassed = Q(own, passed_to_id=None, as_of__gte=request.by.at - FORGOTTEN_AFTER)
+    unpassed = Q(own, passed_to_id=None, as_of__gte=end_of_day(request.today - FORGOTTEN_AFTER))
     reports = within(request, Report.objects.filter(Q(passed_to_id=person_id) | unpassed), SIGN)
     yield Lookup(reports.order_by("as_of", "id")[:MOST_REPORTS], WaitingReport, _describe)
 

@@ -20,7 +20,7 @@ def register_sources() -> None:
     home_page.register("cases", cases.list_cases, order=6)
     home_page.register("visits", visits.list_visits, order=7, reads=visits.TABLES)
     home_page.register("registers", registers.list_additions, order=8, reads=FACTS)
-    home_page.register("reports", list_reports, order=8)
+    home_page.register("reports", list_reports, order=8, reads=("reports_report",))
     home_page.register("inspections", list_inspection_shortcuts, order=9)
     home_page.register("circulars", notices.list_unread_circulars, order=85)
     home_page.register("drafts", records.list_drafts, order=90)
