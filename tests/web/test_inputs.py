@@ -31,17 +31,20 @@ from taizhang.domain.orgs.inputs import (
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Group, Office, Organization, Person, Placement
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, BallotEntry, DecisionEntry, RecordEntry
-from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision
+from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, GatheringPlan
+from taizhang.domain.records.planning import PlanEntry
 from taizhang.domain.registers.actions import entries
 from taizhang.domain.registers.actions.steps import NOTE, take_step
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.kernel.errors import Refused
 from taizhang.web.api.openapi import describe_api
+from taizhang.web.calendar.plan_form import PlanForm
 from taizhang.web.orgs.forms import DescriptionForm, FoundingForm, GroupForm, OfficeForm
 from taizhang.web.people.forms import ItemsForm
 from taizhang.web.records.forms import BallotForm, DecisionForm, FactsForm
 from taizhang.web.registers.forms import StepForm
 from tests.domain.registers.offices import Offices, acting
+from tests.factories.records import gathering_plan
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import actor, gathering
 
@@ -66,6 +69,10 @@ def decision(cast, **values):
 
 def ballot(cast, **values):
     return gathering(cast, ballots=(BallotEntry(yes=VOTERS, **values),))
+
+
+def plan(cast, **values):
+    return gathering_plan(cast.first, **values)
 
 
 def person(cast, **values):
@@ -117,6 +124,7 @@ ENTRIES = {
     RecordEntry: (FactsForm, "RecordSent", gathering, Activity),
     DecisionEntry: (DecisionForm, "DecisionSent", decision, Decision),
     BallotEntry: (BallotForm, "BallotSent", ballot, Ballot),
+    PlanEntry: (PlanForm, "GatheringPlanSent", plan, GatheringPlan),
     PersonDetails: (ItemsForm, "PersonSent", person, Person),
     OrganizationDetails: (DescriptionForm, None, description, Organization),
 }

@@ -32,7 +32,7 @@ class PlanForm(EntryForm):
         error_messages={"required": _("Choose at least one requirement.")},
     )
 
-    def __init__(self, *args: Any, kinds: Choices, **options: Any) -> None:
+    def __init__(self, *args: Any, kinds: Choices = (), **options: Any) -> None:
         super().__init__(*args, **options)
         self.kinds = self.fields["institutions"].choices = kinds  # type: ignore[attr-defined]
 

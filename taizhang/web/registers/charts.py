@@ -206,7 +206,7 @@ def _group(rows: Iterable[Sums], key: Callable[[Sums], Key]) -> dict[Key, list[S
 
 def _combine(rows: Sequence[Sums], fields: tuple[FieldDefinition, FieldDefinition | None]) -> Amount:
     def combine(field: FieldDefinition) -> Decimal:
-        total: Decimal = sum((row[f"sum_{field.code}"] or 0 for row in rows), Decimal(0))
+        total = Decimal(sum(row[f"sum_{field.code}"] or 0 for row in rows))
         return total if is_added(field) else total / Decimal(sum(row[f"count_{field.code}"] for row in rows) or 1)
 
     return Amount(*(combine(field) for field in fields if field))

@@ -56,7 +56,9 @@ def test_from_the_record_to_the_members_own_grade(town):
 
 def test_a_talk_is_recorded_from_the_list_of_those_who_have_had_none(town):
     secretary, waiting = browser_of(town.secretary), at("talks") + "?organization=HJ1&state=waiting"
-    assert waiting.replace("&", "&amp;") in read(secretary, "/")
+    from_home = "/people/?view=branch&concern=no_talk&organization=HJ1"
+    assert from_home.replace("&", "&amp;") in read(secretary, "/")
+    assert "王师傅" in read(secretary, from_home)
     assert "王师傅" in read(secretary, waiting)
     people = {"speaker": town.secretary.person_id, "person": town.member.person_id}
     talk = {"id": uuid7(), "held_on": "2018-05-30", "text": "家里有困难", **people}

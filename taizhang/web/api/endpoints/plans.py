@@ -1,7 +1,7 @@
 """Planned gatherings, and the duties of months to come; both of one organisation, as plans are counted nowhere."""
 
 from collections.abc import Callable
-from datetime import date, time
+from datetime import date
 from typing import Annotated, Any
 from uuid import UUID
 
@@ -19,7 +19,7 @@ from taizhang.kernel.periods import Period
 from taizhang.web.api.endpoint import TEXT, get, post
 from taizhang.web.api.idempotency import refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
-from taizhang.web.api.schemas import OrganizationRef, Sent, Word, build_body, organization_of, read_body
+from taizhang.web.api.schemas import Code, OrganizationRef, Sent, build_body, organization_of, read_body
 from taizhang.web.calendar.plans import PlanSummary, find_plan
 from taizhang.web.ui.pages import PageRequest, find_organization
 
@@ -35,7 +35,7 @@ class GatheringPlan(Schema):
     organization: OrganizationRef
     institutions: list[str]
     day: date
-    starts_at: time | None
+    starts_at: str | None
     place: str
     theme: str
     cancelled: bool
@@ -47,7 +47,7 @@ class GatheringPlan(Schema):
 class GatheringPlanSent(build_body(PlanEntry, Sent)):  # type: ignore[misc]
     """What will be held, when, where and on what; a change sends all of it."""
 
-    institutions: Annotated[list[Word], Field(min_length=1, max_length=MOST_INSTITUTIONS)]
+    institutions: Annotated[list[Code], Field(min_length=1, max_length=MOST_INSTITUTIONS)]
 
 
 class ComingDuty(Schema):
@@ -138,7 +138,8 @@ def _describe(row: Any) -> GatheringPlan:
     return GatheringPlan(
         id=row.pk,
         organization=organization_of(row),
-        **{name: getattr(row, name) for name in ("institutions", "day", "starts_at", "place", "theme")},
+        **{name: getattr(row, name) for name in ("institutions", "day", "place", "theme")},
+        starts_at=f"{row.starts_at:%H:%M}" if row.starts_at else None,
         cancelled=row.cancelled_at is not None,
         activity=api_address(f"activities/{row.record_id}") if row.record_id else "",
         href=api_address(f"gathering-plans/{row.pk}"),
