@@ -31,29 +31,9 @@ def test_a_theme_day_with_a_lecture_two_away_a_decision_and_a_photo(hand):
     hand.took_at_most(clicks=9, characters=12)
 
 
-def hand_in_and_send_back(hand):
-    """Nobody who can sign in has a returned record in the demo."""
-    title = "六月学习安排"
-    hand.become("hanxiaofei")
-    hand.tap("记一次活动")
-    hand.tap(hand.page.locator(".tz-kind", has=hand.page.locator("input[data-name=主题党日]")))
-    hand.write("活动名称", title)
-    hand.tap("提交审核")
-    hand.expect_text("已交樱桃沟景区管委会审核")
-    hand.become("lijiayan")
-    hand.page.goto(f"{hand.address}/reviews/?organization=410103U69-03&everyone=1")
-    hand.tap(title)
-    hand.tap(hand.page.get_by_text("退回……"))
-    hand.write("需要补充或修改什么？", "请补充议题。")
-    hand.tap("退回")
-    hand.expect_text("已退回")
-
-
 def test_a_returned_record_takes_only_what_is_missing(hand):
     missing = "研究积极分子培养情况"
-    hand_in_and_send_back(hand)
     hand.become("hanxiaofei")
-    hand.start_counting()
     hand.tap(re.compile("^修改"))
     hand.write("议题", missing)
     hand.tap("提交审核")

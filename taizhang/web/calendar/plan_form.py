@@ -1,6 +1,6 @@
 """The form in which a gathering is planned, and the values that it begins with."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from datetime import date
 from typing import Any
 
@@ -18,7 +18,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.forms import EntryForm, parse_day
 from taizhang.web.ui.pages import PageRequest
 
-Choices = list[tuple[str, str]]
+Choices = Sequence[tuple[str, str]]
 
 
 class PlanForm(EntryForm):
