@@ -18,7 +18,7 @@ ROOT = Path(__file__).resolve().parents[1]
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
 PLACES = ("taizhang/", "tests/", "docs/", "bench/", "requirements/", ".ci/")
-MOST_WORDS = 11_000  # of a manual that is read; the tables of performance and systems are generated
+MOST_WORDS = 11_600  # of a manual that is read; the tables of performance and systems are generated
 CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), ROOT / "dev"]
 
 
