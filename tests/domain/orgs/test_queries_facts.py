@@ -85,11 +85,11 @@ def test_a_term_ends_within_the_year_that_its_years_lead_to(cast, elected_on, en
 
 
 def test_facts_of_any_number_are_the_same_few_queries(cast, django_assert_num_queries):
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(1):
         assert len(get_organization_facts(None, DAY)) == 8
     for _number in range(10):
         orgs.branch(cast.community)
-    with django_assert_num_queries(3):
+    with django_assert_num_queries(1):
         assert len(get_organization_facts(None, DAY)) == 18
 
 
