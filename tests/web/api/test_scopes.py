@@ -72,6 +72,7 @@ BODIES = {  # in form, where an identifier and a reason are not
     **dict.fromkeys(("report_renewal", "report_removal", "report_approval", "report_signature"), ALONE),
     **dict.fromkeys(("report_issue", "report_correction", "report_item_removal"), ALONE),
     "report_item": {"id": new(), **ITEM},
+    "report_handover": {"id": new(), "person": new()},
     **dict.fromkeys(("template_publication", "template_withdrawal"), ALONE),
     "import_answers": {"id": new(), "answers": {}},
     **dict.fromkeys(("import_application", "import_cancellation", "import_undoing"), ALONE),
