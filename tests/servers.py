@@ -56,7 +56,8 @@ def empty_folder() -> Iterator[Path]:
 def start_taizhang(home: Path, *words: str, stdout=None, stderr=None, **variables: str) -> "subprocess.Popen[str]":
     """A command of the program on a data folder, with the real settings."""
     environment = {**os.environ, "TAIZHANG_HOME": str(home), **variables}
-    environment.pop("DJANGO_SETTINGS_MODULE", None)
+    for name in ("DJANGO_SETTINGS_MODULE", "TAIZHANG_POOL"):  # importing the WSGI application sets the second
+        environment.pop(name, None)
     command = [sys.executable, "-m", "taizhang.config.cli", *words]
     return subprocess.Popen(command, env=environment, stdout=stdout, stderr=stderr, text=True)
 

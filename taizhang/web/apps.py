@@ -12,11 +12,8 @@ class WebConfig(AppConfig):
     verbose_name = _("Pages")
 
     def ready(self) -> None:
-        """Connect the signals through which signing in leaves its trace, the sources of the inbox, and the own data."""
+        """Connect the signals through which signing in leaves its trace, and the sources of the inbox."""
         from taizhang.web.access import receivers  # noqa: F401
         from taizhang.web.home.sources import register_sources
-        from taizhang.web.me.cards import register_sheets
-        from taizhang.web.outside.sheets import list_link_sheets
 
         register_sources()
-        register_sheets("outside", list_link_sheets)

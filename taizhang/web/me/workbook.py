@@ -32,6 +32,7 @@ from taizhang.kernel.origins import Origin
 from taizhang.web.me.cards import list_module_sheets
 from taizhang.web.me.lists import describe_presence, find_attendances
 from taizhang.web.me.personal_data import find_looks, list_personal_items, name_look
+from taizhang.web.outside.sheets import list_link_sheets
 from taizhang.web.people.labels import SHORT_GROUND_LABELS
 from taizhang.web.records import labels
 from taizhang.web.registers.personal import list_entries_about, list_participations
@@ -65,6 +66,7 @@ def list_sheets(request: PageRequest) -> Iterator[tuple[str, Sequence[str], Rows
     yield gettext("Exemptions"), (gettext("Ground"), gettext("Approved by"), *dated), list(_exemptions(person))
     yield from _list_activity_sheets(person, today)
     yield from list_module_sheets(request)
+    yield from list_link_sheets(request)
 
 
 def _list_activity_sheets(person: Person, today: date) -> Iterator[tuple[str, Sequence[str], Rows]]:

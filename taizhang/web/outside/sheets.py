@@ -1,4 +1,4 @@
-"""Add a person's links to what they can read and export about themselves."""
+"""Add a person's links to what they can export about themselves; the page of links shows them too."""
 
 from collections.abc import Iterator
 

@@ -9,7 +9,7 @@ from allauth.socialaccount.adapter import get_adapter
 from allauth.socialaccount.models import SocialAccount
 from allauth.socialaccount.providers.base import AuthProcess
 from django.contrib import messages
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -71,7 +71,7 @@ def first_link(request: PageRequest) -> HttpResponse:
     identity = find_identity(request)
     if identity is None:
         messages.info(request, gettext("Nothing is waiting to be linked any more. You can begin again here."))
-        return see_other(reverse("outside_links"))
+        return HttpResponseRedirect(reverse("outside_links"))
     if request.method != "POST":
         return render_page(request, "outside/first.html", {"service": name_service(identity.service)})
     forget_identity(request)

@@ -59,7 +59,7 @@ def test_the_secret_is_shown_once_and_opens_what_was_ticked(confirmed, cast):
     ("changes", "words"),
     [
         ({"permissions": ["records.review"]}, "records.review"),
-        ({"permissions": []}, "必填"),
+        ({"permissions": []}, "请选择至少一项"),
         ({"expires_on": "2019-05-19"}, "2019年5月18日"),
         ({"expires_on": "2018-05-17"}, "2018年5月18日"),
         ({"name": " "}, ""),

@@ -108,7 +108,7 @@ def test_hostile_text_is_only_text(secretary):
 def test_the_table_of_kinds_says_what_is_urgent_and_why(secretary):
     page = text_of(secretary.get("/notices/kinds/"))
     assert "可能有人冒用您的账号" in page
-    assert page.count("随时") == 2  # a password set, a second factor removed
+    assert page.count("随时") == 3  # a password set, a second factor removed, another service linked
 
 
 def test_the_list_asks_as_often_for_many_as_for_one(secretary, django_assert_num_queries):

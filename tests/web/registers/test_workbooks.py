@@ -132,7 +132,7 @@ def test_rows_pasted_with_their_headings_are_a_file_too(town, officer):
     run = ImportRun.objects.latest("offered_at")
     assert (run.refused, run.added) == ([], 2)
     nothing = officer.post(at("upload", "investment-projects"), {"organization": town.street.code})
-    assert "必填" in said(nothing, 422)
+    assert "请选择文件" in said(nothing, 422)
 
 
 def test_a_name_twice_and_too_many_rows_are_refused_with_the_reason(town, officer):

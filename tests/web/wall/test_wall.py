@@ -136,7 +136,7 @@ def test_a_tile_says_its_lights_in_words_and_opens_its_page(signed_in):
 
 
 def tiles(page: str) -> list[str]:
-    return re.findall(r'<a class="tz-wall-tile".*?<b>(.*?)</b>', page, re.S)
+    return re.findall(r'<a class="tz-wall-tile .*?<b>(.*?)</b>', page, re.S)
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.http import FileResponse, HttpResponse
+from django.http import FileResponse, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -254,8 +254,8 @@ def visit_entrance(request: PageRequest) -> HttpResponse:
     plan = find_current_plan(request)
     if plan is None:
         show_message(request, gettext("Visits are planned within the annual plan. Draw up this year's plan first."))
-        return see_other(reverse("inspections:new_plan"))
-    return see_other(reverse("inspections:arranging", args=[plan.pk], query=request.GET or None))
+        return HttpResponseRedirect(reverse("inspections:new_plan"))
+    return HttpResponseRedirect(reverse("inspections:arranging", args=[plan.pk], query=request.GET or None))
 
 
 @page(PLAN, methods=("GET", "POST"))
