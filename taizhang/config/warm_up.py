@@ -15,6 +15,7 @@ TEMPLATES = PACKAGE / "web" / "templates"
 DAILY = (
     *("frame.html", "kit/*.html", "search/palette.html", "home/*.html", "ledger/*.html", "calendar/*.html"),
     *("records/*.html", "reviews/*.html", "duties/list.html", "people/list.html", "points/*.html"),
+    *("people/branch.html", "people/calls.html", "summary/*.html", "orgs/list.html"),
     *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "orgs/as_of.html", "notices/inbox.html"),
     *("findings/beside.html", "staffing/parts.html", "figures/overview.html", "wall/*.html"),
 )

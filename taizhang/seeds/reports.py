@@ -33,6 +33,7 @@ from taizhang.seeds.steps import Step
 from taizhang.seeds.stories import Policy
 
 LABEL = N_("Reports and bulletins")
+CHECKER = "李佳艳"  # of the district's office, and offered at the sign-in
 MARCH = Period.parse("2018-M03")
 APRIL = Period.parse("2018-M04")
 TITLES = {"monthly-report": "{{office.short}}{{period.name}}党建情况", "minutes": "{{meeting.title}}纪要"}
@@ -278,7 +279,7 @@ def _check_earlier_report(office: Organization) -> None:
     """Let an officer of the district check the report of March, who is then proposed for that of April."""
     day = date(2018, 5, 3)
     writer = next(_find_holders(Role.OFFICE, office, day))
-    _first, reader = islice(_find_holders(Role.DISTRICT_OFFICE, None, day), 2)
+    reader = next(holder for holder in _find_holders(Role.DISTRICT_OFFICE, None, day) if holder.name == CHECKER)
     report = actions.draft_report(kind="monthly-report", office=office, period=MARCH, by=writer)
     actions.approve_report(report=report, by=reader)
 

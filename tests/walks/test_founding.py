@@ -3,21 +3,14 @@
 from datetime import date
 
 import pytest
-from django.conf import settings
 from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.orgs.models import Organization, Person
 from tests.factories.county import County
+from tests.web.first_day import PASSWORD, fill_set_up, finish_set_up
 from tests.web.second_step import pass_second_step
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
-PASSWORD = "绿水青山-2026"
-PEOPLE = {
-    "system_admin": "系统员甲",
-    "security_admin": "安全员乙",
-    "audit_admin": "审计员丙",
-    "district_office": "党建办丁",
-}
 MOST_CLICKS = 40
 
 
@@ -54,22 +47,15 @@ def hand(live: str, page: Page, settings) -> Hand:
 
 
 def set_up(hand: Hand) -> None:
-    page = hand.page
-    page.goto(f"{hand.site}/")
-    page.fill("[name=setup_code]", settings.SETUP_SECRET)
-    for name, value in {"name": "中共沁川市委员会", "short_name": "沁川市委", "code": "410999"}.items():
-        page.fill(f"[name={name}]", value)
-    for role, name in PEOPLE.items():
-        for field, value in {"name": name, "username": role, "password": PASSWORD, "again": PASSWORD}.items():
-            page.fill(f"[name={role}-{field}]", value)
-    hand.click("main .tz-button-primary")
-    expect(page).to_have_url(f"{hand.site}/accounts/login/")
+    """Whoever sets up hands the district's office its slip."""
+    fill_set_up(hand.page, hand.site, name="中共沁川市委员会", short_name="沁川市委", code="410999")
+    hand.clicks += 1
+    sign_in_first(hand, finish_set_up(hand.page)["district_office"])
 
 
 def bring_in(hand: Hand) -> None:
     """Three workbooks, one question."""
     page = hand.page
-    hand.sign_in("district_office")
     page.goto(f"{hand.site}/imports/")
     hand.clicks += 2  # the way there, and the choice of files
     files = [{"name": name, "mimeType": "", "buffer": file.getvalue()} for name, file in County().workbooks()]
