@@ -157,6 +157,8 @@ class KeptFiles(StaticFilesHandler):
 def browser() -> Iterator[Browser]:
     """Debian's Chromium, built without windows: a fifth faster."""
     programs.require("chromium-headless-shell", CHROMIUM)
+    # Within Playwright's event loop Django has other connections; a forked process would be back at these.
+    connections.close_all()
     with sync_playwright() as playwright:
         chromium = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
         yield chromium
