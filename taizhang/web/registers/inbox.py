@@ -160,7 +160,7 @@ def _find_waiting_steps(request: PageRequest, desk: Desk) -> Lookup[WaitingStep]
                 reverse("registers:entry", args=[row.entry]) if desk.may(REVIEW) else reverse("registers:arrivals")
             )
             note = gettext("%(register)s · waiting for your confirmation") % {"register": in_words(definition.title)}
-            yield ToDo(row.label, note, address, ICON, gettext("Confirm"), urgent=True)
+            yield ToDo(row.label or in_words(definition.title), note, address, ICON, gettext("Confirm"), urgent=True)
 
     taken = StepTaken.objects.filter(pk=OuterRef("subject_id"), entry__removed_at=None).order_by()
     waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT, reviewer=desk.place.organization_id)
