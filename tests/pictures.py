@@ -18,7 +18,7 @@ def take(site: str) -> None:
         page.goto(f"{site}/accounts/login/")
         page.locator("button[value=liuzhen]").click()  # the demo's sign-in with one click
         page.goto(f"{site}/records/new/")
-        for box in page.locator("input[name=institutions]").all()[0:3:2]:
+        for box in page.locator("input[name=institutions]").all()[0:7:6]:
             with page.expect_response("**/preview/"):  # what would follow from it
                 box.check()
         page.wait_for_timeout(500)

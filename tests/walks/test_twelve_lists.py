@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from itertools import cycle
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
@@ -69,7 +70,7 @@ def take_next_month(hand: Hand, office: OfficeList, photograph) -> None:
     expect(hand.screen.get_by_text("文件内容已全部导入")).to_be_visible(timeout=60_000)
 
 
-@pytest.mark.parametrize("office", LISTS, ids=IDS)
+@pytest.mark.parametrize(("office", "screen"), list(zip(LISTS, cycle(("page", "phone")))), ids=IDS, indirect=["screen"])
 def test_a_list_becomes_a_register_and_goes_on_next_month(district, live, screen, photograph, settings, office):
     enter(screen, live, district.district_officer)
     screen.goto(f"{live}/registers/")
