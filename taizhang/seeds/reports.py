@@ -34,6 +34,8 @@ from taizhang.seeds.stories import Policy
 
 LABEL = N_("Reports and bulletins")
 CHECKER = "李佳艳"  # of the district's office, and offered at the sign-in
+# Those who are offered at the sign-in; identifiers of the same millisecond have no order.
+SHOWN_FIRST = ("-person__account__demo", "organization__code", "person__account__username")
 MARCH = Period.parse("2018-M03")
 APRIL = Period.parse("2018-M04")
 TITLES = {"monthly-report": "{{office.short}}{{period.name}}党建情况", "minutes": "{{meeting.title}}纪要"}
@@ -267,7 +269,7 @@ def _enter_key_items(report: Report, period: Period, by: Actor) -> None:
 def _street_steps() -> Iterator[Step]:
     """Yield the monthly reports of four streets, each one move further than the last, and an earlier one."""
     offices = Grant.objects.filter(role=Role.OFFICE.value, organization__placements__kind=Form.STREET)
-    keys = list(dict.fromkeys(offices.order_by("id").values_list("organization", flat=True)))[:4]
+    keys = list(dict.fromkeys(offices.order_by(*SHOWN_FIRST).values_list("organization", flat=True)))[:4]
     first = Organization.objects.get(pk=keys[0])
     yield _build_step(first, "monthly-report", MARCH, partial(_check_earlier_report, first))
     for moves, key in enumerate(keys):
@@ -301,7 +303,7 @@ def _write_street_report(office: Organization, moves: int) -> None:
 def _template_steps() -> Iterator[Step]:
     """Let one street word its monthly report itself, and try a new wording of its minutes."""
     offices = Grant.objects.filter(role=Role.OFFICE.value, organization__placements__kind=Form.STREET)
-    office = offices.earliest("id").organization
+    office = offices.earliest(*SHOWN_FIRST).organization
     for code, title in TITLES.items():
         template = Template.objects.filter(organization=office, kind=code)
         yield Step(f"{office.code} {code}", LABEL, template, partial(_reword_template, office, code, title))
@@ -317,7 +319,7 @@ def _reword_template(office: Organization, code: str, title: str) -> None:
 def _find_holders(role: Role, office: Organization | None, day: date) -> Iterator[Actor]:
     """Yield those who hold a role, over an office or anywhere, at work on a morning."""
     at = datetime.combine(day, time(9, 30), ZONE)
-    grants = Grant.objects.filter(role=role.value).select_related("person").order_by("id")
+    grants = Grant.objects.filter(role=role.value).select_related("person").order_by(*SHOWN_FIRST)
     for grant in grants.filter(organization=office) if office else grants:
         yield Actor(grant.person.name, at, grant.person_id, Channel.SEED)
 
