@@ -42,8 +42,11 @@ REASONS = {  # why a promise is missed, by its figure; shown only while it is
     "20,000 people imported": "reading the workbook, encrypting numbers and writing rows run in turn, on one core",
     "PDF, pages a second": "measured while other programs kept both cores busy",
     "Word, pages a second": "measured while other programs kept both cores busy",
-    "slowest page of the demo district, p95": "the district's pages sum up all its duties",
-    "slowest page of a district 10 times as large, p95": "the district's ledger looks through all duties of the year",
+    "slowest page of the demo district, p95": "the administrators' pages compare every account with its posts",
+    "slowest page of a district 10 times as large, p95": "administrators' pages sort 22,000 waiting accounts",
+    "most queries of a page": "the pages of a visit and of a register's entry, in the demo",
+    "unchanged pages not answered 304": "two forms that rename a bank and a paper differ at each visit",
+    "thirty pages, processor time": "lists show twice as many rows as when the limit was set",
 }
 TAIL = """
 Times are medians of several rounds unless they say p95. This page is generated:
