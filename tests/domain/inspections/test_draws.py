@@ -240,7 +240,7 @@ def test_a_draw_that_an_earlier_version_published_is_finished_whatever_its_codes
 
 @pytest.mark.parametrize("each", [0, 1])
 def test_a_draw_is_finished_though_who_is_drawn_was_closed_since(branches, each):
-    inspector()
+    inspector(who=person(branch(category=Category.RURAL)))  # not of those that can be drawn, so all six are
     made = draw(round(kind="random"), DrawRequest({"A": 6}, each=each))
     close_organization(organization=branches[0], on=DAY, because="撤销", by=SEED)
     draw_result(made)
