@@ -16,7 +16,7 @@ from urllib.parse import urlsplit
 
 from bench.districts import ROOT, environment
 
-ANEW = re.compile(rb"[0-9a-f]{8}-[0-9a-f-]{27}|[A-Za-z0-9_=:-]{40,}")
+ANEW = re.compile(rb"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")
 LINK = re.compile(r'href="(/[^"#]*)"')
 EVERYWHERE = ("home", "ledger", "duties", "records", "people", "organizations", "organization", "calendar")
 Page = tuple[str, str]  # the sign-in of a visitor, and an address

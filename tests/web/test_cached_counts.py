@@ -4,18 +4,26 @@ import re
 from datetime import date, timedelta
 
 import pytest
+from django.core.cache import caches
 from django.db import connection
+from django.test import override_settings
 from django.test.utils import CaptureQueriesContext
+from django.urls import reverse
 
 from taizhang.core import cache
 from taizhang.core.tracking import tracked_tables
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Basis, Grant
+from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.models import Membership, Placement, Post
 from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.web.ui import clock
+from tests.factories import exams
+from tests.factories.access import grant
 from tests.factories.orgs import FOUNDED, SEED
 from tests.factories.registers import entry, register
+from tests.modules.exams.test_holding import sit
 from tests.web.district import actor, browser_of, district, gathering, seen_lately
 from tests.web.registers.test_sealed import HARDSHIP
 from tests.web.test_query_counts import BUDGET, grow
@@ -23,8 +31,9 @@ from tests.web.test_query_counts import BUDGET, grow
 LISTS = ("/people/", "/organizations/", "/records/", "/duties/", "/ledger/", "/findings/", "/visits/", "/summary/", "/",
          "/scores/results/", "/reviews/", "/reports/", "/people/?sort=-name", "/ledger/?state=unfinished", "/calendar/",
          "/duties/?state=done", "/duties/?organization=HJ1", "/records/?state=approved", "/ledger/?on=2018-04-30",
-         "/ledger/?by=child&institution=L05", "/people/?q=何", "/wall/", "/figures/")  # fmt: skip
-ANEW = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|[A-Za-z0-9_=:-]{40,}")  # identifiers that a form is given each time
+         "/ledger/?by=child&institution=L05", "/people/?q=何", "/wall/", "/figures/", "/staffing/",
+         "/elections/")  # fmt: skip
+ANEW = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")  # identifiers that a form is given each time
 TABLE = re.compile(r'(?:FROM|JOIN) "?([a-z]+_[a-z]+)')
 LONG_AGO = date(2018, 1, 31)
 
@@ -101,6 +110,52 @@ def test_the_form_shows_its_own_roll_and_reads_it_again_only_when_members_change
     register_people(entries=[PersonEntry("何新来", cast.first, starts_on=FOUNDED)], by=SEED)
     assert "何新来" in opened(cast.secretary)[0]
     assert "何新来" not in opened(cast.other_secretary)[0]
+
+
+def test_a_slip_is_missing_again_as_soon_as_its_code_expires(own_database, demo_day, caching):
+    cast = district()
+    grow(cast, "甲", branches=1)
+    account, browser = Account.objects.get(username="甲0号"), browser_of(cast.system_admin)
+
+    def is_listed(code_until) -> list[bool]:
+        Account.objects.filter(pk=account.pk).update(code_until=code_until)  # as time does it: without an action
+        return [str(account.pk) in browser.get(address).text for address in ("/", "/accounts-admin/waiting/print/")]
+
+    assert is_listed(clock.now() + timedelta(days=1)) == [False, False]
+    assert is_listed(clock.now() - timedelta(days=1)) == [True, True]
+
+
+def test_the_duties_are_those_of_the_post_that_was_chosen_last(own_database, demo_day, caching):
+    cast = district()
+    grant(cast.street_officer, Role.OFFICE, cast.unit)
+    browser, uncached = browser_of(cast.street_officer), {"BACKEND": "django.core.cache.backends.dummy.DummyCache"}
+
+    def list_duties(office) -> list[str]:
+        browser.get("/", {"organization": office.code})
+        return re.findall(r'href="(/duties/[0-9a-f-]{36}/)', browser.get("/duties/").text)
+
+    cached = list_duties(cast.street), list_duties(cast.unit)
+    with override_settings(CACHES={**caching, "counts": uncached}):
+        assert cached == (list_duties(cast.street), list_duties(cast.unit))
+    assert cached[0] and cached[1] and cached[0] != cached[1]
+
+
+def test_an_exam_counts_who_has_sat_it_since_the_last_look(own_database, demo_day, caching):
+    cast = district()
+    exam, browser = (
+        exams.exam(exams.paper(exams.bank(cast.district), shuffled=False)),
+        browser_of(cast.district_officer),
+    )
+
+    def look() -> list[str]:
+        pages = (browser.get(reverse(name, args=[exam.pk])) for name in ("exams:exam", "exams:roll"))
+        return [ANEW.sub("", page.text) for page in pages]
+
+    before = look()
+    sit(exam, cast.member.person_id, 1, ["A"])
+    after = look()
+    caches["counts"].clear()
+    assert after == look() and after[0] != before[0] and "state=done" in after[1] and "state=done" not in before[1]
 
 
 def test_a_sealed_register_stays_in_the_budget_after_a_change_and_a_look_recounts_nothing(

@@ -151,6 +151,11 @@ class GrantQuerySet(DatedQuerySet[PlacedGrant], PlacedQuerySet[PlacedGrant]):  #
         """Filter business roles that have no end before a day, but whose post, membership or organisation has."""
         return self.filter(not_ended(day), _has_lapsed(day))
 
+    def with_lapse(self, day: date) -> Self:
+        """Annotate `is_lapsed`: whether a grant is one of those."""
+        is_lapsed = ExpressionWrapper(not_ended(day) & _has_lapsed(day), models.BooleanField())
+        return self.annotate(is_lapsed=is_lapsed)
+
     def remaining(self, day: date) -> Self:
         """Filter those that hold on a day, or will from a later one."""
         return self.filter(not_ended(day), ~_has_lapsed(day))

@@ -16,13 +16,14 @@ from django.db.models.expressions import RawSQL
 from django.db.models.functions import JSONObject
 
 from taizhang.core.actor import Actor, Channel
-from taizhang.core.cache import per_request, select_states
+from taizhang.core.cache import select_states
 from taizhang.domain.access.models import Account, Grant, GrantQuerySet
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.orgs.kinds import district_codes
 from taizhang.domain.orgs.models import PlacedQuerySet, Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
+from taizhang.domain.orgs.names import find_last_places
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
@@ -181,13 +182,7 @@ def may(
     where = scope(account, permission, on=on)
     if organization_id is None or not where:
         return bool(where)
-    return any(where.covers(path) for path in _last_stood(organization_id, on))
-
-
-@per_request
-def _last_stood(organization_id: UUID, on: date) -> list[str]:
-    places = Placement.objects.filter(organization_id=organization_id, starts_on__lte=on).order_by("-starts_on")
-    return list(places.values_list("path", flat=True)[:1])
+    return any(where.covers(place.path) for place in find_last_places([organization_id], on).values())
 
 
 def within(queryset: Rows, account: Account | AnonymousUser, permission: Permission, *, on: date) -> Rows:

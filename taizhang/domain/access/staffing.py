@@ -64,6 +64,11 @@ def find_new_accounts(on: date) -> QuerySet[Account]:
     return Account.objects.filter(is_new, ~_is_administrator(on), ~_is_idle(on), is_active=True, demo=False)
 
 
+def count_expired_codes(now: datetime) -> int:
+    """Count the sign-in codes that have expired: nothing else changes the tasks without an audited action."""
+    return Account.objects.filter(code_until__lt=now).count()
+
+
 def has_no_slip(now: datetime) -> Q:
     """Build the condition that a new account has no sign-in code, or one that has expired."""
     return Q(code_until=None) | Q(code_until__lt=now)

@@ -24,6 +24,14 @@ BY_NAME = ("sort_key", "path")
 REVIEWING = tuple(kind for kind, form in KIND_RULES.items() if form.reviews)
 
 
+class LastPlace(NamedTuple):
+    """What rights and closures need to know of a place."""
+
+    path: str
+    kind: str
+    short_name: str
+
+
 def placement(organization: Organization | UUID, on: date) -> Placement:
     """Return the place of an organisation on a day; refuse when it did not exist then."""
     key = organization.pk if isinstance(organization, Organization) else organization
@@ -35,6 +43,17 @@ def placement(organization: Organization | UUID, on: date) -> Placement:
 
 def _placed(key: UUID, on: date) -> QuerySet[Placement]:
     return Placement.objects.on(on).select_related("organization").filter(organization_id=key)
+
+
+def find_last_places(organization_ids: Iterable[UUID], on: date) -> dict[UUID, LastPlace]:
+    """Return where each organisation stands on a day; of one that no longer exists, where it stood last."""
+    return _read_last_places(tuple(sorted(set(organization_ids))), on)
+
+
+@cached_by_table(*TREE_TABLES)
+def _read_last_places(organization_ids: tuple[UUID, ...], on: date) -> dict[UUID, LastPlace]:
+    places = Placement.objects.filter(organization__in=organization_ids, starts_on__lte=on).order_by("starts_on")
+    return {key: LastPlace(*row) for key, *row in places.values_list("organization_id", *LastPlace._fields)}
 
 
 def placed_by_code(code: str, on: date) -> Placement | None:

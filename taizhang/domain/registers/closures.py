@@ -6,7 +6,7 @@ from datetime import date
 from uuid import UUID
 
 from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.domain.orgs.names import REVIEWING, not_standing, reviewers_of
+from taizhang.domain.orgs.names import REVIEWING, find_last_places, not_standing, reviewers_of
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import NEAREST, Change, StepDefinition
@@ -100,11 +100,11 @@ def find_closures(states: Sequence[EntryState], on: date) -> dict[UUID, list[Clo
         return {}
     reviewers = Reviewers([state for state, _taken, _step in reviewed], on)
     offices = [taken.confirmed_for_id or reviewers.find(state, step) for state, taken, step in reviewed]
-    places = Placement.objects.filter(organization__in=set(offices), starts_on__lte=on).order_by("starts_on")
-    named = {key: (name, path) for key, name, path in places.values_list("organization_id", "short_name", "path")}
+    places = find_last_places(offices, on)
     closures: dict[UUID, list[Closure]] = {}
     for (state, taken, step), office in zip(reviewed, offices, strict=True):
-        closure = Closure(taken, step, find_basis(state.definition, step), office, *named[office])
+        place = places[office]
+        closure = Closure(taken, step, find_basis(state.definition, step), office, place.short_name, place.path)
         closures.setdefault(state.entry.pk, []).append(closure)
     return {key: sorted(each, key=_rank) for key, each in closures.items()}
 

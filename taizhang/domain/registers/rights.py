@@ -12,7 +12,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.registers.definitions.fillers import ABOVE, OWN, Filler
 from taizhang.kernel.errors import N_, Refused, Word
 
@@ -36,9 +36,8 @@ class Rights:
         held = policy.held(account, by.on) if account else ()
         grants = tuple(each for each in held if Permission.REGISTERS_WRITE in ROLES[each.role].permissions)
         wanted = {*organizations, *(grant.organization_id for grant in grants)}
-        places = Placement.objects.filter(organization__in=wanted, starts_on__lte=by.on).order_by("starts_on")
-        rows = places.values_list("organization_id", "path", "kind")
-        return cls(False, grants, {key: (path, kind) for key, path, kind in rows})
+        places = find_last_places(wanted, by.on)
+        return cls(False, grants, {key: (place.path, place.kind) for key, place in places.items()})
 
     def may_fill(self, filler: Filler | None, organization_id: UUID) -> bool:
         """Whether the person is among those who fill something in for an organisation."""

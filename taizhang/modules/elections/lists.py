@@ -42,6 +42,7 @@ TERM_LISTING = Listing(
         state="stage",
     ),
     "elections/terms.html",
+    cached=True,
     chips=(
         Chip(STATE_LABELS["overdue"], "state", "overdue", alarm=True),
         *(Chip(STATE_LABELS[state], "state", state) for state in ("unprepared", "under_way", "submitted")),

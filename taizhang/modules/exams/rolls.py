@@ -75,6 +75,11 @@ def find_roll(exam: Exam, today: date, now: datetime) -> QuerySet[Any]:
     return roll
 
 
+def read_roll_version(exam: Exam, now: datetime) -> str:
+    """Read what changes a roll without an audited action: members finish their sittings."""
+    return str(Sitting.objects.finished(now).filter(exam=exam).count())
+
+
 def count_turnout(states: Counter[str]) -> Turnout:
     """Count a roll by the number of members in each state."""
     return Turnout(states[DONE], states[DONE] + states[NOT_DONE], states[EXEMPT])

@@ -116,6 +116,7 @@ def build_grant_listing() -> Listing:
             phone=("role", "organization"),
         ),
         "access/grants.html",
+        cached=True,
         chips=("state",),
     )
 

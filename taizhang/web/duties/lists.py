@@ -17,6 +17,7 @@ from taizhang.domain.duties import measures
 from taizhang.domain.duties.explanations import accounted_for, explained, handed_in, unanswered
 from taizhang.domain.duties.models import Duty, DutyQuerySet, met, waived
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -106,9 +107,8 @@ def duties(request: PageRequest) -> HttpResponseBase:
     chosen = DutyFilter.from_query(request.GET)
     place, rules = find_chosen_organization(request, VIEW_DUTIES), find_pack(request.on)
     table = _table(rules, request)
-    listing = Listing(
-        str(_("Duties")), table, "duties/list.html", urgent=() if chosen.state else match_urgent(request.on)
-    )
+    urgent, is_long = () if chosen.state else match_urgent(request.on), place.kind not in BRANCHES
+    listing = Listing(str(_("Duties")), table, "duties/list.html", urgent=urgent, cached=is_long, place=place.path)
     if request.GET.get("format") not in FILE_FORMATS:
         totals = count_states(request, chosen, place)
         chips = build_chips("state", [(code, STATE_LABELS[code]) for code in SHOWN], alarm=("overdue",), counts=totals)

@@ -46,7 +46,8 @@ def find_office_people(office_id: UUID, on: date) -> QuerySet[Person]:
     posts = Post.objects.on(on).filter(organization=office_id).values("person")
     grants = Grant.objects.on(on).filter(organization=office_id, role__in=OFFICE_ROLES).values("person")
     inspectors = Inspector.objects.on(on).filter(organization=office_id).values("person")
-    return Person.objects.filter(Q(pk__in=posts) | Q(pk__in=grants) | Q(pk__in=inspectors)).order_by("sort_key", "pk")
+    people = posts.order_by().union(grants.order_by(), inspectors.order_by())  # with OR, every person would be read
+    return Person.objects.filter(pk__in=people).order_by("sort_key", "pk")
 
 
 def _label_places(places: Sequence[Placement]) -> list[tuple[str, str]]:

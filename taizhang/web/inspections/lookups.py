@@ -3,7 +3,7 @@
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.rights import ROLES
@@ -89,8 +89,10 @@ def find_current_plan(request: PageRequest) -> Plan | None:
 
 
 def find_visit(request: PageRequest, key: UUID) -> Any:
-    """Find a visit that the reader may see, with its state; else 404."""
-    visit = find_visible_visits(request).placed(request.on).known().filter(pk=key).first()
+    """Find a visit that the reader may see, with its state, and whether they plan it or go on it; else 404."""
+    is_own = Exists(within(request, Plan.objects.filter(pk=OuterRef("plan")), PLAN))
+    visits = find_visible_visits(request).placed(request.on).known().filter(pk=key)
+    visit = visits.annotate(is_own=is_own, is_assigned=assigned_to(request.account.person_id)).first()
     if visit is None:
         raise _unknown_visit()
     return visit

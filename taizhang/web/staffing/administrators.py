@@ -31,9 +31,12 @@ ACCOUNT_TASKS = {task.value: task for task, text in TASKS.items() if text.role i
 
 
 def list_own_tasks(request: PageRequest, roles: Collection[Role]) -> list[TaskList]:
-    """List the tasks of some roles for which somebody waits; one query."""
-    waiting = {task: _find_rows(request, task) for task, text in TASKS.items() if text.role in roles}
-    return [task_list for task_list in build_task_lists(waiting, MOST_AT_HOME) if task_list.lines]
+    """List the tasks of some roles for which somebody waits."""
+    tasks = tuple(task for task, text in TASKS.items() if text.role in roles)
+    if not tasks:
+        return []
+    lists = build_task_lists(request, tasks, lambda: {task: _find_rows(request, task) for task in tasks}, MOST_AT_HOME)
+    return [task_list for task_list in lists if task_list.lines]
 
 
 @page(Permission.ACCOUNTS_MANAGE, methods=("GET", "POST"))
@@ -67,8 +70,8 @@ def _handle(request: PageRequest, task: Task) -> HttpResponse:
     if query:
         rows = rows.filter(matches_words(query, "person__search"))
     if request.method != "POST":
-        context = {"task": build_task_lists({task: rows}, MOST_LISTED)[0], "q": query}
-        return render_page(request, "staffing/waiting.html", context)
+        [task_list] = build_task_lists(request, (task, query), lambda: {task: rows}, MOST_LISTED)
+        return render_page(request, "staffing/waiting.html", {"task": task_list, "q": query})
     selected = _select(rows, SelectionForm(request.POST))
     if task is Task.PRINT:
         return issue_slips(request, selected)

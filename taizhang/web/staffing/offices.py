@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from datetime import date, datetime
+from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
@@ -96,7 +97,7 @@ def _build_page(place: Placement, title: str, lead: str, act: Callable[[dict[str
 def overview(request: PageRequest) -> HttpResponse:
     """Show where nobody works yet, and who waits for which administrator."""
     place, scope = _find_scope(request)
-    lists = build_task_lists(_find_tasks(scope, request.by.at), MOST_LISTED)
+    lists = build_task_lists(request, (scope,), partial(_find_tasks, scope, request.by.at), MOST_LISTED)
     gaps = {
         key: cap_rows_at_once(rows.select_related("organization").order_by("path"), MOST_LISTED)
         for key, rows in _find_gaps(scope, request.today).items()

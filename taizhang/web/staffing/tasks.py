@@ -1,6 +1,6 @@
 """Describe the tasks of administrators, with the people who wait for each."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from datetime import date
 from typing import Any
@@ -18,10 +18,11 @@ from taizhang.domain.access.actions.accounts import role_for_post
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
-from taizhang.domain.access.staffing import Task
+from taizhang.domain.access.staffing import Task, count_expired_codes
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Post
 from taizhang.web.staffing.task_text import TaskText
+from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 ORDER = ("org_path", "person__sort_key", "pk")
 TASKS: Mapping[Task, TaskText] = {
@@ -113,16 +114,23 @@ class TaskList:
         return len(self.lines) + self.more
 
 
-def build_task_lists(waiting: Mapping[Task, QuerySet[Any]], most: int) -> list[TaskList]:
-    """Build the lists of tasks from what `find_waiting` found, all in one query."""
-    if not waiting:
-        return []
-    any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
-    arrays = any_row.values_list(*(_select(rows, most) for rows in waiting.values()))[0]
+def build_task_lists(
+    request: PageRequest, key: tuple[object, ...], find: Callable[[], Mapping[Task, QuerySet[Any]]], most: int
+) -> list[TaskList]:
+    """Build the lists of tasks from what `find` gets of `find_waiting`; `key` holds all that selects the rows."""
+    version = str(count_expired_codes(request.by.at))
+    waiting = cached_for_user(request, ("tasks", key, most), lambda: _read(find(), most), version=version)
     return [
         TaskList(TASKS[task], [_describe(row) for row in rows], rows[0]["of"] - len(rows) if rows else 0)
-        for task, rows in zip(waiting, arrays, strict=True)
+        for task, rows in waiting.items()
     ]
+
+
+def _read(waiting: Mapping[Task, QuerySet[Any]], most: int) -> dict[Task, list[dict[str, Any]]]:
+    """Read the first rows of all tasks in one query."""
+    any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
+    arrays = any_row.values_list(*(_select(rows, most) for rows in waiting.values()))[0]
+    return dict(zip(waiting, arrays, strict=True))
 
 
 def _select(rows: QuerySet[Any], most: int) -> ArraySubquery:

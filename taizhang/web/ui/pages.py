@@ -212,14 +212,18 @@ def find_highest_organization(request: PageRequest, permission: Permission | Non
 
 
 def cached_for_user(
-    request: PageRequest, key: tuple[object, ...], count: Callable[[], T], tables: tuple[str, ...] = ()
+    request: PageRequest,
+    key: tuple[object, ...],
+    count: Callable[[], T],
+    tables: tuple[str, ...] = (),
+    version: str = "",
 ) -> T:
     """Cache a slow count of the rows that this user may see, until the next audited action.
 
     `key` holds plain values: the name of the count, and all that selects its rows besides rights, days and language.
-    `tables` are those of `cached_as`.
+    `tables` and `version` are those of `cached_as`.
     """
-    return cached_as((key, identify_reader(request)), count, tables)
+    return cached_as((key, identify_reader(request)), count, tables, version)
 
 
 def identify_reader(request: PageRequest) -> tuple[object, ...]:

@@ -6,15 +6,17 @@ from dataclasses import dataclass
 from datetime import date, timedelta
 from uuid import UUID
 
+from django.db.models import Value
+
 from taizhang.core.actions import Note
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.packfile.definitions import VisitRule
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.models import Draw, Plan, Round, Visit
 from taizhang.domain.inspections.offices import office_names
-from taizhang.domain.orgs.models import Membership, Post
+from taizhang.domain.orgs.models import Membership, Placement, Post
 from taizhang.domain.orgs.models.person import MembershipQuerySet, PostQuerySet
-from taizhang.domain.orgs.names import placement
+from taizhang.domain.orgs.names import not_standing
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Span, add_months
@@ -239,22 +241,28 @@ class Ties:
 
 
 def find_barred_inspectors(visit: Visit, people: Collection[UUID]) -> frozenset[UUID]:
-    """Return those of some people who may not go on a visit, as of its day; four queries."""
-    office, visited = (
-        placement(each, visit.visits_on).path for each in (visit.plan.organization_id, visit.organization_id)
-    )
+    """Return those of some people who may not go on a visit, as of its day; two queries."""
+    ends = visit.plan.organization_id, visit.organization_id
+    places = Placement.objects.on(visit.visits_on).filter(organization__in=ends)
+    paths = dict(places.values_list("organization", "path"))
+    if missing := [key for key in ends if key not in paths]:
+        raise not_standing(missing[0], visit.visits_on)
+    office, visited = (paths[key] for key in ends)
     tied = load_ties(people, visit.visits_on)
     return frozenset(person for person in people if tied[person].bind(visited, office))
 
 
 def load_ties(people: Collection[UUID], on: date) -> Mapping[UUID, Ties]:
-    """Load the ties of people on a day; two queries."""
+    """Load the ties of people on a day; one query."""
     found: dict[UUID, tuple[set[str], set[str]]] = {person: (set(), set()) for person in people}
     ties: tuple[MembershipQuerySet | PostQuerySet, ...] = (Membership.objects.on(on), Post.objects.on(on))
-    for place, rows in enumerate(ties):
-        placed = rows.filter(person__in=people).placed(on)
-        for person, path in placed.filter(org_path__isnull=False).values_list("person_id", "org_path"):
-            found[person][place].add(path)
+    memberships, posts = (
+        rows.filter(person__in=people).placed(on).order_by().values_list("person_id", "org_path", Value(number))
+        for number, rows in enumerate(ties)
+    )
+    for person, path, number in memberships.union(posts):
+        if path is not None:
+            found[person][number].add(path)
     return {person: Ties(frozenset(belongs), frozenset(posts)) for person, (belongs, posts) in found.items()}
 
 

@@ -3,6 +3,7 @@
 from collections import Counter, defaultdict
 from dataclasses import dataclass
 from datetime import timedelta
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -42,7 +43,7 @@ from taizhang.modules.exams.results import (
     find_key,
     find_unjudged,
 )
-from taizhang.modules.exams.rolls import Turnout, count_turnout, find_roll
+from taizhang.modules.exams.rolls import Turnout, count_turnout, find_roll, read_roll_version
 from taizhang.modules.exams.secrecy import require_no_candidate
 from taizhang.modules.exams.sitting_lookups import (
     HOLD,
@@ -59,7 +60,7 @@ from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
-from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, render_page, within
 
 BOTH = ("GET", "POST")
 USUAL_DAYS, USUAL_MINUTES = timedelta(days=14), 20
@@ -236,6 +237,11 @@ def _list_audiences(request: PageRequest) -> list[tuple[str, str]]:
 
 def _count_parts(request: PageRequest, exam: Any) -> tuple[Turnout, list[tuple[Placement, Turnout]]]:
     """Count the members within reach: together, and by branch; for several offices by office."""
+    version = read_roll_version(exam, request.by.at)
+    return cached_for_user(request, ("turnout", exam.pk), partial(_recount_parts, request, exam), version=version)
+
+
+def _recount_parts(request: PageRequest, exam: Any) -> tuple[Turnout, list[tuple[Placement, Turnout]]]:
     roll = within(request, find_roll(exam, request.today, request.by.at))
     counts = list(roll.order_by().values_list("org_path", "state").annotate(count=Count("pk")))
     places = Placement.objects.on(exam.find_roll_day(request.today))

@@ -2,11 +2,11 @@
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Count, QuerySet
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext_lazy
@@ -23,7 +23,7 @@ from taizhang.modules.exams.drawing import draw_questions
 from taizhang.modules.exams.forms.exams import SheetsForm
 from taizhang.modules.exams.models import Exam, Sitting
 from taizhang.modules.exams.results import find_corrections, find_key, find_unjudged, list_short_questions
-from taizhang.modules.exams.rolls import DONE, EXEMPT, NOT_DONE, find_audience, find_roll
+from taizhang.modules.exams.rolls import DONE, EXEMPT, NOT_DONE, find_audience, find_roll, read_roll_version
 from taizhang.modules.exams.secrecy import require_no_candidate
 from taizhang.modules.exams.sitting_lookups import (
     HOLD,
@@ -34,10 +34,11 @@ from taizhang.modules.exams.sitting_lookups import (
 )
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
-from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, render_page, within
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
 
 BOTH = ("GET", "POST")
@@ -94,10 +95,19 @@ def find_visible_roll(request: PageRequest, exam: Exam, chosen: RollFilter) -> Q
 def roll_page(request: PageRequest, key: UUID) -> HttpResponseBase:
     """List who has sat an exam and who has not; never with marks."""
     exam, chosen = find_exam(request, key), RollFilter.from_query(request.GET)
-    listing = Listing(exam.title, ROLL_TABLE, "exams/roll.html", chips=("state",))
-    context = {"exam": exam, "may_enter": policy.may(request.account, HOLD, on=request.today)}
     roll = find_visible_roll(request, exam, chosen)
+    counts = _count_states(request, exam, roll, replace(chosen, state="", sort="", columns=""))
+    chips = build_chips("state", STATE_LABELS.items(), counts=counts)
+    listing = Listing(exam.title, ROLL_TABLE, "exams/roll.html", chips=chips)
+    context = {"exam": exam, "may_enter": policy.may(request.account, HOLD, on=request.today)}
     return render_list(request, listing, chosen, roll, options={"organization": []}, context=context)
+
+
+def _count_states(request: PageRequest, exam: Exam, roll: QuerySet[Any], chosen: RollFilter) -> dict[str, int]:
+    """Count the members in each state, in one pass over the roll."""
+    states = chosen.apply(roll).order_by().values_list("state").annotate(count=Count("pk"))
+    version = read_roll_version(exam, request.by.at)
+    return cached_for_user(request, ("roll", exam.pk, chosen), lambda: dict(states), version=version)
 
 
 @page(VIEW)

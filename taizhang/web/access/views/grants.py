@@ -2,7 +2,6 @@
 
 from typing import Any
 
-from django.db.models import Exists, OuterRef
 from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
@@ -32,8 +31,7 @@ MANAGE = Permission.GRANTS_MANAGE
 @page(Permission.GRANTS_MANAGE)
 def grants(request: PageRequest) -> HttpResponseBase:
     """All grants, those that ended too."""
-    lapsed = Grant.objects.lapsed(request.today).filter(pk=OuterRef("pk"))
-    rows = Grant.objects.placed(request.today).select_related("person").annotate(is_lapsed=Exists(lapsed))
+    rows = Grant.objects.placed(request.today).select_related("person").with_lapse(request.today)
     return render_list(
         request, build_grant_listing(), GrantFilter.from_query(request.GET), rows, context={"today": request.today}
     )

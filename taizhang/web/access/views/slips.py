@@ -2,17 +2,25 @@
 
 import json
 from collections.abc import Sequence
-from datetime import date
+from datetime import date, datetime
+from functools import partial
 from uuid import UUID
 
 from django.db.models import Count
 from django.http import HttpResponse
 from django.utils import timezone
 
+from taizhang.core.cache import cached_as
 from taizhang.domain.access.actions.accounts import CODE_LIFETIME, create_one_time_codes
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.access.staffing import OFFICE_KINDS, find_new_accounts, has_no_slip, with_last_role
+from taizhang.domain.access.staffing import (
+    OFFICE_KINDS,
+    count_expired_codes,
+    find_new_accounts,
+    has_no_slip,
+    with_last_role,
+)
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.typesetting.pdf import SignInSlip, slips_to_pdf
 from taizhang.kernel.errors import N_, Refused
@@ -37,12 +45,9 @@ def slips(request: PageRequest) -> HttpResponse:
             N_("To replace a slip or a password, open the account's page."),
             code="access.no-slips",
         )
-    counts = {"waiting": Count("pk"), "missing": Count("pk", filter=has_no_slip(request.by.at))}
-    context = {
-        "form": form,
-        "address": find_public_address(request),
-        **find_new_accounts(request.today).aggregate(**counts),
-    }
+    today, now = request.today, request.by.at
+    counts = cached_as(("slips", today), partial(_count, today, now), version=str(count_expired_codes(now)))
+    context = {"form": form, "address": find_public_address(request), **counts}
     return render_page(request, "access/slips.html", context)
 
 
@@ -93,3 +98,7 @@ def _build_slips(request: PageRequest, codes: dict[UUID, str]) -> list[SignInSli
 def _find_last_day(accounts: Sequence[Account]) -> date:
     moments = [account.code_until for account in accounts if account.code_until]
     return timezone.localdate(min(moments)) if moments else timezone.localdate() + CODE_LIFETIME
+
+
+def _count(on: date, now: datetime) -> dict[str, int]:
+    return find_new_accounts(on).aggregate(waiting=Count("pk"), missing=Count("pk", filter=has_no_slip(now)))

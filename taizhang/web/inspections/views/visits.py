@@ -55,7 +55,6 @@ from taizhang.web.inspections.lookups import (
     find_own_plan,
     find_own_visit,
     find_reportable_visit,
-    find_reportable_visits,
     find_visit,
 )
 from taizhang.web.orgs.lookups import find_organization_in_reach
@@ -106,7 +105,7 @@ class DayOutlook:
 
 
 def find_candidates(visit: Visit) -> Sequence[Candidate]:
-    """Find the inspectors of the office on the day of the visit, and those already assigned; six queries."""
+    """Find the inspectors of the office on the day of the visit, and those already assigned; four queries."""
     going = {each.person_id: each for each in visit.assignments.select_related("person")}
     rows = Inspector.objects.on(visit.visits_on).filter(organization=visit.plan.organization_id)
     people = {
@@ -145,8 +144,8 @@ def find_pictures(visit: Visit) -> Mapping[str, Sequence[Picture]]:
 def picture(request: PageRequest, key: UUID, picture: UUID) -> FileResponse:
     """Return one picture; before the visit is concluded only to those who report it."""
     visit = find_visit(request, key)
-    open_ = visit.is_concluded or find_reportable_visits(request).filter(pk=key).exists()
-    found = visit.pictures.filter(pk=picture, taken_back_at=None).first() if open_ else None
+    is_open = visit.is_concluded or visit.is_own or visit.is_assigned
+    found = visit.pictures.filter(pk=picture, taken_back_at=None).first() if is_open else None
     if found is None:
         raise Refused(
             N_("This photo does not exist or you do not have access to it."),
@@ -159,10 +158,10 @@ def picture(request: PageRequest, key: UUID, picture: UUID) -> FileResponse:
     return file_response(served(found), f"{visit.visits_on} {found}", found.media_type)
 
 
-def build_result(request: PageRequest, visit: Visit, state: str) -> VisitResult | None:
+def build_result(request: PageRequest, visit: Any, state: str, *, is_own: bool) -> VisitResult | None:
     """Build what may be read and done about the outcome of a visit; None while there is nothing of either."""
-    may_report = request.on == request.today and find_reportable_visits(request).filter(pk=visit.pk).exists()
-    conclusion = Conclusion.objects.select_related("visit").filter(visit=visit).first()
+    may_report = is_own or (visit.is_assigned and request.on == request.today)
+    conclusion = visit.conclusion if visit.is_concluded else None
     now = load_observations(visit) if may_report else None
     if conclusion is not None:
         later = len(set(now.rests_on) - set(conclusion.rests_on)) if now else 0
@@ -171,8 +170,7 @@ def build_result(request: PageRequest, visit: Visit, state: str) -> VisitResult 
         )
     if not may_report or state == "cancelled" or visit.visits_on > request.today:
         return None
-    is_assigned = visit.assignments.filter(person=request.account.person_id).exists()
-    return VisitResult(None, now, may_report, is_assigned, pictures=find_pictures(visit))
+    return VisitResult(None, now, may_report, visit.is_assigned, pictures=find_pictures(visit))
 
 
 @page(VIEW, methods=("POST",))
@@ -203,9 +201,7 @@ def visit(request: PageRequest, key: UUID) -> HttpResponse:
     """Show who visits whom, when and what for; whether it was cancelled, by whom and why."""
     found = find_visit(request, key)
     names = office_names([found.plan.organization_id, found.organization_id], request.on)
-    is_own = (
-        within(request, Plan.objects.filter(pk=found.plan_id), PLAN).exists() if request.on == request.today else False
-    )
+    is_own = found.is_own and request.on == request.today
     state = state_of(found, request.today)
     pool = find_candidates(found) if is_own and state in ("coming", "missing") else None
     context = {
@@ -219,7 +215,7 @@ def visit(request: PageRequest, key: UUID) -> HttpResponse:
         "may_change": is_own and (found.visits_on >= request.today or state == "missing"),
         "pool": pool,
         "edit": _edit_assignment(request, found, pool or ()),
-        "result": build_result(request, found, state),
+        "result": build_result(request, found, state, is_own=is_own),
         "found": find_visit_findings(request, found),
         "words": web_labels,
     }

@@ -151,6 +151,7 @@ class Listing:
     taken_by: str = ""
     note: str = ""  # stands under the name on paper
     cached: bool = False  # counts and summary; for rows that follow from the address and change by actions only
+    place: str = ""  # the path of the organisation that a cached list shows, where the address need not name it
     chips: Sequence[Chip | str] = ()
     urgent: Sequence[Q] = ()
     select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
@@ -227,7 +228,7 @@ def _find_page(request: PageRequest, listing: Listing, asked: Filter, rows: Quer
         rows, order = rows.annotate(urgency=Case(*ranks, default=len(ranks))), ("urgency", *order)
         if listing.cached and not {"after", "before"} & request.GET.keys():
             keys = rows.order_by(*order).values_list("pk", flat=True)[: listing.size + 1]
-            selection = "first rows", request.path, read_conditions(request.GET)
+            selection = "first rows", request.path, listing.place, read_conditions(request.GET)
             rows = rows.filter(pk__in=cached_for_user(request, selection, lambda: list(keys)))
     return slice_rows(rows, order, request.GET, listing.size)
 
@@ -266,7 +267,7 @@ def _tools(
         summary = listing.summary(listing.narrow(rows, asked)) if listing.summary else None
         return _count(listing, asked, rows, selections), summary
 
-    key = "list", request.path, saved_filters.query
+    key = "list", request.path, listing.place, saved_filters.query
     (count, *chip_counts), summary = cached_for_user(request, key, summarize) if listing.cached else summarize()
     is_last = part.before and not part.after and not count.more  # so its rows are numbered anew from the end
     return ListTools(
