@@ -30,7 +30,7 @@ NOT_ADDED = re.compile(
 PERCENT_SIGN = re.compile(r"[%％]|百分")
 RATIO = re.compile(r"率|比例|占比|比重")
 UNIT_IN_LABEL = re.compile(r"\s*[（(](?:元|yuan|[^（(]*[%％])[)）]$")
-PLANNED = re.compile(r"计划|目标|预算")
+PLANNED = re.compile(r"^(?:[本当][月季年]|[月季年]度)?(?:计划|目标|预算)(?![内外]|完成|执行)")
 NAME_OF_A_PERSON = re.compile(r"姓名$")
 
 

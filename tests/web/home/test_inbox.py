@@ -5,7 +5,8 @@ from datetime import date
 from html import unescape
 
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.cases.models import Case
+from taizhang.domain.burden.models import Answer
+from taizhang.domain.cases.models import Case, Reading
 from taizhang.domain.inspections.models import Rectification
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Placement
@@ -13,7 +14,7 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.web.additions import ToDo, home_page
 from taizhang.web.home.inbox import FIRST_LINES, sort_by_urgency
-from tests.factories import cases, inspections, notices
+from tests.factories import burden, cases, inspections, notices
 from tests.web.cast import hold
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
@@ -45,6 +46,24 @@ def test_late_things_come_first_then_those_that_hold_somebody_up_then_by_day():
     ordered += [line("later", 30), line("undated"), line("also undated")]
     shuffled = [ordered[place] for place in (5, 4, 2, 6, 3, 1, 0)]
     assert sort_by_urgency(shuffled, date(2018, 5, 18)) == ordered
+
+
+def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
+    asked = burden.sending(burden.collection_form(owner=cast.district)).answers.get(organization=cast.first)
+    drawn = gathering(cast, of=cast.second, by=cast.other_secretary, held_on=date(2018, 4, 18))
+    approve_records(submission_ids=[drawn.submission_id], by=actor(cast.street_officer))
+    sample = cases.sample()
+    Reading.objects.all().delete()
+    Reading.objects.create(draw=sample.draw, sample=sample, person=cast.secretary.person, assigned_at=MOMENT)
+    secretary = signed_in("secretary")
+    assert read_lines(secretary)[:2] == [
+        ("困难党员摸底表", f"/forms/answers/{asked.pk}/", "填报"),
+        ("待我评阅的记录", "/samples/mine/", "阅读"),
+    ]
+    assert "待我评阅的记录" not in signed_in("other_secretary").get("/inbox/").text
+    Answer.objects.filter(pk=asked.pk).update(submitted_at=MOMENT)
+    Reading.objects.update(declined_at=MOMENT)
+    assert not re.search("困难党员摸底表|待我评阅的记录", secretary.get("/inbox/").text)
 
 
 def test_a_secretary_finds_every_kind_in_one_list_and_each_act_opens(signed_in, cast, django_assert_max_num_queries):

@@ -10,6 +10,7 @@ from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.measures import measure_register
 from taizhang.domain.registers.models import Entry
 from taizhang.web.registers import board, selection
+from taizhang.web.registers.numbers import PLANNED
 from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register, step_taken
 from tests.web.district import browser_of
@@ -167,8 +168,14 @@ def test_the_chart_has_months_in_one_unit_the_plan_and_a_bar_for_each_office(tow
         "实际支出": [None, 40, None, 34, None],
         "计划支出": [None, 50, None, 50, None],
     }
-    assert "2018年累计74 万元，是同期计划100 万元的74%" in page
+    assert "2018年累计74 万元，是同期“计划支出”100 万元的74%" in page
     assert "30 万元 · 75%" in page and f"?organization={town.street.code}" in page and "44 万元 · 73%" in page
+
+
+def test_what_is_spent_outside_a_plan_or_done_of_it_is_no_plan():
+    plans = ["计划支出", "本月计划投资（元）", "年度目标", "预算"]
+    others = ["计划外支出", "预算内资金", "目标完成数", "预算执行数", "已完成计划数", "超预算金额"]
+    assert [label for label in [*plans, *others] if PLANNED.search(label)] == plans
 
 
 def test_steps_and_figures_that_wait_are_in_the_inbox_of_those_who_owe_them(town, bridges):

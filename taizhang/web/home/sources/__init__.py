@@ -2,7 +2,7 @@
 
 from taizhang.web.additions import FACTS, home_page
 from taizhang.web.calendar.lines import list_plans_to_record
-from taizhang.web.home.sources import cases, decisions, findings, notices, records, shortcuts, visits
+from taizhang.web.home.sources import cases, decisions, errands, findings, notices, records, shortcuts, visits
 from taizhang.web.inspections.additions import list_inspection_shortcuts
 from taizhang.web.registers import inbox as registers
 from taizhang.web.reports.additions import list_reports
@@ -21,7 +21,9 @@ def register_sources() -> None:
     home_page.register("visits", visits.list_visits, order=7, reads=visits.TABLES)
     home_page.register("registers", registers.list_additions, order=8, reads=FACTS)
     home_page.register("reports", list_reports, order=8, reads=("reports_report",))
+    home_page.register("forms", errands.list_forms, order=8, reads=FACTS)
     home_page.register("inspections", list_inspection_shortcuts, order=9)
+    home_page.register("readings", errands.list_readings, order=84)
     home_page.register("circulars", notices.list_unread_circulars, order=85)
     home_page.register("drafts", records.list_drafts, order=90)
     home_page.register("shortcuts", shortcuts.list_shortcuts, order=95)
