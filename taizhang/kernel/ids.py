@@ -6,10 +6,15 @@ from uuid import UUID
 
 
 def uuid7(at_ms: int | None = None, noise: int | None = None) -> UUID:
-    """Create a version 7 UUID from milliseconds since 1970 (default: now) and 80 bits of noise (default: random)."""
-    milliseconds = time.time_ns() // 1_000_000 if at_ms is None else at_ms
+    """Create a version 7 UUID from milliseconds since 1970 (default: now) and 80 bits of noise (default: random).
+
+    Made now, its first 12 bits of noise are the fraction of the millisecond (method 3 of section 6.2), so that rows
+    made in a loop sort as they were made.
+    """
+    milliseconds, nanoseconds = divmod(time.time_ns(), 1_000_000) if at_ms is None else (at_ms, None)
     drawn = int.from_bytes(os.urandom(10), "big") if noise is None else noise
-    value = (milliseconds & 0xFFFF_FFFF_FFFF) << 80 | 0x7 << 76 | (drawn >> 68 & 0xFFF) << 64
+    fraction = drawn >> 68 & 0xFFF if nanoseconds is None else nanoseconds * 0x1000 // 1_000_000
+    value = (milliseconds & 0xFFFF_FFFF_FFFF) << 80 | 0x7 << 76 | fraction << 64
     return UUID(int=value | 0b10 << 62 | drawn & 0x3FFF_FFFF_FFFF_FFFF)
 
 
