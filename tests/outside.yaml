@@ -374,3 +374,12 @@ openssl enc:
     - taizhang/config/backups/sources.py
   tests:
     - test_a_backup_of_the_earlier_shell_lines_opens_on_the_oldest_server
+CPython:
+  assumption: >-
+    frames lie in chunks of 16 kB, each freed when it is empty; a larger frame gets a chunk of the next power of two,
+    whose rest later frames use
+  source: CPython 3.11, Python/pystate.c, push_chunk and _PyThreadState_PopFrame
+  code:
+    - taizhang/kernel/stack.py
+  tests:
+    - test_a_loop_of_deep_calls_gets_no_new_memory_at_each_turn

@@ -29,6 +29,7 @@ from taizhang.config.messages import InstallationError, format_message, operator
 from taizhang.config.postgres_server import ensure_running
 from taizhang.config.takeover import take_over
 from taizhang.kernel.errors import N_
+from taizhang.kernel.stack import call_with_room
 
 FOLDER = Path(commands.__file__).parent
 UNMIGRATED = (psycopg.errors.UndefinedTable, psycopg.errors.UndefinedColumn)
@@ -52,7 +53,7 @@ def main(words: list[str] | None = None) -> int:
         processes.allow_chinese_output()
     try:
         try:
-            return _answer(sys.argv[1:] if words is None else words)
+            return call_with_room(_answer, sys.argv[1:] if words is None else words)
         finally:
             sys.stdout.flush()
     except InstallationError as trouble:

@@ -3,6 +3,7 @@
 import logging
 import sys
 from collections.abc import Callable
+from functools import partial
 from ipaddress import IPv6Address, ip_address
 
 from django.conf import settings
@@ -12,6 +13,7 @@ from django.utils import translation
 
 from taizhang.core.time_limits import TimeLimitExceeded, extend_time_limit, time_limit
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.stack import call_with_room
 from taizhang.web.api.problems import failure_problem, problem_response
 from taizhang.web.ui.errors import server_error
 from taizhang.web.ui.http import SAFE
@@ -33,6 +35,11 @@ POLICY = "; ".join(
         "frame-ancestors 'none'",
     )
 )
+
+
+def make_room_on_stack(get_response: Handler) -> Handler:
+    """Middleware that spares a page the time in which the interpreter would grow and shrink its stack."""
+    return partial(call_with_room, get_response)
 
 
 def trust_only_proxies(get_response: Handler) -> Handler:

@@ -47,6 +47,7 @@ INSTALLED_APPS = [
     *LIBRARY_APPS,
 ]
 MIDDLEWARE = [
+    "taizhang.config.middleware.make_room_on_stack",
     "taizhang.config.middleware.trust_only_proxies",
     "taizhang.config.middleware.refuse_plain_api_calls",
     "django.middleware.security.SecurityMiddleware",
