@@ -16,7 +16,7 @@ from django.db.models.expressions import RawSQL
 from django.db.models.functions import JSONObject
 
 from taizhang.core.actor import Actor, Channel
-from taizhang.core.cache import select_states
+from taizhang.core.cache import prebuilt, select_states
 from taizhang.domain.access.models import Account, Grant, GrantQuerySet
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach, Role
@@ -130,8 +130,7 @@ def find_account(key: UUID, on: date) -> Account | None:
     The same query reads `cache_states`, for the cached counts of the request.
     """
     cache, name = caches["counts"], f"grants:{key}:{on}"
-    sources_now = RawSQL(GRANT_SOURCES, ())  # noqa: S611  # a constant
-    accounts = Account.objects.annotate(sources=sources_now, cache_states=select_states()).filter(pk=key).order_by()
+    accounts = _select_accounts(on).filter(pk=key)
     sources, grants = cache.get(name, (None, ()))
     account: Any = next(iter(accounts), None) if sources else None
     if account is None or account.sources != sources:
@@ -142,6 +141,12 @@ def find_account(key: UUID, on: date) -> Account | None:
         cache.set(name, (account.sources, grants))
     account.held[on] = grants
     return cast(Account, account)
+
+
+@prebuilt
+def _select_accounts(_on: date) -> QuerySet[Account]:
+    sources = RawSQL(GRANT_SOURCES, ())  # noqa: S611  # a constant
+    return Account.objects.annotate(sources=sources, cache_states=select_states()).order_by()
 
 
 def _select_grants(on: date) -> ArraySubquery:

@@ -7,12 +7,14 @@ from collections.abc import Mapping
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import Any, cast
+from uuid import UUID
 
 from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
 from django.db.models import Exists, F, Func, IntegerField, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
+from taizhang.core.cache import cached
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.models import Account, Grant, GrantQuerySet, has_left, not_ended
 from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
@@ -108,6 +110,12 @@ def find_unstaffed_offices(on: date) -> QuerySet[Placement]:
     places = Placement.objects.on(on)
     below = places.filter(parent=OuterRef("organization"))
     return places.filter(Exists(below), ~has_reviewer("organization", on), kind__in=OFFICE_KINDS)
+
+
+@cached
+def list_unstaffed_offices(on: date) -> list[UUID]:
+    """List their identifiers, for pages that ask in several queries."""
+    return list(find_unstaffed_offices(on).values_list("organization", flat=True))
 
 
 def find_branches_without_secretary(on: date) -> QuerySet[Placement]:

@@ -3,7 +3,7 @@
 Nothing is added up to a score, and no column of achievement can be sorted by.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date
 from functools import partial
 from typing import Any
@@ -34,14 +34,13 @@ from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.records.talks import OWED_A_TALK, list_talk_codes, select_talk_status
 from taizhang.web.people.columns import list_module_columns
 from taizhang.web.people.labels import format_posts, list_status_marks
-from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.chips import Chip, build_chips
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.pages import PageRequest
 
 IN_A_ROW = 2  # gatherings missed, after which somebody should ask how the member is
 NO_TALK, MISSED = "no_talk", "missed"  # annotations, and values of the filter
 CONCERNS = ((NO_TALK, _("No talk yet this year")), (MISSED, _("Missed the last two")))
-CHIPS = tuple(Chip(label, "concern", concern) for concern, label in CONCERNS)
 
 
 def annotate_members(memberships: QuerySet[Any], on: date) -> QuerySet[Any]:
@@ -71,6 +70,14 @@ def count_concerns(members: QuerySet[Any]) -> dict[str, int]:
     """Count all members, and those of each concern; one query."""
     concerns = {f"with_{concern}": Count("pk", filter=Q(**{concern: True})) for concern, _label in CONCERNS}
     return members.aggregate(members=Count("pk"), **concerns)
+
+
+def build_concern_chips(counts: Mapping[str, int] | None) -> tuple[Chip, ...]:
+    """Build a chip for each concern; with the numbers of `count_concerns`, if they are those of the list."""
+    if counts is None:
+        return build_chips("concern", CONCERNS)
+    numbers = {concern: counts[f"with_{concern}"] for concern, _label in CONCERNS}
+    return build_chips("concern", CONCERNS, counts={"": counts["members"], **numbers})
 
 
 def build_member_table(request: PageRequest) -> Table:

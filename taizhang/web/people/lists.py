@@ -112,9 +112,11 @@ def _render_branch(request: PageRequest) -> HttpResponseBase:
     def count() -> dict[str, int]:
         return branch.count_concerns(branch.annotate_members(rows(request, PersonFilter(), "", KEEP), on))
 
+    counts = cached_for_user(request, ("concerns",), count)
+    is_whole = not path and {name for _condition, name, _value in filters.set()} <= {"view", "concern"}
     context = {
         "on": on,
-        "counts": cached_for_user(request, ("concerns",), count),
+        "counts": counts,
         "views": _list_views(request, BRANCH),
         "registering": policy.may(request.account, Permission.PEOPLE_EDIT, on=on),
         "own_branches": find_own_branches(request),
@@ -122,7 +124,8 @@ def _render_branch(request: PageRequest) -> HttpResponseBase:
         "list_status_marks": list_status_marks,
     }
     table = branch.build_member_table(request)
-    listing = Listing(_("Members of our branch"), table, "people/branch.html", chips=branch.CHIPS, cached=True)
+    chips = branch.build_concern_chips(counts if is_whole else None)
+    listing = Listing(_("Members of our branch"), table, "people/branch.html", chips=chips, cached=True)
     return render_list(request, listing, filters, members, options=_options(request, filters), context=context)
 
 

@@ -15,7 +15,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.access.staffing import find_unstaffed_offices
+from taizhang.domain.access.staffing import list_unstaffed_offices
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity, ActivityQuerySet
@@ -130,8 +130,7 @@ def _mine(request: PageRequest) -> Q:
     grants = policy.held(request.account, request.today)
     office_ids = {grant.organization_id for grant in grants if REVIEW in ROLES[grant.role].permissions}
     came = [key for key, reviewer in _find_strays(request).items() if reviewer in office_ids]
-    unstaffed = find_unstaffed_offices(request.today).values("organization")
-    addressed_to = Q(submission__reviewer_id__in=office_ids) | Q(submission__reviewer_id__in=unstaffed)
+    addressed_to = Q(submission__reviewer_id__in=[*office_ids, *list_unstaffed_offices(request.today)])
     return addressed_to | Q(pk__in=came) if came else addressed_to
 
 

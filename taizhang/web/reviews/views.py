@@ -8,6 +8,8 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.cache import watch_tables
+from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.records.actions.reviews import (
     approve_records,
     approve_selected,
@@ -41,6 +43,8 @@ from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, page, render_page
 
+LOG_TABLES = watch_tables(*TREE_TABLES, "registers_register", "registers_entry", "registers_logrow")
+
 
 @page(REVIEW)
 def reviews(request: PageRequest) -> HttpResponseBase:
@@ -48,12 +52,13 @@ def reviews(request: PageRequest) -> HttpResponseBase:
     queue = QueueFilter.from_query(request.GET)
     rows = find_addressed(request, queue)
     offered = filter_choices(request, queue, rows)
-    steps = cached_for_user(request, ("waiting steps",), lambda: _count_waiting_steps(request))
+    steps = _count_waiting_steps(request)
     return render_list(request, build_listing(), queue, rows, options=offered, context={"queue": queue, "steps": steps})
 
 
 def _count_waiting_steps(request: PageRequest) -> int:
-    return find_waiting_entries(request).count() + len(find_waiting_rows(request))
+    steps = cached_for_user(request, ("waiting steps",), lambda: find_waiting_entries(request).count())
+    return steps + cached_for_user(request, ("waiting rows",), lambda: len(find_waiting_rows(request)), LOG_TABLES)
 
 
 @page(REVIEW)

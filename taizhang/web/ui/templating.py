@@ -1,6 +1,6 @@
 """The Jinja2 environment of all pages: messages, addresses, filters, options and cells."""
 
-from collections.abc import Callable, Mapping, Sequence, Sized
+from collections.abc import Callable, Mapping, MutableMapping, Sequence, Sized
 from typing import Any
 
 from django.conf import settings
@@ -71,12 +71,20 @@ def organization_options(places: PlacementQuerySet, chosen: str = "") -> list[tu
     return found
 
 
+class PageEnvironment(Environment):
+    """An environment whose globals do not change once a template is loaded."""
+
+    def make_globals(self, d: MutableMapping[str, Any] | None) -> dict[str, Any]:
+        """Copy them: Jinja's own chain of maps is searched name by name at each import of a template."""
+        return {**self.globals, **(d or {})}
+
+
 def environment(**options: Any) -> Environment:
     """Create the environment of Django's Jinja2 backend for every page."""
     options.setdefault("trim_blocks", True)
     options.setdefault("lstrip_blocks", True)
     extensions = [*options.pop("extensions", ()), "jinja2.ext.i18n", "jinja2.ext.do"]
-    env = Environment(autoescape=options.pop("autoescape", True), extensions=extensions, **options)
+    env = PageEnvironment(autoescape=options.pop("autoescape", True), extensions=extensions, **options)
     env.policies["ext.i18n.trimmed"] = True
     env.install_gettext_translations(translation, newstyle=True)  # type: ignore[attr-defined]
     # Jinja's own ask for the context, which it copies for each call within a loop or a block.

@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Case, Q, QuerySet, When
+from django.db.models import Case, Prefetch, Q, QuerySet, When, prefetch_related_objects
 from django.http import HttpResponseBase, HttpResponseRedirect, QueryDict
 from django.utils.translation import gettext
 from django_stubs_ext import StrPromise
@@ -57,27 +57,24 @@ class SavedFilters:
 
 
 def find_saved_filters(request: PageRequest) -> SavedFilters:
-    """Return the saved filters of a list's page; one query."""
+    """Return the saved filters of a list's page; one query, and one more where colleagues share some."""
     address, query = request.path, read_conditions(request.GET)
     if not hasattr(request, "account"):
         return SavedFilters(address, query)
     account = request.account
-    saved_filters = _offered(address, account.pk, tuple(sharing_organizations(account, request)))
-    own = [saved_filter for saved_filter in saved_filters if saved_filter.account_id == account.pk]
+    offered = SavedFilter.objects.offered(account.pk, sharing_organizations(account, request)).filter(address=address)
+    own = [saved_filter for saved_filter in offered if saved_filter.account_id == account.pk]
+    shared = [saved_filter for saved_filter in offered if saved_filter.account_id != account.pk]
+    prefetch_related_objects(shared, Prefetch("account", Account.objects.all()))  # with its person
     default = next((saved_filter for saved_filter in own if saved_filter.is_default and saved_filter.query), None)
     opened = default is not None and not request.META.get("QUERY_STRING")
     return SavedFilters(
         address,
         query,
         own,
-        [saved_filter for saved_filter in saved_filters if saved_filter.account_id != account.pk],
+        shared,
         f"{address}?{default.query}" if default and opened else None,
     )
-
-
-def _offered(address: str, account_id: UUID, organizations: tuple[UUID, ...]) -> QuerySet[SavedFilter]:
-    rows = SavedFilter.objects.offered(account_id, organizations).filter(address=address)
-    return rows.select_related("account__person").only("name", "query", "is_default", "account__person__name")
 
 
 def sharing_organizations(account: Account, request: PageRequest) -> set[UUID]:
@@ -223,14 +220,25 @@ def render_list(
 def _find_page(request: PageRequest, listing: Listing, asked: Filter, rows: QuerySet[Any]) -> Slice[Any]:
     """Find the rows of the page. No index knows which are urgent, so a cached list keeps those of its first page."""
     order = listing.table.ordering(asked.sort)
-    if listing.urgent and not asked.sort:
-        ranks = [When(condition, then=rank) for rank, condition in enumerate(listing.urgent)]
-        rows, order = rows.annotate(urgency=Case(*ranks, default=len(ranks))), ("urgency", *order)
-        if listing.cached and not {"after", "before"} & request.GET.keys():
-            keys = rows.order_by(*order).values_list("pk", flat=True)[: listing.size + 1]
-            selection = "first rows", request.path, listing.place, read_conditions(request.GET)
-            rows = rows.filter(pk__in=cached_for_user(request, selection, lambda: list(keys)))
-    return slice_rows(rows, order, request.GET, listing.size)
+    if not listing.urgent or asked.sort:
+        return slice_rows(rows, order, request.GET, listing.size)
+    order, conditions = ("urgency", *order), listing.urgent
+    if listing.cached and not {"after", "before"} & request.GET.keys():
+
+        def find_first() -> list[tuple[UUID, int]]:
+            return list(_rank(rows, listing.urgent).order_by(*order).values_list("pk", "urgency")[: listing.size + 1])
+
+        key = "first rows", request.path, listing.place, read_conditions(request.GET)
+        first = cached_for_user(request, key, find_first)
+        conditions = [Q(pk__in=[pk for pk, urgency in first if urgency == rank]) for rank in range(len(conditions))]
+        rows = rows.filter(pk__in=[pk for pk, _urgency in first])
+    return slice_rows(_rank(rows, conditions), order, request.GET, listing.size)
+
+
+def _rank(rows: QuerySet[Any], conditions: Sequence[Q]) -> QuerySet[Any]:
+    """Annotate as `urgency` the number of the first condition that a row meets."""
+    ranks = [When(condition, then=rank) for rank, condition in enumerate(conditions)]
+    return rows.annotate(urgency=Case(*ranks, default=len(ranks)))
 
 
 def _named(asked: Filter, options: Mapping[str, Options], on: date) -> dict[str, Options]:
