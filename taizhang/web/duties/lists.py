@@ -94,11 +94,11 @@ def _build_state_conditions(on: date) -> dict[str, Q]:
 
 
 @lru_cache(maxsize=8)
-def match_urgent(on: date) -> tuple[Q, ...]:
-    """Match the duties that are overdue, then those still to do, then those that wait for an office."""
-    unfinished = ~met(on) & ~waived(on)
-    to_do = unfinished & ~accounted_for(on)
-    return Q(grace_until__lt=on) & to_do, to_do, unfinished
+def rank_by_urgency(on: date) -> Case:
+    """Rank first the duties that are overdue, then those still to do, then those that wait for an office."""
+    return Case(
+        When(met(on) | waived(on), then=3), When(accounted_for(on), then=2), When(grace_until__lt=on, then=0), default=1
+    )
 
 
 @page(VIEW_DUTIES)
@@ -107,7 +107,7 @@ def duties(request: PageRequest) -> HttpResponseBase:
     chosen = DutyFilter.from_query(request.GET)
     place, rules = find_chosen_organization(request, VIEW_DUTIES), find_pack(request.on)
     table = _table(rules, request)
-    urgent, is_long = () if chosen.state else match_urgent(request.on), place.kind not in BRANCHES
+    urgent, is_long = () if chosen.state else rank_by_urgency(request.on), place.kind not in BRANCHES
     listing = Listing(str(_("Duties")), table, "duties/list.html", urgent=urgent, cached=is_long, place=place.path)
     if request.GET.get("format") not in FILE_FORMATS:
         totals = count_states(request, chosen, place)

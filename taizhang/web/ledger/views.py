@@ -19,7 +19,7 @@ from taizhang.domain.points.balances import find_entries, person_balance
 from taizhang.domain.records.models import STANDING_STATES, Attendance
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.lists import match_urgent
+from taizhang.web.duties.lists import rank_by_urgency
 from taizhang.web.ledger.forms import (
     STATES,
     LedgerFilter,
@@ -58,7 +58,7 @@ def ledger(request: PageRequest) -> HttpResponseBase:
         context["names"] = {rule.code: in_words(rule.everyday_name) for rule in rules}
         all_of_it = sum_totals(book.totals)
         context |= {"totals": build_total_lines(book), "whole": all_of_it}
-        urgent = match_urgent(book.on) if book.filter.state in MIXED_STATES else ()
+        urgent = rank_by_urgency(book.on) if book.filter.state in MIXED_STATES else ()
         listing = replace(listing, count=_count(book, all_of_it), chips=_build_chips(all_of_it), urgent=urgent)
     return render_list(request, listing, book.filter, book.rows, options=filter_options(book), context=context)
 

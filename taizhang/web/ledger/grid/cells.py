@@ -1,15 +1,17 @@
 """Count the duties of each cell, and say with one mark where they stand."""
 
+from collections import defaultdict
+from collections.abc import Mapping
 from dataclasses import astuple, dataclass
 from datetime import date
 from operator import add
 from typing import Any
 
-from django.db.models import Count, Min, Q, TextField
+from django.db.models import Case, Count, Min, TextField, Value, When
 from django.db.models.functions import Cast
 from django.utils.translation import gettext, pgettext_lazy
 
-from taizhang.domain.duties.explanations import accounted_for, explained, handed_in
+from taizhang.domain.duties.explanations import explained, handed_in
 from taizhang.domain.duties.models import DutyQuerySet, met, waived
 from taizhang.web.ledger.grid.marks import Mark
 
@@ -93,19 +95,23 @@ class Cell:
 
 def count_cells(duties: DutyQuerySet, on: date, row: Any, column: Any) -> dict[tuple[Any, Any], tuple[Counts, str]]:
     """Count duties by two expressions, each cell with the identifier of one of its duties; one query."""
-    counts, is_met = ~waived(on), met(on)
-    unmet = counts & ~is_met
-    left = unmet & ~accounted_for(on)
-    conditions = {
-        "due": counts,
-        "done": counts & is_met,
-        "waiting": unmet & handed_in(on),
-        "overdue": left & Q(grace_until__lt=on),
-        "explained": unmet & ~handed_in(on) & explained(on),
-        "waived": waived(on),
-        "not_begun": left & Q(starts_on__gt=on),
-    }
-    lines = duties.order_by().annotate(row=row, column=column).values_list("row", "column")
-    aggregates = {f"{name}_count": Count("pk", filter=condition) for name, condition in conditions.items()}
-    counted = lines.annotate(first=Min(Cast("pk", TextField())), **aggregates)
-    return {(row_key, column_key): (Counts(*numbers), first) for row_key, column_key, first, *numbers in counted}
+    state = Case(  # the first that holds, so that each subquery is written and run once
+        When(waived(on), then=Value("waived")),
+        When(met(on), then=Value("done")),
+        When(handed_in(on), then=Value("waiting")),
+        When(explained(on), then=Value("explained")),
+        When(grace_until__lt=on, then=Value("overdue")),
+        When(starts_on__gt=on, then=Value("not_begun")),
+        default=Value("due"),
+    )
+    lines = duties.order_by().annotate(row=row, column=column, state=state).values_list("row", "column", "state")
+    numbers, firsts = defaultdict[Any, dict[str, int]](dict), dict[Any, str]()
+    for row_key, column_key, name, count, first in lines.annotate(Count("pk"), first=Min(Cast("pk", TextField()))):
+        key = row_key, column_key
+        numbers[key][name], firsts[key] = count, min(first, firsts.get(key, first))
+    return {key: (_add_due(of_cell), firsts[key]) for key, of_cell in numbers.items()}
+
+
+def _add_due(numbers: Mapping[str, int]) -> Counts:
+    """Count as due all that are not waived, whatever their state."""
+    return Counts(**{**numbers, "due": sum(numbers.values()) - numbers.get("waived", 0)})

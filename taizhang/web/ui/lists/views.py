@@ -135,7 +135,7 @@ class Listing:
     `summary` counts the rows of the filter for the chart above them; `file` names the workbook otherwise; `count` is
     how many rows there are, where the page knows already; `taken_by` is the kind of import that takes it back.
     `chips` are counted by the filter, and by `select`, which applies what it leaves to the view. On the page, rows
-    that meet a condition of `urgent` come first, in that order, until the reader sorts.
+    that meet a condition of `urgent` come first, in that order, until the reader sorts; or it gives their ranks.
     """
 
     name: StrPromise | str
@@ -150,7 +150,7 @@ class Listing:
     cached: bool = False  # counts and summary; for rows that follow from the address and change by actions only
     place: str = ""  # the path of the organisation that a cached list shows, where the address need not name it
     chips: Sequence[Chip | str] = ()
-    urgent: Sequence[Q] = ()
+    urgent: Sequence[Q] | Case = ()
     select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
 
     def narrow(self, rows: QuerySet[Any], asked: Filter) -> QuerySet[Any]:
@@ -222,23 +222,25 @@ def _find_page(request: PageRequest, listing: Listing, asked: Filter, rows: Quer
     order = listing.table.ordering(asked.sort)
     if not listing.urgent or asked.sort:
         return slice_rows(rows, order, request.GET, listing.size)
-    order, conditions = ("urgency", *order), listing.urgent
+    order, urgency = ("urgency", *order), listing.urgent if isinstance(listing.urgent, Case) else _rank(listing.urgent)
     if listing.cached and not {"after", "before"} & request.GET.keys():
 
         def find_first() -> list[tuple[UUID, int]]:
-            return list(_rank(rows, listing.urgent).order_by(*order).values_list("pk", "urgency")[: listing.size + 1])
+            return list(
+                rows.annotate(urgency=urgency).order_by(*order).values_list("pk", "urgency")[: listing.size + 1]
+            )
 
         key = "first rows", request.path, listing.place, read_conditions(request.GET)
-        first = cached_for_user(request, key, find_first)
-        conditions = [Q(pk__in=[pk for pk, urgency in first if urgency == rank]) for rank in range(len(conditions))]
-        rows = rows.filter(pk__in=[pk for pk, _urgency in first])
-    return slice_rows(_rank(rows, conditions), order, request.GET, listing.size)
+        first = dict(cached_for_user(request, key, find_first))
+        ranks = range(max(first.values(), default=0))
+        urgency = _rank([Q(pk__in=[pk for pk in first if first[pk] == rank]) for rank in ranks])
+        rows = rows.filter(pk__in=first)
+    return slice_rows(rows.annotate(urgency=urgency), order, request.GET, listing.size)
 
 
-def _rank(rows: QuerySet[Any], conditions: Sequence[Q]) -> QuerySet[Any]:
-    """Annotate as `urgency` the number of the first condition that a row meets."""
-    ranks = [When(condition, then=rank) for rank, condition in enumerate(conditions)]
-    return rows.annotate(urgency=Case(*ranks, default=len(ranks)))
+def _rank(conditions: Sequence[Q]) -> Case:
+    """Select the number of the first condition that a row meets."""
+    return Case(*(When(condition, then=rank) for rank, condition in enumerate(conditions)), default=len(conditions))
 
 
 def _named(asked: Filter, options: Mapping[str, Options], on: date) -> dict[str, Options]:
