@@ -1,6 +1,6 @@
 """Balance the dues of an organisation: what came in, what went up or back down, and what it holds."""
 
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from decimal import Decimal
 
 from taizhang.kernel.dues.amounts import ZERO
@@ -21,7 +21,7 @@ class Balance:
     in_transit: Decimal = ZERO  # the part of `passed_on` and `returned` that is not confirmed
 
     def __add__(self, other: "Balance") -> "Balance":
-        return Balance(*(mine + theirs for mine, theirs in zip(astuple(self), astuple(other), strict=True)))
+        return Balance(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
     @property
     def collected(self) -> Decimal:

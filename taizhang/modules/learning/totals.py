@@ -5,7 +5,7 @@ What they owe is kept until the roster changes, and the database sums up their l
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping
-from dataclasses import dataclass, fields
+from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from functools import partial
@@ -56,7 +56,7 @@ class Totals:
         return cls(counts[Outcome.MET], counts[Outcome.OPEN], counts[Outcome.NOT_APPLICABLE], hours)
 
     def __add__(self, other: "Totals") -> "Totals":
-        return Totals(*(getattr(self, item.name) + getattr(other, item.name) for item in fields(self)))
+        return Totals(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
     @property
     def expected(self) -> int:

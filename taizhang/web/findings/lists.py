@@ -218,6 +218,7 @@ def _build_listing(columns: Table, on: date) -> Listing:
         columns,
         "findings/list.html",
         file=str(_("Correction ledger")),
+        cached=True,
         chips=("overdue", "state"),
         urgent=(IS_OPEN & Q(rectification__due_on__lt=on), IS_OPEN),
     )

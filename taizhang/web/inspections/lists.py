@@ -52,6 +52,7 @@ VISIT_LISTING = Listing(
         phone=("visits_on", "purpose"),
     ),
     "inspections/visits.html",
+    cached=True,
     chips=("state",),
 )
 PLAN_LISTING = Listing(

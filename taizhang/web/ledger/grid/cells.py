@@ -2,9 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Mapping
-from dataclasses import astuple, dataclass
+from dataclasses import dataclass
 from datetime import date
-from operator import add
 from typing import Any
 
 from django.db.models import Case, Count, Min, TextField, Value, When
@@ -50,7 +49,7 @@ class Counts:
     not_begun: int = 0
 
     def __add__(self, other: "Counts") -> "Counts":
-        return Counts(*map(add, astuple(self), astuple(other)))
+        return Counts(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
     def choose_mark(self, *, is_ahead: bool) -> Mark:
         """Return the mark of the duty that needs a hand most; `is_ahead`: the cell's month has not begun."""
