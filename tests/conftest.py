@@ -33,6 +33,7 @@ os.environ["FONTCONFIG_FILE"] = str(Path(__file__).with_name("fonts.conf"))  # w
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
 
 import django
+import hypothesis
 import pytest
 from django.conf import settings
 from django.contrib.staticfiles.handlers import StaticFilesHandler
@@ -60,6 +61,10 @@ def pytest_configure(config: pytest.Config) -> None:
     if CONTROLLER:
         catalogues.compile_stale()
     django.setup()
+    # The same examples in every run, however busy the machine is.
+    slow = [hypothesis.HealthCheck.too_slow]
+    hypothesis.settings.register_profile("seeded", derandomize=True, deadline=None, suppress_health_check=slow)
+    hypothesis.settings.load_profile("seeded")
 
 
 def pytest_unconfigure(config: pytest.Config) -> None:

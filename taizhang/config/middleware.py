@@ -3,7 +3,6 @@
 import logging
 import sys
 from collections.abc import Callable
-from functools import partial
 from ipaddress import IPv6Address, ip_address
 
 from django.conf import settings
@@ -39,7 +38,7 @@ POLICY = "; ".join(
 
 def make_room_on_stack(get_response: Handler) -> Handler:
     """Middleware that spares a page the time in which the interpreter would grow and shrink its stack."""
-    return partial(call_with_room, get_response)
+    return lambda request: call_with_room(get_response, request)
 
 
 def trust_only_proxies(get_response: Handler) -> Handler:

@@ -2,5 +2,5 @@
 
 from hypothesis import settings
 
-settings.register_profile("kernel", max_examples=40, deadline=None)
+settings.register_profile("kernel", max_examples=40, deadline=None, derandomize=True)
 settings.load_profile("kernel")

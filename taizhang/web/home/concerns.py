@@ -11,7 +11,7 @@ from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.access.staffing import list_unstaffed_offices
+from taizhang.domain.access.staffing import find_unstaffed_offices
 from taizhang.domain.orgs import names
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reviews.models import LATE_AFTER, Submission
@@ -61,7 +61,7 @@ class OwnQueue:
 
 def _is_reviewed_by(request: PageRequest, desk: Desk) -> Q:
     """Among the offices at and below a desk: its own, and those that have no staff."""
-    return Q(pk=desk.place.pk) | Q(organization__in=list_unstaffed_offices(request.today))
+    return Q(pk=desk.place.pk) | Q(organization__in=find_unstaffed_offices(request.today).values("organization"))
 
 
 def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:

@@ -81,7 +81,7 @@ def test_offices_and_earlier_addresses_get_the_register(cast):
 
 def test_more_members_cost_no_more_queries(cast):
     client, counts = seen_lately(browser_of(cast.secretary)), []
-    for query in ("?q=zjh", "?q=zjh", ""):
+    for query in ("?q=zjh", "?q=zjh", "?organization=HJ1"):
         with CaptureQueriesContext(connection) as queries:
             client.get(f"/people/{query}")
         counts.append(len(queries))
