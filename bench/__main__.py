@@ -77,6 +77,7 @@ def inside(name: str, *, as_json: bool = False) -> int:
     from taizhang.config.data_folder import find_data_folder
     from taizhang.config.postgres_server import ensure_running
     from taizhang.config.processes import run_taizhang
+    from taizhang.kernel.stack import call_with_room
 
     ensure_running(find_data_folder())
     run_taizhang("migrate", "--quiet")
@@ -84,7 +85,7 @@ def inside(name: str, *, as_json: bool = False) -> int:
     module = import_module(f"bench.{name}")
     if not as_json:
         print(f"\n── {name}: {(module.__doc__ or '').splitlines()[0]}", flush=True)
-    figures = module.run()
+    figures = call_with_room(module.run)  # as every command
     if as_json:
         print(json.dumps([figure.values() for figure in figures], ensure_ascii=False))
     for figure in () if as_json else figures:

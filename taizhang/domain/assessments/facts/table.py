@@ -10,7 +10,7 @@ from datetime import date
 from functools import cached_property
 from itertools import zip_longest
 from pathlib import Path
-from typing import Any, TypeAlias, TypeVar
+from typing import TYPE_CHECKING, Any, TypeAlias, TypeVar
 from uuid import UUID
 
 import numpy as np
@@ -19,10 +19,12 @@ import pyarrow.compute as pc
 import pyarrow.parquet as pq
 from numpy.typing import NDArray
 
-from taizhang.domain.orgs.models import PlacedQuerySet
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+
+if TYPE_CHECKING:  # the workers of Spark read this file without Django
+    from taizhang.domain.orgs.models import PlacedQuerySet
 
 MonthMasks: TypeAlias = NDArray[np.uint16]  # bit m - 1 is month m
 IntArray: TypeAlias = NDArray[np.int64]
@@ -33,7 +35,7 @@ ORGANIZATION_COLUMNS = ("key", "code", "path", "category", "kind")
 MONTHS_OF_KIND = {Kind.YEAR: 12, Kind.HALF: 6, Kind.QUARTER: 3, Kind.MONTH: 1}  # how long a period of the facts is
 ALL_INSTITUTIONS = "*"
 
-Rows = TypeVar("Rows", bound=PlacedQuerySet[Any])
+Rows = TypeVar("Rows", bound="PlacedQuerySet[Any]")
 METADATA_KEY = b"taizhang"  # the entry of the schema that says which year and which columns there are
 ROWS_PER_GROUP = 1 << 17  # of a row group: what one worker takes at once
 LAYER_COLUMNS = ("due", "met", "on_time")

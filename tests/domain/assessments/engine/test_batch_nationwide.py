@@ -1,5 +1,9 @@
 """The facts of the benchmark: as many duties as rows as there are bits, and what one comes to is what all come to."""
 
+import subprocess
+import sys
+from pathlib import Path
+
 import duckdb
 import numpy as np
 import pytest
@@ -14,6 +18,14 @@ from taizhang.kernel.scoring import FULL, evaluate
 from taizhang.kernel.scoring.grading import Judged, grade
 from taizhang.kernel.scoring.nodes import divided
 from tests.domain.assessments.engine import duck
+
+
+def test_the_engine_needs_no_django_as_the_workers_of_spark_and_the_benchmark_have_none():
+    script = "import sys, bench.nationwide; sys.exit('django.db' in sys.modules)"
+    assert (
+        subprocess.run([sys.executable, "-c", script], cwd=Path(nationwide.__file__).parents[1], check=False).returncode
+        == 0
+    )
 
 
 @pytest.mark.slow
