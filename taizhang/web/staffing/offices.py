@@ -12,7 +12,7 @@ from django.urls import reverse
 from django.utils import timezone
 from django.utils.translation import gettext
 
-from taizhang.core.cache import cached
+from taizhang.core.cache import cached_as
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.staffing import add_staff_member, change_secretary
 from taizhang.domain.access.models import Grant
@@ -21,6 +21,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import (
     Task,
     count_each,
+    count_expired_codes,
     find_branches_without_secretary,
     find_unstaffed_offices,
     find_waiting,
@@ -118,12 +119,12 @@ def overview(request: PageRequest) -> HttpResponse:
 def summary(request: PageRequest) -> HttpResponse:
     """Count the same in a line; the home page of an office fetches it."""
     place, scope = _find_scope(request)
-    counts = _count(scope, request.by.at.replace(minute=0, second=0, microsecond=0))  # the same key for an hour
+    key, now = ("staffing", scope, request.today), request.by.at
+    counts = cached_as(key, partial(_count, scope, now), version=str(count_expired_codes(now)))
     context = {"place": place, "counts": counts, "waiting": sum(counts[task] for task in Task)}
     return render_page(request, "staffing/summary.html", context)
 
 
-@cached
 def _count(scope: policy.Scope, now: datetime) -> dict[str, int]:
     tasks = {task.value: rows for task, rows in _find_tasks(scope, now).items()}
     return count_each({**_find_gaps(scope, timezone.localdate(now)), **tasks})

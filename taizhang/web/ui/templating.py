@@ -83,6 +83,7 @@ def environment(**options: Any) -> Environment:
     """Create the environment of Django's Jinja2 backend for every page."""
     options.setdefault("trim_blocks", True)
     options.setdefault("lstrip_blocks", True)
+    options.setdefault("cache_size", -1)  # Jinja would keep 400 templates, and compile the others again and again
     extensions = [*options.pop("extensions", ()), "jinja2.ext.i18n", "jinja2.ext.do"]
     env = PageEnvironment(autoescape=options.pop("autoescape", True), extensions=extensions, **options)
     env.policies["ext.i18n.trimmed"] = True
