@@ -14,6 +14,7 @@ HEAD = """# Performance
 `./dev bench` measures all of this and exits with 1 when a promise is broken; `./dev bench NAME` runs one,
 `./dev bench assess --nation` the scores of a nation too. A dash stands for what was not measured yet.
 Promises are for two idle cores. The demo district has 955 branches and 23,298 people.
+Single pages are timed with their counts cached; the first visit after a change takes longer.
 
 | Promise | Measured | Kept | Run | Benchmark |
 |---|---|---|---|---|
@@ -40,13 +41,8 @@ PEERS = {"peer": ("registers", PEER), "mcq": ("exams", QUIZ_PEER)}  # our benchm
 NO_REASON = "not examined yet"
 REASONS = {  # why a promise is missed, by its figure; shown only while it is
     "20,000 people imported": "reading the workbook, encrypting numbers and writing rows run in turn, on one core",
-    "PDF, pages a second": "measured while other programs kept both cores busy",
-    "Word, pages a second": "measured while other programs kept both cores busy",
-    "slowest page of the demo district, p95": "the administrators' pages compare every account with its posts",
-    "slowest page of a district 10 times as large, p95": "administrators' pages sort 22,000 waiting accounts",
-    "most queries of a page": "the pages of a visit and of a register's entry, in the demo",
-    "unchanged pages not answered 304": "two forms that rename a bank and a paper differ at each visit",
-    "thirty pages, processor time": "lists show twice as many rows as when the limit was set",
+    "thirty people at work, median": "what they hand in ends the cached counts, and Django writes those queries anew",
+    "thirty people at work, p95": "all begin at once, and a secretary's home asks some twenty sources",
 }
 TAIL = """
 Times are medians of several rounds unless they say p95. This page is generated:

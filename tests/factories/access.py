@@ -1,9 +1,10 @@
 """Accounts and grants made through their own actions."""
 
+import time
 from datetime import timedelta
 from itertools import count
 
-from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value, yield_hotp_counters_from_time
+from allauth.mfa.totp.internal.auth import TOTP, format_hotp_value, hotp_value
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access.actions.accounts import open_account
@@ -78,7 +79,7 @@ def second_factor(of: Account) -> None:
 
 def app_code(secret: str = APP_SECRET) -> str:
     """What an authenticator app shows now."""
-    return format_hotp_value(hotp_value(secret, next(iter(yield_hotp_counters_from_time()))))
+    return format_hotp_value(hotp_value(secret, int(time.time()) // 30))
 
 
 def attempt(username: str = "wang") -> Attempt:

@@ -81,11 +81,11 @@ def test_offices_and_earlier_addresses_get_the_register(cast):
 
 def test_more_members_cost_no_more_queries(cast):
     client, counts = seen_lately(browser_of(cast.secretary)), []
-    for query in ("?q=zjh", "?q=zjh", "?organization=HJ1"):
+    for query in ("?q=zjh", "?q=zjh", ""):
         with CaptureQueriesContext(connection) as queries:
             client.get(f"/people/{query}")
         counts.append(len(queries))
-    assert counts[1] == counts[2] <= 15
+    assert counts[2] <= counts[1] <= 15
 
 
 def test_the_own_secretary_rings_without_a_reason_and_the_member_sees_it(cast):

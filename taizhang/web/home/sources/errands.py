@@ -10,6 +10,7 @@ from django.db.models.functions import Least
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
+from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import Answer
 from taizhang.domain.cases.models import Reading
@@ -37,7 +38,8 @@ class WaitingReading:
 
 def list_forms(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the forms that the organisation of the desk can still answer."""
-    if desk.may(Permission.FORMS_FILL) and request.on == request.today:
+    scope = policy.scope(request.account, Permission.FORMS_FILL, on=request.today)
+    if scope.covers(desk.place.path) and request.on == request.today:
         answers = Answer.objects.waiting(request.today).filter(organization=desk.place.organization_id)
         last_day = Least("sending__due_on", "sending__form__expires_on")
         yield Lookup(answers.annotate(title=F("sending__form__title"), last_day=last_day), WaitingForm, _describe_forms)
