@@ -79,6 +79,11 @@ def test_offices_and_earlier_addresses_get_the_register(cast):
     assert browser_of(cast.secretary).get("/people/?view=branch&sort=came").status_code == 422
 
 
+def test_the_register_says_on_a_phone_where_each_person_belongs(cast):
+    page = read(cast.district_officer)
+    assert 'tz-brief-cell" data-label="组织"' in page
+
+
 def test_more_members_cost_no_more_queries(cast):
     client, counts = seen_lately(browser_of(cast.secretary)), []
     for query in ("?q=zjh", "?q=zjh", ""):
