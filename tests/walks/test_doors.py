@@ -1,13 +1,11 @@
 """The pages before and beside the site for every eye and hand: the first day, and codes to sign in with."""
 
-import time
-
 import pytest
-from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.roles import Role
+from tests.factories.access import app_code
 from tests.walks.looking import looked, seen
 from tests.web.cast import hold, plant, someone
 
@@ -55,7 +53,7 @@ def test_nobody_stumbles_over_the_pages_of_codes_to_sign_in_with(live, still: Pa
         still.wait_for_url("**/totp/activate/")
     secret = still.locator(".tz-facts dd").inner_text().strip()
     found["switching on"] = looked(still)
-    still.fill("input[name=code]", format_hotp_value(hotp_value(secret, int(time.time()) // 30)))
+    still.fill("input[name=code]", app_code(secret))
     still.press("input[name=code]", "Enter")
     still.wait_for_url(lambda url: "/activate/" not in url)
     for name in ("", "recovery-codes/", "recovery-codes/generate/", "totp/deactivate/"):

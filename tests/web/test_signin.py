@@ -4,7 +4,6 @@ import re
 import time
 
 import pytest
-from allauth.mfa.totp.internal.auth import format_hotp_value, hotp_value
 from django.contrib.auth.hashers import make_password
 from django.core.cache import cache
 from django.test import Client
@@ -12,6 +11,7 @@ from django.urls import reverse
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Role
+from tests.factories.access import app_code
 from tests.web.cast import browser_of, hold, someone
 
 pytestmark = pytest.mark.django_db
@@ -200,7 +200,7 @@ def test_one_time_codes_are_switched_on_asked_for_and_switched_off(account):
     for name in ("mfa_index", "mfa_activate_totp"):
         assert client.get(reverse(name)).status_code == 200
     secret = client.session["mfa.totp.secret"]
-    assert client.post(reverse("mfa_activate_totp"), {"code": code(secret)}).status_code == 302
+    assert client.post(reverse("mfa_activate_totp"), {"code": app_code(secret)}).status_code == 302
     for name in ("mfa_index", "mfa_view_recovery_codes", "mfa_generate_recovery_codes", "mfa_deactivate_totp"):
         assert client.get(reverse(name)).status_code == 200
     cache.clear()  # a code is good once
@@ -208,14 +208,10 @@ def test_one_time_codes_are_switched_on_asked_for_and_switched_off(account):
     assert attempt(PASSWORD, client=second).url == reverse("mfa_authenticate")
     assert second.get(reverse("mfa_authenticate")).status_code == 200
     assert second.get("/gallery/").status_code == 302
-    assert second.post(reverse("mfa_authenticate"), {"code": code(secret)}).status_code == 302
+    assert second.post(reverse("mfa_authenticate"), {"code": app_code(secret)}).status_code == 302
     assert second.get("/gallery/").status_code == 200
     client.post(reverse("mfa_deactivate_totp"))
     assert verbs().count("access.second-step") >= 2
-
-
-def code(secret: str) -> str:
-    return format_hotp_value(hotp_value(secret, int(time.time()) // 30))
 
 
 def test_the_password_is_asked_once_more(account):

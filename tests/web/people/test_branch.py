@@ -90,7 +90,7 @@ def test_more_members_cost_no_more_queries(cast):
         with CaptureQueriesContext(connection) as queries:
             client.get(f"/people/{query}")
         counts.append(len(queries))
-    assert counts[2] <= counts[1] <= 15
+    assert counts[2] + 1 == counts[1] <= 15  # only a search has to count its chips
 
 
 def test_the_own_secretary_rings_without_a_reason_and_the_member_sees_it(cast):
