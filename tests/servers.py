@@ -15,6 +15,7 @@ from pathlib import Path
 from taizhang.config.postgres_server import PostgresServer
 
 ENOUGH = 240  # seconds on a busy machine; it takes some ten
+RESERVED: list[socket.socket] = []
 
 
 @dataclass(frozen=True, slots=True)
@@ -25,6 +26,8 @@ class Served:
     port: int
 
     def ask(self, address: str, **headers: str) -> HTTPResponse:
+        """Its answer; if it has ended, the test fails with its last words."""
+        assert self.process.poll() is None, (self.process.returncode, *self.process.communicate())
         connection = HTTPConnection("127.0.0.1", self.port, timeout=60)
         connection.request("GET", address, headers=headers)
         return connection.getresponse()
@@ -39,9 +42,13 @@ class Served:
     def wait_for(self, status: int) -> None:
         deadline = time.monotonic() + ENOUGH
         while (found := self.status()) != status:
-            assert self.process.poll() is None, self.process.communicate()
             assert time.monotonic() < deadline, found
             time.sleep(0.2)
+
+    def stop(self) -> None:
+        """End it with its workers; those of a killed one would start the database again while its folder is removed."""
+        self.process.terminate()
+        self.process.communicate(timeout=ENOUGH)
 
 
 @contextmanager
@@ -69,10 +76,14 @@ def wait_until(condition: Callable[[], object]) -> None:
         time.sleep(0.2)
 
 
-def free_ports(count: int) -> list[int]:
-    """Ports that nobody listens on."""
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _port in range(count)]
-    ports = [each.getsockname()[1] for each in sockets]
-    for each in sockets:
-        each.close()
-    return ports
+def reserve_port() -> int:
+    """A port that nobody listens on, and that the system gives to no other test while a server takes a minute to start.
+
+    It stays bound to the end of the run. Servers set SO_REUSEADDR, with which they may listen on it all the same.
+    """
+    holder = socket.socket()
+    holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+    holder.bind(("", 0))
+    RESERVED.append(holder)
+    port: int = holder.getsockname()[1]
+    return port

@@ -13,7 +13,7 @@ import pytest
 
 from taizhang.config.postgres_server import PostgresServer
 from taizhang.config.setup_code import derive_setup_code
-from tests.servers import ENOUGH, Served, empty_folder, free_ports, start_taizhang, wait_until
+from tests.servers import ENOUGH, Served, empty_folder, reserve_port, start_taizhang, wait_until
 
 pytestmark = pytest.mark.slow
 BY_TLS = {"X-Forwarded-Proto": "https"}
@@ -34,18 +34,18 @@ def own_home() -> Iterator[Path]:
 @pytest.fixture(scope="module")
 def served(home: Path) -> Iterator[list[Served]]:
     """Two servers that were started on the same empty folder at the same moment."""
-    both = [start(home, port) for port in free_ports(2)]
+    both = [start(home), start(home)]
     try:
         for one in both:
             one.wait_for(200)
         yield both
     finally:
         for one in both:
-            one.process.kill()
-            one.process.wait()
+            one.stop()
 
 
-def start(home: Path, port: int) -> Served:
+def start(home: Path) -> Served:
+    port = reserve_port()
     words = ("serve", "--empty", "--port", str(port))
     return Served(
         start_taizhang(home, *words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, TAIZHANG_HTTPS="1"), port
@@ -96,7 +96,7 @@ def test_told_to_stop_it_ends_well_and_the_last_takes_the_database_along(home: P
 def test_it_ends_well_when_all_its_processes_are_told_at_once_as_systemd_does(own_home: Path) -> None:
     """The database then ends under the jobs that make up for the night: they may log that, but nothing stays."""
     home = own_home
-    one = start(home, free_ports(1)[0])
+    one = start(home)
     try:
         one.wait_for(200)
         with psycopg.connect(PostgresServer(home).dsn(), autocommit=True) as connection:
@@ -108,6 +108,6 @@ def test_it_ends_well_when_all_its_processes_are_told_at_once_as_systemd_does(ow
                 process.terminate()
         said = one.process.communicate(timeout=ENOUGH)[1]
     finally:
-        one.process.kill()
+        one.stop()
     assert one.process.returncode == 0, said
     assert PostgresServer(home).died()

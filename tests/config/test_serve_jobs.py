@@ -19,7 +19,7 @@ from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
 from tests import databases
 from tests.factories import records
-from tests.servers import ENOUGH, free_ports, wait_until
+from tests.servers import ENOUGH, reserve_port, wait_until
 
 pytestmark = pytest.mark.slow
 Start = Callable[..., "subprocess.Popen[str]"]
@@ -36,7 +36,7 @@ def serve(own_database: str, tmp_path: Path) -> Iterator[Start]:
     started = []
 
     def start(*options: str, address: str = databases.server().dsn(SERVING_ROLE, own_database)):
-        command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--port", str(free_ports(1)[0])]
+        command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--port", str(reserve_port())]
         variables = environment | {"TAIZHANG_DATABASE_URL": address}
         output = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         started.append(subprocess.Popen([*command, *options], env=variables, text=True, **output))

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Browser
 
 from tests.daily_work.hand import Hand
-from tests.servers import ENOUGH, Served, empty_folder, free_ports, start_taizhang
+from tests.servers import Served, empty_folder, reserve_port, start_taizhang
 
 HERE = Path(__file__).parent
 
@@ -35,14 +35,13 @@ def demo(request: pytest.FixtureRequest) -> Iterator[str]:
     if address := os.environ.get("TAIZHANG_DEMO_URL"):
         yield address.rstrip("/")
         return
-    (port,) = free_ports(1)
+    port = reserve_port()
     server = Served(start_taizhang(request.getfixturevalue("demo_folder"), "serve", "--port", str(port)), port)
     try:
         server.wait_for(200)
         yield f"http://127.0.0.1:{port}"
     finally:
-        server.process.terminate()
-        server.process.wait(ENOUGH)
+        server.stop()
 
 
 @pytest.fixture

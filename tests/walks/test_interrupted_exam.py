@@ -16,6 +16,7 @@ from taizhang.modules.exams.actions.sheets import issue_slips
 from taizhang.modules.exams.models import Sitting
 from tests import databases
 from tests.factories import exams, orgs
+from tests.servers import reserve_port
 from tests.web.axe import too_small, violations
 
 pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
@@ -32,19 +33,20 @@ run("127.0.0.1", int(sys.argv[1]), site, threading=True, on_bind=lambda port: pr
 
 
 @pytest.fixture
-def serve(own_database: str) -> Iterator[Callable[[int], tuple[subprocess.Popen[str], int]]]:
-    """Starts the site in a process of its own, on a port or on any."""
+def serve(own_database: str) -> Iterator[Callable[[int], subprocess.Popen[str]]]:
+    """Starts the site in a process of its own."""
     address = databases.server().dsn(SERVING_ROLE, own_database)
     environment = {**os.environ, "DJANGO_SETTINGS_MODULE": "tests.settings", "TAIZHANG_DATABASE_URL": address}
     with ExitStack() as servers:
 
-        def start(port: int) -> tuple[subprocess.Popen[str], int]:
+        def start(port: int) -> subprocess.Popen[str]:
             command = [sys.executable, "-c", SERVER, str(port)]
             server = servers.enter_context(
                 subprocess.Popen(command, env=environment, stdout=subprocess.PIPE, text=True)
             )
             servers.callback(server.kill)
-            return server, int(server.stdout.readline())
+            assert int(server.stdout.readline()) == port
+            return server
 
         yield start
 
@@ -57,7 +59,8 @@ def test_a_killed_server_and_a_dead_phone_lose_no_answer(serve, screen: Page, ph
     paper, today, member = exams.paper(), timezone.localdate(), orgs.person()
     exam = exams.exam(paper, starts_on=today, ends_on=today + timedelta(days=2))
     code = issue_slips(exam=exam, people=[member.pk], by=orgs.SEED)[member.pk]
-    process, port = serve(0)
+    port = reserve_port()
+    process = serve(port)
     host = f"127.0.0.1:{port}"
     screen.goto(f"http://{host}/exam/#{code}", timeout=60_000)
     press(screen, "开始答题")
