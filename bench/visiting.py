@@ -68,6 +68,7 @@ def first(username: str, address: str) -> float:
     from django.core.cache import caches
 
     caches["counts"].clear()
+    caches["grants"].clear()
     return visit(username, address)
 
 

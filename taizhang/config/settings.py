@@ -81,11 +81,14 @@ CACHES = {
     # Counters of calls and of wrong codes, which all processes must share.
     "default": {"BACKEND": "taizhang.config.counter_cache.CounterCache", "LOCATION": HOME / "cache"},
     # Slow counts (taizhang/core/cache.py) and grants, each with the state it was read in, so that none grows old.
-    "counts": {
-        "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
-        "LOCATION": "counts",
-        "TIMEOUT": None,
-        "OPTIONS": {"MAX_ENTRIES": 2000},
+    **{
+        name: {
+            "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
+            "LOCATION": name,
+            "TIMEOUT": None,
+            "OPTIONS": {"MAX_ENTRIES": 2000},
+        }
+        for name in ("counts", "grants")
     },
 }
 FILE_UPLOAD_PERMISSIONS = 0o600

@@ -205,8 +205,9 @@ def test_rights_end_with_the_next_request_whichever_process_ended_them(demo_day,
 
 
 @pytest.mark.django_db
-def test_grants_are_cached_for_one_account_and_day_while_all_their_rows_stay(caching):
+def test_grants_are_cached_for_one_account_and_day_while_all_their_rows_stay():
     cast, day = district(), date(2018, 5, 31)
+    caches["grants"].clear()
 
     def held(account, on=day):
         with CaptureQueriesContext(connection) as queries:

@@ -29,7 +29,7 @@ from taizhang.kernel.errors import N_, Refused
 
 Rows = TypeVar("Rows", bound=QuerySet[Any])
 GRANT = ("role", "organization", "org_name", "org_path", "reach")  # as `Held.of` reads it
-# A hash of all rows that `_find_grants_of_person` can read for the person of an account.
+# A hash of all rows that `_select_grants` can read for the person of an account.
 GRANT_SOURCES = """
 SELECT encode(sha256(coalesce(string_agg(source, ''::bytea ORDER BY source), '')), 'hex') FROM (
     SELECT record_send(own.*) FROM access_grant own WHERE person_id = access_account.person_id
@@ -114,12 +114,10 @@ def held(account: Account | AnonymousUser, on: date) -> tuple[Held, ...]:
     """Return an account's grants on a day; cached by day and account object. A closed account has none."""
     if not isinstance(account, Account) or not account.is_active:
         return ()
-    cache = account.held
-    if on not in cache:
-        cache[on] = tuple(
-            Held.of(*grant) for grant in _find_grants_of_person(account.person_id, on).values_list(*GRANT)
-        )
-    return cache[on]
+    if on not in account.held:
+        stored = find_account(account.pk, on)
+        account.held[on] = stored.held[on] if stored else ()
+    return account.held[on]
 
 
 def find_account(key: UUID, on: date) -> Account | None:
@@ -129,7 +127,7 @@ def find_account(key: UUID, on: date) -> Account | None:
     from which they follow; that hash and the account are read each time, whichever process changed them.
     The same query reads `cache_states`, for the cached counts of the request.
     """
-    cache, name = caches["counts"], f"grants:{key}:{on}"
+    cache, name = caches["grants"], f"{key}:{on}"
     accounts = _select_accounts(on).filter(pk=key)
     sources, grants = cache.get(name, (None, ()))
     account: Any = next(iter(accounts), None) if sources else None
@@ -150,8 +148,9 @@ def _select_accounts(_on: date) -> QuerySet[Account]:
 
 
 def _select_grants(on: date) -> ArraySubquery:
-    grants = _find_grants_of_person(OuterRef("person"), on)
-    return ArraySubquery(grants.values(grant=JSONObject(**{name: name for name in GRANT})))
+    """Select the grants of an account's person on a day over organisations that exist then, oldest first."""
+    grants = Grant.objects.on(on).placed(on).filter(person=OuterRef("person"), org_path__isnull=False)
+    return ArraySubquery(grants.order_by("starts_on", "id").values(grant=JSONObject(**{name: name for name in GRANT})))
 
 
 def permissions(account: Account, on: date) -> frozenset[Permission]:
@@ -279,12 +278,6 @@ def _find_grants_of_permission(permission: Permission, on: date) -> GrantQuerySe
     """Return the grants of a day that give a permission to people with an open account, placed."""
     roles = [role.value for role, form in ROLES.items() if permission in form.permissions]
     return Grant.objects.on(on).filter(role__in=roles, person__account__is_active=True).placed(on)
-
-
-def _find_grants_of_person(person: Any, on: date) -> GrantQuerySet:
-    """Return a person's grants on a day over organisations that exist then, oldest first."""
-    grants: GrantQuerySet = Grant.objects.on(on).placed(on).filter(person=person, org_path__isnull=False)
-    return grants.order_by("starts_on", "id")
 
 
 def keyed(account: Account, permission: Permission, parts: Iterable[Reachable], on: date) -> Iterable[Reachable]:
