@@ -37,6 +37,7 @@ import hypothesis
 import pytest
 from django.conf import settings
 from django.contrib.staticfiles.handlers import StaticFilesHandler
+from django.core.cache import caches
 from django.db import connections
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
@@ -207,6 +208,13 @@ def _page(browser: Browser, width: int, height: int, **more: bool) -> Iterator[P
 def no_witness() -> None:
     """Each test begins without the witness of the last one, whose actions are no longer in the database."""
     import_module("taizhang.core.witness").witness_path().unlink(missing_ok=True)
+
+
+@pytest.fixture(autouse=True)
+def empty_caches() -> None:
+    """Each test begins without the counted attempts, used codes and grants of the last one."""
+    for cache in caches.all():
+        cache.clear()
 
 
 @pytest.fixture(autouse=True)

@@ -5,11 +5,13 @@ That every page renders is shown by tests/walks; that a session and an account a
 
 import logging
 from copy import copy
+from functools import cache
 from typing import Any
 from uuid import UUID
 
 from django.template.backends.base import BaseEngine
-from pytest import LogCaptureFixture
+from django.urls import get_resolver
+from pytest import LogCaptureFixture, MonkeyPatch
 
 from taizhang.config import signin
 from taizhang.domain.access import sessions
@@ -19,13 +21,15 @@ _sessions: dict[str, dict[str, Any]] = {}
 _accounts: dict[UUID, Account | None] = {}
 
 
-def only(settings: Any, caplog: LogCaptureFixture) -> None:
-    """From here on pages are blank, and whoever asks is looked up once; what requests do must be taken back."""
+def only(settings: Any, caplog: LogCaptureFixture, monkeypatch: MonkeyPatch) -> None:
+    """From here on pages are blank, askers and addresses are looked up once; what requests do must be taken back."""
     _sessions.clear()
     _accounts.clear()
     settings.SESSION_ENGINE = __name__
     settings.AUTHENTICATION_BACKENDS = [f"{__name__}.Backend"]
     settings.TEMPLATES = [{"BACKEND": f"{__name__}.Blank"}]
+    resolver = get_resolver(settings.ROOT_URLCONF)
+    monkeypatch.setattr(resolver, "resolve", cache(resolver.resolve))
     caplog.set_level(logging.ERROR, "django.request")  # which else writes a line for each refusal
 
 

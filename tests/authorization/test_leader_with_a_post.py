@@ -19,14 +19,14 @@ POSTS = ((Role.SECRETARY, "second"), (Role.OFFICE, "other_street"), (Role.DISTRI
 
 
 @pytest.mark.slow
-def test_posts_elsewhere_open_no_door_of_a_branch_that_a_leader_only_views(settings, caplog, tmp_path):
+def test_posts_elsewhere_open_no_door_of_a_branch_that_a_leader_only_views(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there = world()
     leader = there.cast.leader.person
     give_grants(
         entries=[GrantEntry(leader, role, there.places[at], Reach.SUBTREE, FOUNDED) for role, at in POSTS], by=SEED
     )
-    doors.only(settings, caplog)
+    doors.only(settings, caplog, monkeypatch)
     client, opened = seen_lately(browser_of(there.account("leader"))), []
     for route in routes():
         row = ROWS[route.name]

@@ -55,12 +55,12 @@ def test_every_route_has_its_row():
 
 @pytest.mark.slow
 @pytest.mark.parametrize("part", range(PARTS))
-def test_every_role_passes_exactly_the_doors_that_are_its_own(part, settings, caplog, tmp_path):
+def test_every_role_passes_exactly_the_doors_that_are_its_own(part, settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     settings.TODAY = date(2018, 5, 18)
     there = world()
     mixed = there.mixed_accounts()
-    doors.only(settings, caplog)
+    doors.only(settings, caplog, monkeypatch)
     clients = {letter: seen_lately(browser_of(there.account(name))) for letter, name in ROLES.items()}
     clients[ANONYMOUS] = Client()
     wrong = [line for one in parts()[part] for line in _wrong(there, one, ROWS[one.name], clients)]

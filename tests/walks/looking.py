@@ -11,8 +11,13 @@ MOVING = """[...document.querySelectorAll("*")].filter(one => {
   const long = text => text.split(",").some(part => parseFloat(part) > 0.001)
   return long(transitionDuration) || (animationName !== "none" && long(animationDuration))
 }).slice(0, 5).map(one => `${one.tagName} ${one.className}`)"""
-# Whatever began to move with the change has come to its end.
-SETTLED = """async () => {
+# The page has the theme, and whatever began to load or to move with the change has come to its end.
+SETTLED = """async theme => {
+  const deadline = performance.now() + 10000
+  while (!document.querySelector(`html[data-bs-theme=${theme}]`) || document.querySelector(".htmx-request")) {
+    if (performance.now() > deadline) throw new Error(`the page is not ${theme}, or still loads`)
+    await new Promise(requestAnimationFrame)
+  }
   await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))
   const passing = document.getAnimations().filter(one => one.effect.getComputedTiming().endTime < Infinity)
   await Promise.allSettled(passing.map(one => one.finished))
@@ -33,8 +38,7 @@ def seen(page: Page, url: str) -> dict[str, list[str]]:
 def looked(page: Page) -> dict[str, list[str]]:
     """The same of the page that stands on the screen."""
     _on_a_desk(page)
-    page.wait_for_selector("html[data-bs-theme=light]", state="attached")
-    page.evaluate(SETTLED)
+    page.wait_for_selector("html[data-bs-theme=light]", state="attached")  # also if it has not arrived yet
     return _looked(page)
 
 
@@ -44,7 +48,7 @@ def _on_a_desk(page: Page) -> None:
 
 
 def _looked(page: Page) -> dict[str, list[str]]:
-    page.wait_for_selector(".htmx-request", state="detached")
+    page.evaluate(SETTLED, "light")
     found = {
         "desk": violations(page),
         "code": page.evaluate(CODE),
@@ -55,8 +59,7 @@ def _looked(page: Page) -> dict[str, list[str]]:
     found["twice the size"] = _wide(page)
     page.set_viewport_size(PHONE)
     page.emulate_media(color_scheme="dark")
-    page.wait_for_selector("html[data-bs-theme=dark]", state="attached")
-    page.evaluate(SETTLED)
+    page.evaluate(SETTLED, "dark")
     return found | {"phone": violations(page), "thumbs": too_small(page), "phone width": _wide(page)}
 
 

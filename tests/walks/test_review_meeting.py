@@ -5,7 +5,6 @@ from collections.abc import Callable
 from datetime import date
 
 import pytest
-from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.roles import Role
@@ -37,7 +36,6 @@ def press(screen: Page, name: str) -> None:
 
 
 def test_called_reported_voted_and_counted(district, live: str, screen: Page, look):
-    cache.clear()
     second = colleague(district, "wu", Role.OFFICE, district.street)
     _call(district, live, screen)
     meeting = live + f"/review-meetings/{ReviewMeeting.objects.get().pk}/"

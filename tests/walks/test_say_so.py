@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.cases.models import Case
@@ -14,7 +13,6 @@ CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
 
 
 def test_said_without_a_name_answered_and_read(district, live: str, screen: Page):
-    cache.clear()
     screen.goto(live + "/accounts/login/")
     screen.get_by_role("link", name="负担重？请反映").click()
     screen.get_by_label("标题").fill("同一份名册报了三次")

@@ -23,7 +23,6 @@ LOCKED = "该登录名已有五次登录失败"
 
 @pytest.fixture(autouse=True)
 def wang(tree):
-    cache.clear()
     return someone("wang", "王芳", password=PASSWORD)
 
 

@@ -5,7 +5,6 @@ from argparse import Namespace
 from datetime import timedelta
 
 import pytest
-from django.core.cache import cache
 from django.db import IntegrityError, transaction
 from django.db.models import F
 from django.test import Client
@@ -26,11 +25,6 @@ from tests.web.district import actor, browser_of
 CODE = re.compile(r"\b(?:[a-z2-9]{4}-){3}[a-z2-9]{4}(?=<|$)")
 ACTIVATE, CHOOSE = "/accounts/2fa/totp/activate/", "/accounts/first-password/"
 PAGES = {"system_admin": "/accounts-admin/", "security_admin": "/grants/", "audit_admin": "/audit/"}
-
-
-@pytest.fixture(autouse=True)
-def no_used_codes():
-    cache.clear()
 
 
 @pytest.fixture

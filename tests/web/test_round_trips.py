@@ -39,10 +39,10 @@ SHEET = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
 @pytest.mark.slow
-def test_no_exported_list_is_misread(settings, caplog, tmp_path):
+def test_no_exported_list_is_misread(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there, wrong, lists = world(), [], 0
-    doors.only(settings, caplog)
+    doors.only(settings, caplog, monkeypatch)
     clients = {letter: seen_lately(browser_of(there.account(ROLES[letter]))) for letter in READERS}
     for name, file in export_all(there, clients, tmp_path):
         origin = read_origin(file)

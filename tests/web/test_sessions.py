@@ -5,7 +5,6 @@ import time
 from uuid import uuid4
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 
 from taizhang.config import settings as production
@@ -27,7 +26,6 @@ def turn_back(browser: Client, **seconds: int) -> Client:
 
 @pytest.fixture
 def zhou(cast) -> Client:
-    cache.clear()
     browser = Client()
     browser.post("/accounts/login/", {"login": "zhou", "password": PASSWORD})
     browser.get("/me/")

@@ -18,11 +18,6 @@ pytestmark = pytest.mark.django_db
 PASSWORD = "绿水青山2018"
 
 
-@pytest.fixture(autouse=True)
-def no_earlier_attempts():
-    cache.clear()
-
-
 @pytest.fixture
 def account(tree):
     account = someone("wang", "王芳", password=PASSWORD)

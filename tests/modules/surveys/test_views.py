@@ -5,7 +5,6 @@ from datetime import date, timedelta
 from uuid import uuid4
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 from django.urls import reverse
 
@@ -30,7 +29,6 @@ ANSWERS = {f"q{number}": "satisfied" for number in make.KEYS}
 
 @pytest.fixture
 def cast(settings):
-    cache.clear()
     settings.TODAY = TODAY
     return district()
 

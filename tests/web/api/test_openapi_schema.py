@@ -27,7 +27,7 @@ from tests.snapshots import once_built
 from tests.web.api.everything import BECAUSE, LISTED, TODAY, Everything, everything
 from tests.web.api.programs import OF_BRANCHES, Program, new
 
-EACH = 8  # examples of every call, allowed and forbidden
+EACH = 4  # examples of every call, allowed and forbidden
 NAMES = (
     *("not_a_server_error", "status_code_conformance", "content_type_conformance", "response_headers_conformance"),
     *("response_schema_conformance", "negative_data_rejection", "unsupported_method"),

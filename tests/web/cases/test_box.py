@@ -92,7 +92,7 @@ def test_without_a_name_nothing_leads_to_the_person_even_when_signed_in(signed_i
 
 def test_the_address_is_kept_nowhere_not_even_among_what_is_counted(cast, settings, tmp_path):
     backend = "django.core.cache.backends.locmem.LocMemCache"  # the only one whose names can be read again
-    settings.CACHES = {"default": {"BACKEND": backend, "LOCATION": str(tmp_path)}}
+    settings.CACHES = {**settings.CACHES, "default": {"BACKEND": backend, "LOCATION": str(tmp_path)}}
 
     def counted() -> set[str]:
         Client().post("/cases/new/", typed(), REMOTE_ADDR=ADDRESS)

@@ -3,7 +3,6 @@
 from datetime import timedelta
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 from icalendar import Calendar
 
@@ -17,11 +16,6 @@ from tests.factories.orgs import SEED
 pytestmark = pytest.mark.django_db
 
 FORGED = "olapAXkHY4taPaSFoatdJS-Bo9LOHvAKVcDZBgzYlww"  # of the right form, made for nobody
-
-
-@pytest.fixture(autouse=True)
-def forget():
-    cache.clear()
 
 
 def get(secret: str, **headers):

@@ -14,7 +14,6 @@ import pytest
 import requests
 from allauth.socialaccount.models import SocialAccount, SocialApp, SocialToken
 from django.contrib.sessions.models import Session
-from django.core.cache import cache
 from django.test import Client
 from django.utils import timezone
 from playwright.sync_api import expect
@@ -61,7 +60,6 @@ def services(settings, monkeypatch) -> Iterator[Services]:
     monkeypatch.setenv("no_proxy", "127.0.0.1")
     settings.SOCIALACCOUNT_PROVIDERS = read_outside_services()
     wecom.fetch_token.cache_clear()
-    cache.clear()
     Thread(target=server.serve_forever, args=(0.005,), daemon=True).start()
     yield server.services
     server.shutdown()

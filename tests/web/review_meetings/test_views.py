@@ -3,7 +3,6 @@
 import re
 
 import pytest
-from django.core.cache import cache
 from django.test import Client
 from django.urls import reverse
 
@@ -31,11 +30,6 @@ def said(response) -> str:
 
 def main(response) -> str:
     return said(response).split("<main")[1]
-
-
-@pytest.fixture(autouse=True)
-def _no_counters():
-    cache.clear()
 
 
 def ballot(review, who: str, *grades):
