@@ -35,7 +35,7 @@ COMPILED.mkdir(parents=True, exist_ok=True)
 TEMPLATES[0]["OPTIONS"]["bytecode_cache"] = KeptTemplates(str(COMPILED))  # noqa: F405
 GALLERY = True
 MFA_TOTP_TOLERANCE = 1  # a code may be computed in the last moment of its half minute
-API_MISSES = 1_000_000  # all tests come from one place
+API_MISSES = API_PER_MINUTE = 1_000_000  # all tests come from one place, as fast as the machine is
 # Tests that run beside each other throw away their own caches and uploads only: equal files have the same name.
 WORKER = os.environ.get("PYTEST_XDIST_WORKER", "alone")
 CACHES["default"]["LOCATION"] = HOME / "test-caches" / WORKER  # noqa: F405

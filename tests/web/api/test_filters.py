@@ -36,7 +36,7 @@ def sample(schema: dict) -> str:
 
 @pytest.fixture
 def there(db, settings, tmp_path) -> Everything:
-    settings.TODAY, settings.API_PER_MINUTE, settings.MEDIA_ROOT = TODAY, 1_000_000, tmp_path
+    settings.TODAY, settings.MEDIA_ROOT = TODAY, tmp_path
     return once_built("everything", everything)
 
 

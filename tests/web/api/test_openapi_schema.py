@@ -54,7 +54,7 @@ QUIET = settings(
 @pytest.fixture
 def there(db, settings, tmp_path) -> Everything:
     """What is there to be found; built once a process."""
-    settings.TODAY, settings.API_PER_MINUTE, settings.MEDIA_ROOT = TODAY, 1_000_000, tmp_path
+    settings.TODAY, settings.MEDIA_ROOT = TODAY, tmp_path
     storage.keep(io.BytesIO(LISTED))  # of the import that waits: files are of this test, rows may be of another
     return once_built("everything", everything)
 
