@@ -41,7 +41,9 @@ PEERS = {"peer": ("registers", PEER), "mcq": ("exams", QUIZ_PEER)}  # our benchm
 NO_REASON = "not examined yet"
 REASONS = {  # why a promise is missed, by its figure; shown only while it is
     "20,000 people imported": "reading the workbook, encrypting numbers and writing rows run in turn, on one core",
-    "a district scored, times as fast as a loop over its organisations": "the cause was not looked for",
+    "a district scored, times as fast as a loop over its organisations": (
+        "over half of the time is one query, which finds the state of each duty of the year"
+    ),
     "thirty people at work, median": "what they hand in ends the cached counts, and Django writes those queries anew",
     "thirty people at work, p95": "all begin at once, and a secretary's home asks some twenty sources",
 }
