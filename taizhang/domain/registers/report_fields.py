@@ -1,6 +1,6 @@
 """The numbers of registers in documents: `{{ register.investment-projects.signed }}`."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import ItemsView, Iterator, Mapping
 from decimal import Decimal
 from functools import cache
 from typing import Any
@@ -38,6 +38,10 @@ class RegisterParts(Mapping[str, tuple[str, str]]):
 
     def __len__(self) -> int:
         return len(list_measures())
+
+    def items(self) -> ItemsView[str, tuple[str, str]]:
+        """Return all of them in one query."""
+        return {part: (measure.label.zh, measure.label.en) for part, measure in list_measures().items()}.items()
 
 
 class RegisterNumbers(Mapping[str, FieldValue]):

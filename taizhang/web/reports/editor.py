@@ -26,7 +26,7 @@ from taizhang.domain.reports.wording import (
     wording_as_text,
 )
 from taizhang.kernel.periods import Period
-from taizhang.web.reports.field_names import list_field_names, list_named_fields, name_fields
+from taizhang.web.reports.field_names import list_field_names, name_fields
 
 NAME = re.compile(r"(〖[^〖〗]+〗)")
 HEADING_GROUPS = ("period", "office")  # known without a query
@@ -38,6 +38,7 @@ class Chip:
     """A field within a line: its name in the text, its value if that is known, and the address of its rows."""
 
     name: str
+    field: str
     group: str
     value: str = ""
     url: str = ""
@@ -120,7 +121,7 @@ class EditorBuilder:
         for field, name in list_field_names().items():
             group = field.partition(".")[0]
             if group != CHART_GROUP:
-                chips[name] = self._fill(Chip(name, group), values.get(field, ""))
+                chips[name] = self._fill(Chip(name, field, group), values.get(field, ""))
         return chips
 
     def _build_line(self, line: str) -> Line | Figure:
@@ -162,8 +163,9 @@ def _list_figures(report: Report, document: Document) -> Iterator[Figure]:
     for table in find_report_tables(report):
         yield Figure(table_marker(table.caption), table.caption, tables.get(table.caption))
     chart = next((block for block in document.blocks if isinstance(block, Chart)), None)
+    names = list_field_names()
     for part, (label, _en) in FIELD_GROUPS[CHART_GROUP].parts.items():
-        yield Figure(list_field_names()[f"{CHART_GROUP}.{part}"], label, chart)
+        yield Figure(names[f"{CHART_GROUP}.{part}"], label, chart)
 
 
 def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:
@@ -174,4 +176,4 @@ def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:
 def _is_printed_as(part: str | Chip, run: Run) -> bool:
     if isinstance(part, str):
         return part == run
-    return isinstance(run, str) or re.sub(r"\[\d+]", "", run.citation) == list_named_fields()[part.name]
+    return isinstance(run, str) or re.sub(r"\[\d+]", "", run.citation) == part.field

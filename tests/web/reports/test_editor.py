@@ -8,7 +8,9 @@ import pytest
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.typesetting.document import Paragraph, unpack_document
 from taizhang.domain.reports.wording import wording_as_text
+from taizhang.packs import REGISTERS
 from taizhang.web.reports.field_names import list_field_names, list_named_fields
+from tests.factories.registers import register
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.django_db
@@ -28,8 +30,17 @@ def read_form(page: str) -> dict[str, str]:
     return {name: html.unescape(re.search(pattern, page, re.DOTALL)[1]) for name, pattern in patterns.items()}
 
 
-def test_no_two_fields_have_one_name():
+def test_no_two_fields_have_one_name(town):
+    for path in sorted(REGISTERS.glob("*.yaml")):
+        register(path.stem)
     assert len(list_named_fields()) == len(list_field_names())
+
+
+def test_the_numbers_of_a_register_are_offered_as_soon_as_it_is_published(town, draft):
+    browser, address = browser_of(town.street_officer), f"/reports/{draft.pk}/"
+    assert "〖专项台账·" not in browser.get(address).text
+    register("investment-projects")
+    assert list_field_names()["register.investment-projects.signed"] in browser.get(address).text
 
 
 def test_numbers_stand_by_their_names_and_are_stored_as_fields(town, draft):
