@@ -1,6 +1,6 @@
 """What a request costs besides its door, left out or done once: thousands ask only whether they may pass.
 
-That every page renders is shown by tests/walks; that a session and an account are read anew, by tests/web.
+That every page renders is shown by tests/browser; that a session and an account are read anew, by tests/web.
 """
 
 import logging

@@ -5,8 +5,8 @@ from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.roles import Role
+from tests.browser.looking import looked, seen
 from tests.factories.access import app_code
-from tests.walks.looking import looked, seen
 from tests.web.cast import hold, plant, someone
 
 pytestmark = pytest.mark.browser

@@ -7,10 +7,10 @@ from playwright.sync_api import Locator, expect
 
 from taizhang.domain.access.roles import Role
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
+from tests.browser.test_registers import press
 from tests.domain.registers.test_logs import TEXT
 from tests.factories.access import account, grant
 from tests.factories.registers import entry, log_row, register
-from tests.walks.test_registers import press
 from tests.web.district import actor, enter
 from tests.web.registers.test_periods import APRIL, month, projects
 

@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import expect
 
 from taizhang.domain.registers.models import Entry
+from tests.browser.test_logs import paste
 from tests.factories.registers import entry, register
-from tests.walks.test_logs import paste
 from tests.web.district import enter
 
 pytestmark = pytest.mark.browser

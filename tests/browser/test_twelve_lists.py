@@ -8,10 +8,10 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.registers.models import Register
+from tests.browser.looking import looked
 from tests.domain.registers.test_drafts import say, spoken
 from tests.factories.office_files import OfficeList
 from tests.factories.office_lists import DUES, IDS, LISTS
-from tests.walks.looking import looked
 from tests.web.district import enter
 
 pytestmark = pytest.mark.browser

@@ -9,10 +9,10 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.registers.models import Entry
+from tests.browser.test_registers import confirm, press
 from tests.domain.registers import test_membership as joining
 from tests.domain.registers.offices import Offices
 from tests.factories.registers import entry, register, step_taken
-from tests.walks.test_registers import confirm, press
 from tests.web.district import enter
 
 pytestmark = pytest.mark.browser

@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import Page
 
 from tests.authorization.world import world
-from tests.walks.looking import seen
-from tests.walks.own import furnish
-from tests.walks.pages import every_page
+from tests.browser.looking import seen
+from tests.browser.own import furnish
+from tests.browser.pages import every_page
 from tests.web.district import enter
 
 pytestmark = pytest.mark.browser
