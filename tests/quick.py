@@ -13,9 +13,9 @@ NO_TESTS = 5  # pytest's exit code when all that were chosen are slow
 OTHERS = {
     ("dev",): ("tests/test_dev.py",),
     ("pyproject.toml", "requirements/", "tests/conftest.py", "tests/settings.py", "tests/databases.py"): (EVERYTHING,),
-    ("docs/", "README", "CONTRIBUTING", "SECURITY", "CHANGELOG"): ("tests/test_docs.py", "tests/test_words.py"),
+    ("docs/", "README", "CONTRIBUTING", "SECURITY", "CHANGELOG"): ("tests/test_docs.py", "tests/test_wording.py"),
     ("bench/",): ("tests/test_bench.py",),
-    ("tests/outside.yaml",): ("tests/test_outside.py",),
+    ("tests/external_assumptions.yaml",): ("tests/test_external_assumptions.py",),
     ("taizhang/core/migrations/",): ("tests/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
     ("taizhang/packs/",): ("tests/domain/duties", "tests/domain/assessments", "tests/domain/registers"),

@@ -69,7 +69,9 @@ def test_every_file_that_is_named_exists(path):
     assert lost == []
 
 
-@pytest.mark.parametrize("name", ["tests/burden.yaml", "tests/outside.yaml", "tests/refusals/bad_input.yaml"])
+@pytest.mark.parametrize(
+    "name", ["tests/burden_rules.yaml", "tests/external_assumptions.yaml", "tests/refusals/bad_input.yaml"]
+)
 def test_every_test_that_is_named_as_a_proof_exists(name):
     rows = yaml.safe_load(read(ROOT / name))
     files = sorted((ROOT / "tests").rglob("test_*.py"))
@@ -86,7 +88,7 @@ def test_every_test_that_is_named_as_a_proof_exists(name):
 
 def test_every_rule_against_burdening_has_its_tests():
     rules = re.findall(r"^(\d+)\. ", read(ROOT / "docs" / "burden.md"), re.MULTILINE)
-    assert [int(number) for number in rules] == list(yaml.safe_load(read(ROOT / "tests" / "burden.yaml")))
+    assert [int(number) for number in rules] == list(yaml.safe_load(read(ROOT / "tests" / "burden_rules.yaml")))
 
 
 def commands(text: str) -> set[str]:

@@ -10,12 +10,12 @@ from django.db import transaction
 from django.test import Client
 from django.urls import reverse
 
-from tests.addresses import Address, addresses
 from tests.authorization import doors
 from tests.authorization.matrix import ROWS, Row
 from tests.authorization.rights import ANONYMOUS, BELOW, MIXED, PLACES, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World, world
+from tests.site_routes import Address, addresses
 from tests.web.district import browser_of, seen_lately
 
 pytestmark = pytest.mark.django_db

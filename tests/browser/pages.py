@@ -7,12 +7,12 @@ from django.test import Client
 from django.urls import reverse
 
 from taizhang.domain.access.models import Account
-from tests.addresses import Address, addresses
 from tests.authorization.matrix import ROWS
 from tests.authorization.rights import ANONYMOUS, BELOW, OWN, PLACES, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World
 from tests.browser.own import ADDRESSES, MORE
+from tests.site_routes import Address, addresses
 from tests.web.district import browser_of
 
 # No pages; or pages of an installation without accounts, or of a second factor, which other walks open.

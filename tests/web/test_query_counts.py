@@ -17,10 +17,10 @@ from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.kernel.periods import Period
-from tests.addresses import addresses
 from tests.factories import duties
 from tests.factories.orgs import FOUNDED, SEED
 from tests.people import Cast
+from tests.site_routes import addresses
 from tests.web.district import browser_of, district, gathering, seen_lately
 
 pytestmark = pytest.mark.django_db

@@ -23,13 +23,13 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.origins import Origin, read_origin
-from tests.addresses import Address, addresses
 from tests.authorization import doors
 from tests.authorization.matrix import ROWS
 from tests.authorization.rights import BELOW, OWN, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World, world
 from tests.factories.orgs import SEED
+from tests.site_routes import Address, addresses
 from tests.web.district import browser_of, seen_lately
 
 pytestmark = pytest.mark.django_db

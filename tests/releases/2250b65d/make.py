@@ -103,7 +103,7 @@ from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.records import Photo
 from taizhang.seeds.registers.books import BOOKS_OPENED, TAKEN_OVER
 from taizhang.web.notices.digests import DIGEST_SOURCES
-from tests.addresses import addresses
+from tests.site_routes import addresses
 from tests.domain.records.paper.filling import Hand, book_of, sent
 
 STREETS = ("410103001", "410103003", "410103004", "410103005")

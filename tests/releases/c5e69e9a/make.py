@@ -64,7 +64,7 @@ from taizhang.packs import SCHEMES
 from taizhang.seeds import appraisals, committees, dues, elections, exams, learning, surveys
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.steps import run_steps
-from tests.addresses import addresses
+from tests.site_routes import addresses
 from tests.releases import reading
 
 EARLIER_PAGES = json.loads((HERE.parent / "6fd8dcfd" / "expected.json").read_text("utf-8"))["pages"]

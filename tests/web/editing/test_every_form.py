@@ -4,7 +4,7 @@ from collections import Counter
 
 import pytest
 
-from tests.addresses import addresses
+from tests.site_routes import addresses
 from tests.web.district import browser_of
 from tests.web.editing.reasons import REASONS
 from tests.web.editing.scenes import SCENES, Scene, build_scene

@@ -11,7 +11,7 @@ from taizhang.domain.duties.packfile.pack import load_pack_file
 from taizhang.packs import DEFAULT
 from taizhang.web.help.topics import MEMBER, HelpText, find_topic_for_path, load_posts, load_topics
 from taizhang.web.ui.navigation import MENU
-from tests.addresses import addresses
+from tests.site_routes import addresses
 
 CHINESE = re.compile("[\u4e00-\u9fff]")
 SHORT = {"zh": 140, "en": 420}  # signs of one answer

@@ -17,7 +17,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.ui import navigation
 from taizhang.web.ui.pages import PAGES
-from tests.addresses import addresses
+from tests.site_routes import addresses
 
 pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]

@@ -1,4 +1,4 @@
-"""Check that tests/outside.yaml has a row for everything that the code assumes of other systems."""
+"""Check that tests/external_assumptions.yaml has a row for everything that the code assumes of other systems."""
 
 import ast
 import re
@@ -33,7 +33,7 @@ DEMANDS = {"GB/T 22239", "GB/T 38541"}  # asked of us, and nothing that others d
 @cache
 def rows() -> dict[str, dict[str, str | list[str]]]:
     """Return the assumptions, by the name of the system."""
-    return yaml.safe_load((ROOT / "tests" / "outside.yaml").read_text("utf-8"))
+    return yaml.safe_load((ROOT / "tests" / "external_assumptions.yaml").read_text("utf-8"))
 
 
 def named() -> set[Path]:

@@ -1,6 +1,6 @@
 """Counts the files of ours that a reader can pass who follows a page's view through all that it names.
 
-    .venv/bin/python -m tests.reach [--list]
+    .venv/bin/python -m tests.count_view_dependencies [--list]
 
 Names are followed through imports as an editor's “go to definition” does: functions, classes and constants at the top
 of a file. What an object's method calls is part of its class.

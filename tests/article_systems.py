@@ -1,4 +1,4 @@
-"""The systems of the article with their pages and figures. `python -m tests.systems` writes docs/systems.md."""
+"""The systems of the article with their pages and figures. `python -m tests.article_systems` writes docs/systems.md."""
 
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -11,7 +11,7 @@ FIGURES = [row["id"] for row in loads((ROOT / "taizhang/packs/erqi-2018.figures.
 HEAD = """# Systems
 
 Each system of the source article, its pages, and what `taizhang figures` computes of it. `/figures/ID/` lists the rows
-behind one. Written by `python -m tests.systems`.
+behind one. Written by `python -m tests.article_systems`.
 
 | System | Pages | Figures |
 |---|---|---|

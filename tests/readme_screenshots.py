@@ -1,4 +1,4 @@
-"""Takes the pictures of the readmes from a running demo: `.venv/bin/python -m tests.pictures [ADDRESS]`."""
+"""Takes the pictures of the readmes from a running demo: `.venv/bin/python -m tests.readme_screenshots [ADDRESS]`."""
 
 import sys
 from pathlib import Path

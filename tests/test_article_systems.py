@@ -12,7 +12,7 @@ from taizhang.domain.reports.figures import find_sources, overview_sections, pri
 from taizhang.kernel.trees import ROOT
 from taizhang.packs import REGISTERS
 from taizhang.web.api.endpoints.figures import row_addresses
-from tests import systems
+from tests import article_systems
 from tests.factories import registers
 from tests.web.district import browser_of, district
 
@@ -21,18 +21,18 @@ PRINTED = sorted(printed.id for printed in printed_figures())
 
 
 def test_the_page_is_that_of_the_list():
-    assert systems.PAGE.read_text("utf-8") == systems.build_page()
+    assert systems.PAGE.read_text("utf-8") == article_systems.build_page()
 
 
 def test_every_address_is_a_page_or_a_supplied_register():
-    for address in (address for system in systems.SYSTEMS for address in system.pages.split()):
+    for address in (address for system in article_systems.SYSTEMS for address in system.pages.split()):
         match = resolve(urlsplit(address).path)
         is_register = match.view_name == "registers:entries"
         assert (REGISTERS / f"{match.kwargs['code']}.yaml").exists() if is_register else not match.kwargs, address
 
 
 def test_each_of_the_sixty_figures_belongs_to_one_system_and_stands_in_a_sentence_of_the_overview():
-    assert sorted(name for system in systems.SYSTEMS for name in system.figures) == PRINTED
+    assert sorted(name for system in article_systems.SYSTEMS for name in system.figures) == PRINTED
     sentences = [sentence for section in overview_sections().values() for sentence in section.sentences]
     assert sorted({name for sentence in sentences for name in sentence.figures}) == PRINTED
 
