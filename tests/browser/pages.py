@@ -11,7 +11,7 @@ from tests.authorization.matrix import ROWS
 from tests.authorization.rights import ANONYMOUS, BELOW, OWN, PLACES, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World
-from tests.browser.own import ADDRESSES, MORE
+from tests.browser.personal_pages import ADDRESSES, MORE
 from tests.site_routes import Address, addresses
 from tests.web.district import browser_of
 
@@ -48,7 +48,7 @@ def every_page(there: World, part: int, parts: int) -> list[Opened]:
     found = {one.name: _opened(there, one, browsers) for one in asked[part::parts]}
     closed = [name for name, opened in found.items() if opened is None]
     if closed:
-        raise Unopened(f"nobody could open {closed}: give them an address in tests/browser/own.py")
+        raise Unopened(f"nobody could open {closed}: give them an address in tests/browser/personal_pages.py")
     more = [Opened(url, url, there.account(ROLES.get(letter, letter))) for letter, url in MORE[part::parts]]
     return [opened for opened, whole in filter(None, found.values()) if whole] + more
 

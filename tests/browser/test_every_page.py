@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import Page
 
 from tests.authorization.world import world
-from tests.browser.looking import seen
-from tests.browser.own import furnish
+from tests.browser.page_checks import seen
 from tests.browser.pages import every_page
+from tests.browser.personal_pages import furnish
 from tests.web.district import enter
 
 pytestmark = pytest.mark.browser

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.web.ui.navigation import MENU
-from tests.browser.looking import seen
+from tests.browser.page_checks import seen
 from tests.web.axe import violations
 from tests.web.first_day import Slips, fill_set_up, finish_set_up, sign_in
 

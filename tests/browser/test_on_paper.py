@@ -6,8 +6,8 @@ import pytest
 from playwright.sync_api import Page
 
 from tests.authorization.world import world
-from tests.browser.own import furnish
 from tests.browser.pages import doors
+from tests.browser.personal_pages import furnish
 from tests.web.district import enter
 
 pytestmark = pytest.mark.browser

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.registers.models import Register
-from tests.browser.looking import looked
+from tests.browser.page_checks import looked
 from tests.domain.registers.test_drafts import say, spoken
 from tests.factories.office_files import OfficeList
 from tests.factories.office_lists import DUES, IDS, LISTS

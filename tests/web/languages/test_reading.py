@@ -9,8 +9,8 @@ from django.test import Client
 from taizhang.domain.access.models import Account
 from taizhang.kernel.language import traditional
 from tests.authorization.world import World, world
-from tests.browser.own import furnish
 from tests.browser.pages import doors
+from tests.browser.personal_pages import furnish
 from tests.web.district import browser_of
 from tests.web.languages import TAGS
 from tests.web.languages.reading import WIDE, names, read, without

@@ -5,7 +5,7 @@ from django.core.cache import cache
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.access.roles import Role
-from tests.browser.looking import looked, seen
+from tests.browser.page_checks import looked, seen
 from tests.factories.access import app_code
 from tests.web.cast import hold, plant, someone
 
