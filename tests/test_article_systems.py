@@ -21,7 +21,7 @@ PRINTED = sorted(printed.id for printed in printed_figures())
 
 
 def test_the_page_is_that_of_the_list():
-    assert systems.PAGE.read_text("utf-8") == article_systems.build_page()
+    assert article_systems.PAGE.read_text("utf-8") == article_systems.build_page()
 
 
 def test_every_address_is_a_page_or_a_supplied_register():
