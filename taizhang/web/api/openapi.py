@@ -55,7 +55,7 @@ def load_api() -> NinjaAPI:
     )
     for path in sorted(FOLDER.glob("[a-z]*.py")):
         import_module(f"taizhang.web.api.endpoints.{path.stem}")
-    autodiscover_modules("calls")  # those of modules
+    autodiscover_modules("endpoints", "calls")  # Modules written for versions up to 0.5 name the file calls.py.
     for call in ENDPOINTS:
         api.default_router.add_api_operation(
             "/" + call.path,

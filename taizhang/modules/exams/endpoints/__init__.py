@@ -1,5 +1,5 @@
 """API endpoints of the module; importing a file registers them."""
 
-from taizhang.modules.exams.calls import banks, exams
+from taizhang.modules.exams.endpoints import banks, exams
 
 __all__ = ["banks", "exams"]
