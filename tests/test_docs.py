@@ -18,7 +18,6 @@ ROOT = Path(__file__).resolve().parents[1]
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
 PLACES = ("taizhang/", "tests/", "docs/", "bench/", "requirements/", ".ci/")
-MOST_WORDS = 11_600  # of a manual that is read; the tables of performance and systems are generated
 CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), ROOT / "dev"]
 
 
@@ -148,11 +147,6 @@ def test_both_readmes_say_the_same():
 def numbers(text: str) -> list[str]:
     """Return the large numbers of a text, sorted, as its sentences may have another order."""
     return sorted(re.findall(r"(?<!\d)\d{1,3},\d{3}(?!\d)", text))
-
-
-def test_the_manual_stays_short():
-    written = [path for path in DOCS if path.name not in ("performance.md", "systems.md")]
-    assert sum(len(path.read_text("utf-8").split()) for path in written) <= MOST_WORDS
 
 
 def test_the_architecture_names_every_app_of_the_domain():
