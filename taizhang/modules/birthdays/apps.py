@@ -14,12 +14,12 @@ class BirthdaysConfig(AppConfig):
         from taizhang.domain.records.birthdays import count_birthdays_held
         from taizhang.domain.reports.figure_source import Source
         from taizhang.domain.reports.figures import register_figure
-        from taizhang.modules.birthdays import lines, measures
-        from taizhang.web import additions
+        from taizhang.modules.birthdays import additions, measures
+        from taizhang.web.additions import FACTS, gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines
 
         register_figure("life.birthdays", Source(count_birthdays_held, measures.find_rows), call=measures.build_call)
-        additions.home_page.register(self.label, lines.add_to_home, order=70, reads=additions.FACTS)
-        additions.gathering_page.register(self.label, lines.add_to_gathering, order=70)
-        additions.organization_page.register(self.label, lines.add_to_organization, order=70)
-        register_lines(self.label, lines.add_to_own_page, order=70)
+        home_page.register(self.label, additions.add_to_home, order=70, reads=FACTS)
+        gathering_page.register(self.label, additions.add_to_gathering, order=70)
+        organization_page.register(self.label, additions.add_to_organization, order=70)
+        register_lines(self.label, additions.add_to_own_page, order=70)

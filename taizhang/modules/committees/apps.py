@@ -11,11 +11,11 @@ class CommitteesConfig(AppConfig):
 
     def ready(self) -> None:
         """Add to the home page and the page of an office, to the register and its entries, and to duties."""
-        from taizhang.modules.committees import lines
-        from taizhang.web import additions
+        from taizhang.modules.committees import additions
+        from taizhang.web.additions import FACTS, duty_page, entry_page, home_page, organization_page, register_page
 
-        additions.home_page.register(self.label, lines.add_to_home, order=80, reads=additions.FACTS)
-        additions.register_page.register(self.label, lines.add_to_register, order=10)
-        additions.organization_page.register(self.label, lines.add_to_organization, order=80)
-        additions.duty_page.register(self.label, lines.add_to_duty, order=10)
-        additions.entry_page.register(self.label, lines.add_to_entry, order=10)
+        home_page.register(self.label, additions.add_to_home, order=80, reads=FACTS)
+        register_page.register(self.label, additions.add_to_register, order=10)
+        organization_page.register(self.label, additions.add_to_organization, order=80)
+        duty_page.register(self.label, additions.add_to_duty, order=10)
+        entry_page.register(self.label, additions.add_to_entry, order=10)

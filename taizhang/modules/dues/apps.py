@@ -21,14 +21,14 @@ class DuesConfig(AppConfig):
 
     def ready(self) -> None:
         """Add dues to a member's page and data, to the home pages, and to gatherings and organisations."""
-        from taizhang.modules.dues import cards, columns
-        from taizhang.web import additions
+        from taizhang.modules.dues import additions, columns
+        from taizhang.web.additions import gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.people.columns import ModuleColumn, register_column
 
-        register_lines("dues", cards.list_own_lines, order=20)
-        register_sheets("dues", cards.list_own_sheets)
-        additions.home_page.register("dues", cards.add_to_home, order=40, reads=HOME_TABLES)
-        additions.gathering_page.register("dues", cards.add_to_gathering, order=40)
-        additions.organization_page.register("dues", cards.add_to_organization, order=40)
+        register_lines("dues", additions.list_own_lines, order=20)
+        register_sheets("dues", additions.list_own_sheets)
+        home_page.register("dues", additions.add_to_home, order=40, reads=HOME_TABLES)
+        gathering_page.register("dues", additions.add_to_gathering, order=40)
+        organization_page.register("dues", additions.add_to_organization, order=40)
         register_column(ModuleColumn("dues", _("Party dues"), columns.read_dues, order=20))

@@ -16,12 +16,12 @@ class ExamsConfig(AppConfig):
         """Register what the module adds."""
         from taizhang.domain.reports.figure_source import Source
         from taizhang.domain.reports.figures import register_figure
-        from taizhang.modules.exams import cards, measures
+        from taizhang.modules.exams import additions, measures
         from taizhang.web.additions import home_page
         from taizhang.web.me.cards import register_lines, register_sheets
 
         source = Source(measures.count_checked_members, measures.find_checked_members)
         register_figure("exam.members", source, call=measures.build_checked_members_url)
-        register_lines("exams", cards.list_own_lines, order=30)
-        register_sheets("exams", cards.list_own_sheets)
-        home_page.register("exams", cards.list_home_lines, order=50, reads=HOME_TABLES)
+        register_lines("exams", additions.list_own_lines, order=30)
+        register_sheets("exams", additions.list_own_sheets)
+        home_page.register("exams", additions.list_home_lines, order=50, reads=HOME_TABLES)

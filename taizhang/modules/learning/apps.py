@@ -21,7 +21,7 @@ class LearningConfig(AppConfig):
 
     def ready(self) -> None:
         """Add hours and courses to a person's own page and data, and to homes."""
-        from taizhang.modules.learning import columns, home, personal
+        from taizhang.modules.learning import additions, columns, personal
         from taizhang.web.additions import home_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.people.columns import ModuleColumn, register_column
@@ -29,5 +29,5 @@ class LearningConfig(AppConfig):
         register_lines("hours", personal.list_hour_lines, order=10)
         register_lines("courses", personal.list_course_lines, order=15)
         register_sheets("learning", personal.list_sheets)
-        home_page.register("courses", home.list_additions, order=40, reads=HOME_TABLES)
+        home_page.register("courses", additions.list_additions, order=40, reads=HOME_TABLES)
         register_column(ModuleColumn("hours", _("Hours this year"), columns.read_hours, order=30))

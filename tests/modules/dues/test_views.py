@@ -14,7 +14,7 @@ from docx import Document
 
 from taizhang.kernel.dues.bands import find_table
 from taizhang.kernel.ids import uuid7
-from taizhang.modules.dues.cards import list_own_sheets
+from taizhang.modules.dues.additions import list_own_sheets
 from taizhang.modules.dues.models import Assessment, BandTable, Collection, Payment
 from tests.factories import dues
 from tests.web.district import actor, browser_of, gathering

@@ -14,8 +14,8 @@ from taizhang.core.retention import clear_expired
 from taizhang.kernel.errors import Refused
 from taizhang.modules.exams.actions.exams import change_exam, withdraw_exam
 from taizhang.modules.exams.actions.sheets import issue_slips
+from taizhang.modules.exams.additions import list_own_sheets
 from taizhang.modules.exams.answering import begin_sitting, list_questions, save_answer
-from taizhang.modules.exams.cards import list_own_sheets
 from taizhang.modules.exams.models import Exam, Sitting
 from taizhang.modules.exams.secrecy import papers_to_sit
 from taizhang.web.ui import clock
