@@ -43,6 +43,17 @@ def run_once(request: PageRequest, body: Sent) -> Iterator[bool]:
             save_idempotency_keys(digests, request.account, request.by.at)
 
 
+def act_once(request: PageRequest, body: Sent, act: Callable[[], object]) -> bool:
+    """Call an action unless this request was handled before, and return whether it was called.
+
+    Use `run_once` instead if the transaction must hold more than one call, or if the action's result is needed.
+    """
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
+            act()
+    return not is_repeated
+
+
 def refuse_used_identifier(rows: "QuerySet[Any]") -> None:
     """Refuse an identifier under which something is there already that this program did not make."""
     if rows.exists():

@@ -1,0 +1,56 @@
+"""Steps that many views share: show a refusal on a form, render a form, and find a row or answer 404."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
+from typing import TypeVar
+
+from django.db.models import Model, QuerySet
+from django.forms import BaseForm
+from django.http import HttpRequest, HttpResponse
+
+from taizhang.kernel.errors import Refused
+from taizhang.web.ui.forms import add_refusal
+from taizhang.web.ui.http import UNPROCESSABLE
+from taizhang.web.ui.pages import render_page
+
+Row = TypeVar("Row", bound=Model)
+
+
+@contextmanager
+def catch_refusal(form: BaseForm, field: str | None = None) -> Iterator[None]:
+    """Run a block that calls an action, and turn a refusal into an error of the form or of one of its fields.
+
+    A refusal ends the block, and the view continues after it, usually to show the form again::
+
+        if form.is_valid():
+            with catch_refusal(form):
+                create_group(**form.cleaned_data, by=request.by)
+                return see_other(reverse("supervision:groups"))
+        return render_form(request, "supervision/group.html", form)
+
+    The block is not a transaction: a refusal does not undo an earlier action in the same block.
+    """
+    try:
+        yield
+    except Refused as refusal:
+        add_refusal(form, refusal, field)
+
+
+def render_form(
+    request: HttpRequest, template: str, form: BaseForm, context: Mapping[str, object] | None = None
+) -> HttpResponse:
+    """Render a page whose template receives the form as `form`, with status 422 if the form has errors."""
+    status = UNPROCESSABLE if form.errors else 200
+    return render_page(request, template, {"form": form, **(context or {})}, status=status)
+
+
+def first_or_refuse(rows: QuerySet[Row], refusal: Refused) -> Row:
+    """Return the first row of a queryset, or raise the refusal if there is none.
+
+    A refusal whose code ends in ".unknown" is answered with status 404. Django's `get_object_or_404` does not do
+    the job, because its answer has no rule, remedy or code for the user or the API client.
+    """
+    row = rows.first()
+    if row is None:
+        raise refusal
+    return row
