@@ -1,8 +1,8 @@
 """`./dev bench [--json] [--nation] [NAME ...]`: runs these benchmarks, or all; answers 1 when one misses its promise.
 
-A benchmark is a file in this folder with a docstring and `run() -> list[Figure]` (see `bench.figures`). It runs in a
+A benchmark is a file in this folder with a docstring and `run() -> list[Figure]` (`bench.measurements`). It runs in a
 process of its own with Django set up, in demo mode on 31 May 2018, over a throw-away database that is migrated and
-empty; `bench.rounds.interleaved` times rivals in turn, so that a busy machine is equally bad for each. Files without
+empty; `bench.timing.interleaved` times rivals in turn, so that a busy machine is equally bad for each. Files without
 a `run` are shared by benchmarks. To add one, add a file. `bench.report` makes docs/performance.md of the JSON.
 """
 
@@ -21,6 +21,14 @@ from pathlib import Path
 FOLDER = Path(__file__).parent
 INSIDE, JSON = "--inside", "--json"
 NATION = "--nation"  # measures 5.25 million organisations as well: for once, never as a matter of course
+EARLIER_NAMES = {  # still accepted on the command line
+    "assess": "scoring",
+    "crowd": "concurrent_users",
+    "drawing": "random_draw",
+    "founding": "district_setup",
+    "interface": "api",
+    "restoring": "backup_restore",
+}
 
 
 def main(words: list[str]) -> int:
@@ -29,7 +37,9 @@ def main(words: list[str]) -> int:
         return inside(words[1], as_json=JSON in words)
     if NATION in words:
         os.environ["BENCH_NATION"] = "1"
-    as_json, words, known = JSON in words, [word for word in words if word not in {JSON, NATION}], benchmarks()
+    as_json = JSON in words
+    words = [EARLIER_NAMES.get(word, word) for word in words if word not in {JSON, NATION}]
+    known = benchmarks()
     unknown = [name for name in words if name not in known]
     if unknown:
         print(f"There is no benchmark {', '.join(unknown)}. There are: {', '.join(known)}.", file=sys.stderr)

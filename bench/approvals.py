@@ -2,11 +2,11 @@
 
 from statistics import mean
 
-from bench.crews import Crew, Work
-from bench.figures import Figure
-from bench.living import recorded, settle
-from bench.onebyone import approve_by_rows
-from bench.rounds import middle
+from bench.approvals_baseline import approve_by_rows
+from bench.approvals_processes import Crew, Work
+from bench.demo_data import recorded, settle
+from bench.measurements import Figure
+from bench.timing import middle
 from taizhang.domain.records.actions.reviews import approve_records
 
 ROUNDS = 3

@@ -6,9 +6,9 @@ from uuid import UUID
 
 from django.db import transaction
 
-from bench.figures import Figure
-from bench.living import settle
-from bench.rounds import interleaved, middle, spread
+from bench.demo_data import settle
+from bench.measurements import Figure
+from bench.timing import interleaved, middle, spread
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.obligations import DutyPlanner, PlannedDuty, calendar_around, load_obliged, load_rulings

@@ -9,8 +9,8 @@ from decimal import Decimal
 
 from django.utils import timezone
 
-from bench import hall
-from bench.figures import Figure
+from bench import http_load
+from bench.measurements import Figure
 from taizhang.config import database
 from taizhang.config.data_folder import find_data_folder
 from taizhang.core.actor import Actor, system_actor
@@ -39,21 +39,21 @@ def run() -> list[Figure]:
     exam = _set_exam(by)
     codes = issue_slips(exam=exam, people=list(find_audience(exam, DAY).values_list("person_id", flat=True)), by=by)
     database.analyze(find_data_folder())
-    port = hall.find_free_port()
-    phones = [hall.Phone(port, code) for code in codes.values()]
+    port = http_load.find_free_port()
+    phones = [http_load.Phone(port, code) for code in codes.values()]
     command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--no-jobs", "--port", str(port)]
-    with hall.serving(command, port) as server:
-        figures = hall.sit(phones, server, _arrive, _begin)
+    with http_load.serving(command, port) as server:
+        figures = http_load.sit(phones, server, _arrive, _begin)
     stored = {codes[sitting.person_id]: _read_letters(sitting) for sitting in exam.sittings.all()}
-    return [*figures, hall.count_lost(phones, stored)]
+    return [*figures, http_load.count_lost(phones, stored)]
 
 
-async def _arrive(phone: hall.Phone) -> None:
+async def _arrive(phone: http_load.Phone) -> None:
     await phone.open(ENTRANCE)
     await phone.open(ENTRANCE, {"code": phone.key})
 
 
-async def _begin(phone: hall.Phone) -> None:
+async def _begin(phone: http_load.Phone) -> None:
     await phone.open(await phone.open(ENTRANCE, {"code": phone.key, "begin": "1"}))
 
 
@@ -78,7 +78,7 @@ def _set_exam(by: Actor) -> Exam:
         for code, kind, parent in places
     ]
     district, _unit, *branches = create_organizations(entries=entries, by=by)
-    people = [PersonEntry(f"党员{n}", branches[n % BRANCHES], starts_on=FOUNDED) for n in range(hall.PEOPLE)]
+    people = [PersonEntry(f"党员{n}", branches[n % BRANCHES], starts_on=FOUNDED) for n in range(http_load.PEOPLE)]
     register_people(entries=people, by=by, allow_fictional=True)
     bank = create_bank(organization=district, name="题库", by=by)
     questions = [values.Question(values.Kind.ONE, f"第{n}种会议多久召开一次？", OPTIONS, ("B",)) for n in range(BANK)]

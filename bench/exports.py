@@ -12,7 +12,7 @@ from pathlib import Path
 from time import perf_counter
 from typing import Any
 
-from bench.figures import Figure
+from bench.measurements import Figure
 
 FEW, MANY = 10_000, 100_000
 WARM = 100

@@ -8,9 +8,9 @@ from typing import Any
 import openpyxl
 from django.db import transaction
 
-from bench.figures import Figure
+from bench.measurements import Figure
 from bench.rosters import TITLES, actor, district, roster
-from bench.rounds import interleaved, middle, spread
+from bench.timing import interleaved, middle, spread
 from taizhang.config.processes import relax_garbage_collection
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.people import PersonEntry, build_person

@@ -7,9 +7,9 @@ from pathlib import Path
 from statistics import median, quantiles
 from time import monotonic
 
-from bench.districts import TIMES, folders
-from bench.figures import Figure
-from bench.visiting import Page, Site
+from bench.district_folders import TIMES, folders
+from bench.measurements import Figure
+from bench.page_timer import Page, Site
 
 ROUNDS, FEWEST = 20, 3
 PATIENCE = 240  # seconds of rounds

@@ -13,9 +13,9 @@ from django.db import connection
 from django.test import Client
 from psycopg.types.json import Jsonb
 
-from bench.figures import Figure
+from bench.measurements import Figure
 from bench.rosters import actor, district
-from bench.rounds import interleaved, middle, spread
+from bench.timing import interleaved, middle, spread
 from taizhang.config.data_folder import find_data_folder
 from taizhang.config.database import analyze
 from taizhang.core.bulk import copy_rows

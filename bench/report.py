@@ -23,7 +23,7 @@ PEER = """
 ## Beside NocoDB
 
 The table of the benchmark `registers` in NocoDB 0.301.3, without the log rows, which it takes too slowly. Its answers
-are data, ours whole pages (`bench/peer.py`, day of run {number}).
+are data, ours whole pages (`bench/compare_nocodb.py`, day of run {number}).
 
 | | Taizhang | NocoDB |
 |---|---|---|
@@ -31,7 +31,8 @@ are data, ours whole pages (`bench/peer.py`, day of run {number}).
 QUIZ_PEER = """
 ## Beside django-mcq
 
-The hall of the benchmark `exams` in django-mcq 0.4, with the same server and database (`bench/mcq.py`, run {number}).
+The hall of the benchmark `exams` in django-mcq 0.4, with the same server and database
+(`bench/compare_django_mcq.py`, run {number}).
 It has no clock, draw or codes, and stores nothing when somebody begins. Moodle is in no package registry that we use.
 
 | | Taizhang | django-mcq |

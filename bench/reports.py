@@ -5,7 +5,7 @@ from io import BytesIO
 from time import perf_counter
 from typing import TYPE_CHECKING
 
-from bench.figures import Figure
+from bench.measurements import Figure
 
 if TYPE_CHECKING:
     from taizhang.domain.reports.typesetting.document import Document

@@ -7,10 +7,12 @@ from collections import Counter
 from dataclasses import replace
 from pathlib import Path
 
+import pytest
+
 from bench import __main__ as bench
-from bench import hall, pages, report, tenfold
-from bench.figures import Figure
-from bench.rounds import interleaved
+from bench import district_copies, http_load, pages, report
+from bench.measurements import Figure
+from bench.timing import interleaved
 from taizhang.config.postgres_server import SUPERUSER
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from tests import databases, people
@@ -20,8 +22,27 @@ ROOT = Path(__file__).resolve().parents[1]
 
 
 def test_a_file_with_a_run_is_a_benchmark():
-    assert {"imports", "assess"} <= set(bench.benchmarks())
-    assert not {"judging", "nationwide", "figures", "rounds", "rosters", "__main__"} & set(bench.benchmarks())
+    assert {"imports", "scoring"} <= set(bench.benchmarks())
+    assert not {"scoring_district", "measurements", "timing", "rosters", "__main__"} & set(bench.benchmarks())
+
+
+@pytest.mark.parametrize(
+    ("earlier", "name"),
+    [
+        ("assess", "scoring"),
+        ("crowd", "concurrent_users"),
+        ("drawing", "random_draw"),
+        ("founding", "district_setup"),
+        ("interface", "api"),
+        ("restoring", "backup_restore"),
+    ],
+)
+def test_the_earlier_name_of_a_benchmark_still_runs_it(monkeypatch, earlier, name):
+    started = []
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "alone", lambda name: started.append(name) or (0, ""))
+    assert bench.main([earlier, "imports"]) == 0
+    assert started == [name, "imports"]
 
 
 def test_an_unknown_benchmark_answers_two_and_names_the_known():
@@ -83,8 +104,8 @@ def test_the_report_has_the_latest_value_of_each_promise_and_nothing_else():
 
 
 def test_a_peer_stands_beside_our_latest_run_and_an_answer_that_differs_is_lost():
-    phones = [hall.Phone(0, "a", answers=["A", "B", "C"]), hall.Phone(0, "b", answers=["A", "B", "C"])]
-    lost = hall.count_lost(phones, {"a": ["A", "D", "C"], "b": ["A", "B"]})
+    phones = [http_load.Phone(0, "a", answers=["A", "B", "C"]), http_load.Phone(0, "b", answers=["A", "B", "C"])]
+    lost = http_load.count_lost(phones, {"a": ["A", "D", "C"], "b": ["A", "B"]})
     runs = [{"exams": [Figure(lost.what, 0, "").values()]}, {"mcq": [replace(lost, at_most=None).values()]}]
     page = report.page({"day": "", "machine": "", "benchmarks": benchmarks} for benchmarks in runs)
     assert "| answers lost | 0 | 2 |" in page.partition("## Beside django-mcq")[2]
@@ -128,7 +149,7 @@ def test_every_row_below_the_top_of_a_district_can_be_copied(own_database):
     cast = people.assemble()
     inspections.inspector(cast.district, cast.secretary.person)
     before = {model: model.objects.count() for model in (Organization, Placement, Membership)}
-    tenfold.multiply(2, databases.server().dsn(SUPERUSER, own_database))
+    district_copies.multiply(2, databases.server().dsn(SUPERUSER, own_database))
     assert Organization.objects.count() == 3 * before[Organization] - 2
     assert Membership.objects.count() == 3 * before[Membership]
     paths = dict(Placement.objects.values_list("organization_id", "path"))

@@ -8,8 +8,8 @@ import duckdb
 import numpy as np
 import pytest
 
-from bench import nationwide
-from bench.assess import PROVINCE
+from bench import scoring_nationwide
+from bench.scoring import PROVINCE
 from taizhang.domain.assessments import engine
 from taizhang.domain.assessments.engine.batch import BLOCK_SIZE, mark_organizations
 from taizhang.domain.assessments.facts.table import read_parquet
@@ -21,31 +21,33 @@ from tests.domain.assessments.engine import duck
 
 
 def test_the_engine_needs_no_django_as_the_workers_of_spark_and_the_benchmark_have_none():
-    script = "import sys, bench.nationwide; sys.exit('django.db' in sys.modules)"
+    script = "import sys, bench.scoring_nationwide; sys.exit('django.db' in sys.modules)"
     assert (
-        subprocess.run([sys.executable, "-c", script], cwd=Path(nationwide.__file__).parents[1], check=False).returncode
+        subprocess.run(
+            [sys.executable, "-c", script], cwd=Path(scoring_nationwide.__file__).parents[1], check=False
+        ).returncode
         == 0
     )
 
 
 @pytest.mark.slow
 def test_a_small_nation(tmp_path):
-    count = nationwide.make(tmp_path, 4000, chunk=1500)
+    count = scoring_nationwide.make(tmp_path, 4000, chunk=1500)
     facts, scheme, year = (
-        read_parquet(tmp_path / nationwide.FACTS),
-        nationwide.scheme(),
-        Period.of_year(nationwide.YEAR),
+        read_parquet(tmp_path / scoring_nationwide.FACTS),
+        scoring_nationwide.scheme(),
+        Period.of_year(scoring_nationwide.YEAR),
     )
     scores = engine.score(scheme, facts, year)
     for place in range(0, 4000, 97):
         own = evaluate(scheme.trees[facts.categories[place]], facts.facts(place), year)
         assert (own.units, own.complete) == (scores.units[place], scores.complete[place])
-    by_sql = duck.score(scheme, tmp_path / nationwide.FACTS, year, threads=1)
+    by_sql = duck.score(scheme, tmp_path / scoring_nationwide.FACTS, year, threads=1)
     for name in ("units", "complete", "grade", "rank", "size"):
         assert np.array_equal(getattr(scores, name), getattr(by_sql, name)), name
     with duckdb.connect() as connection:
         asked = "SELECT count(*), sum(met), count(DISTINCT organization) FROM read_parquet($1)"
-        rows = connection.execute(asked, [str(tmp_path / nationwide.ROWS)]).fetchone()
+        rows = connection.execute(asked, [str(tmp_path / scoring_nationwide.ROWS)]).fetchone()
     met = sum(int(np.bitwise_count(layers[0].met).sum()) for layers in facts.duties.values())
     assert rows == (count, met, 4000)
     assert 40 * 4000 < met < count < 228 * 4000
@@ -54,11 +56,11 @@ def test_a_small_nation(tmp_path):
 @pytest.mark.slow
 def test_a_province(tmp_path):
     """A year of 300,000 organisations, in blocks on all processors: to the digit what adding up by months gives."""
-    nationwide.make(tmp_path, PROVINCE, rows=False)
+    scoring_nationwide.make(tmp_path, PROVINCE, rows=False)
     facts, scheme, year = (
-        read_parquet(tmp_path / nationwide.FACTS),
-        nationwide.scheme(),
-        Period.of_year(nationwide.YEAR),
+        read_parquet(tmp_path / scoring_nationwide.FACTS),
+        scoring_nationwide.scheme(),
+        Period.of_year(scoring_nationwide.YEAR),
     )
     scores = engine.score(scheme, facts, year)
     assert len(facts) == PROVINCE and np.array_equal(scores.units, added_up(facts)) and scores.complete.all()
@@ -77,7 +79,7 @@ def added_up(facts):
     total, months = np.zeros((2, len(facts)), np.int64)
     for month in range(12):
         due, met = np.zeros((2, len(facts)), np.int64)
-        for weight, (layer,) in zip(nationwide.WEIGHTS, facts.duties.values(), strict=True):
+        for weight, (layer,) in zip(scoring_nationwide.WEIGHTS, facts.duties.values(), strict=True):
             due += weight * (layer.due >> month & 1)
             met += weight * (layer.met >> month & 1)
         total += np.where(due > 0, divided(FULL * met, np.maximum(due, 1)), 0)

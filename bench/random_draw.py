@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from time import perf_counter
 
-from bench.figures import Figure
+from bench.measurements import Figure
 from taizhang.kernel.drawing import digest, draw
 
 UNITS, STRATA, TAKE = 5_000_000, "ABCD", 100

@@ -4,7 +4,7 @@ from datetime import date
 from time import perf_counter
 from typing import Any
 
-from bench.figures import Figure
+from bench.measurements import Figure
 from bench.rosters import actor
 from taizhang.domain.access.actions.accounts import create_one_time_codes
 from taizhang.domain.access.models import Account

@@ -14,7 +14,7 @@ from time import perf_counter, process_time
 from typing import Any
 from urllib.parse import urlsplit
 
-from bench.districts import ROOT, environment
+from bench.district_folders import ROOT, environment
 
 ANEW = re.compile(rb"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")
 LINK = re.compile(r'href="(/[^"#]*)"')
@@ -35,7 +35,7 @@ class Site:
         self.process = self._started()
 
     def _started(self) -> subprocess.Popen[str]:
-        words, pipe = [sys.executable, "-m", "bench.visiting"], subprocess.PIPE
+        words, pipe = [sys.executable, "-m", "bench.page_timer"], subprocess.PIPE
         return subprocess.Popen(words, cwd=ROOT, env=environment(self.folder), stdin=pipe, stdout=pipe, text=True)
 
     def ask(self, verb: str, *page: str) -> Any:

@@ -1,7 +1,7 @@
 """django-mcq 0.4, a quiz app for Django, in the hall of bench/exams.py: the same Python, gunicorn and PostgreSQL.
 
     pip install --no-deps --target FOLDER django-mcq==0.4
-    PYTHONPATH=FOLDER .venv/bin/python -m bench.mcq > bench/results/DAY-mcq.json
+    PYTHONPATH=FOLDER .venv/bin/python -m bench.compare_django_mcq > bench/results/DAY-mcq.json
 
 It shows one question a page and stores each answer, as we do. It has no clock, no draw, no codes and one kind of
 question, and stores nothing when somebody begins. Its people are signed in before; its page has no frame.
@@ -25,9 +25,9 @@ from django.core.wsgi import get_wsgi_application
 from django.test import Client
 from django.urls import include, path
 
-from bench import hall
+from bench import http_load
 from bench.__main__ import machine
-from bench.figures import Figure
+from bench.measurements import Figure
 from taizhang.config import database
 from taizhang.config.postgres_server import ensure_running
 from taizhang.config.server import THREADS, WORKERS
@@ -56,7 +56,7 @@ def load_site(folder: str, *, pool: bool = True) -> Any:
     }
     settings.configure(
         SECRET_KEY=folder,
-        ALLOWED_HOSTS=[hall.HOST],
+        ALLOWED_HOSTS=[http_load.HOST],
         ROOT_URLCONF=__name__,
         STATIC_URL="/static/",
         INSTALLED_APPS=[*(f"django.contrib.{name}" for name in APPS), "quiz"],
@@ -74,37 +74,37 @@ def measure(folder: str) -> list[Figure]:
     ensure_running(Path(folder))
     load_site(folder, pool=False)
     call_command("migrate", verbosity=0)
-    quiz, port = import_module("quiz.models"), hall.find_free_port()
+    quiz, port = import_module("quiz.models"), http_load.find_free_port()
     phones = _create_data(quiz, port)
     database.analyze(Path(folder))
-    options = f"--bind {hall.HOST}:{port} --workers {WORKERS} --threads {THREADS} --preload --log-level warning"
+    options = f"--bind {http_load.HOST}:{port} --workers {WORKERS} --threads {THREADS} --preload --log-level warning"
     command = [
         sys.executable,
         "-m",
         "gunicorn",
         *options.split(),
         "--no-control-socket",
-        f"bench.mcq:load_site({folder!r})",
+        f"bench.compare_django_mcq:load_site({folder!r})",
     ]
-    with hall.serving(command, port) as server:
-        figures = hall.sit(phones, server, lambda phone: phone.open("/q/"), lambda phone: phone.open(QUIZ))
+    with http_load.serving(command, port) as server:
+        figures = http_load.sit(phones, server, lambda phone: phone.open("/q/"), lambda phone: phone.open(QUIZ))
     stored: dict[str, list[str]] = {}
     for student, answer in quiz.StudentAnswer.objects.order_by("id").values_list("student_id", "answer_id"):
         stored.setdefault(str(student), []).append(str(answer))
-    return [*figures, hall.count_lost(phones, stored)]
+    return [*figures, http_load.count_lost(phones, stored)]
 
 
-def _create_data(quiz: Any, port: int) -> list[hall.Phone]:
+def _create_data(quiz: Any, port: int) -> list[http_load.Phone]:
     paper = quiz.Quiz.objects.create(name="试卷", subject=quiz.Subject.objects.create(name="题库"))
     for number in range(QUESTIONS):
         question = paper.questions.create(text=f"第{number}种会议多久召开一次？")
         for place in range(OPTIONS):
             question.answers.create(text=f"每{place + 1}个月一次", is_correct=not place)
     phones = []
-    for number in range(hall.PEOPLE):
+    for number in range(http_load.PEOPLE):
         user, client = get_user_model().objects.create(username=f"member{number}"), Client()
         client.force_login(user)
-        phones.append(hall.Phone(port, str(user.pk), {"sessionid": client.cookies["sessionid"].value}))
+        phones.append(http_load.Phone(port, str(user.pk), {"sessionid": client.cookies["sessionid"].value}))
     return phones
 
 

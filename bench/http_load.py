@@ -19,7 +19,7 @@ from urllib.parse import urlencode
 
 import psutil
 
-from bench.figures import Figure
+from bench.measurements import Figure
 
 HOST = "127.0.0.1"
 PEOPLE, ANSWERS, PAUSE = 1000, 3, 10.0  # answers of each, and the seconds between them

@@ -12,11 +12,11 @@ from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from bench import nationwide
-from bench.figures import Figure
-from bench.judging import District, loop, settled, vectors
-from bench.rounds import interleaved, middle, spread
-from bench.trying import tried
+from bench import scoring_nationwide
+from bench.measurements import Figure
+from bench.scoring_district import District, loop, settled, vectors
+from bench.scoring_what_if import tried
+from bench.timing import interleaved, middle, spread
 from taizhang.domain.assessments.explanations import explain_score
 from taizhang.kernel.periods import Period
 
@@ -59,13 +59,13 @@ def larger(name: str, organizations: int, folder: Path | None = None) -> list[Fi
     if folder is None:
         with TemporaryDirectory(prefix=f"tz-{name}-") as made:
             return larger(name, organizations, Path(made))
-    duties = nationwide.make(folder, organizations)
-    command = [sys.executable, "-m", "bench.nationwide", str(folder)]
+    duties = scoring_nationwide.make(folder, organizations)
+    command = [sys.executable, "-m", "bench.scoring_nationwide", str(folder)]
     done = subprocess.run(command, capture_output=True, text=True, check=True, cwd=Path(__file__).parents[1])
     found = json.loads(done.stdout)
     limits = {"whole": 15, "again": 3, "peak": 4} if name == "nation" else {}
     note = f"{organizations:,} organisations, {duties:,} duties"
-    each, beside = 1e9 * found["again"] / organizations, 1e9 * found["district"] / nationwide.DISTRICT
+    each, beside = 1e9 * found["again"] / organizations, 1e9 * found["district"] / scoring_nationwide.DISTRICT
     by_spark = [Figure(f"{name}, the same by Spark, once it runs", found["spark"], "s")] if "spark" in found else []
     return [
         *by_spark,

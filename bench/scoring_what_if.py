@@ -6,8 +6,8 @@ from datetime import UTC, date, datetime
 from django.core.management import call_command
 from django.test import Client
 
-from bench.figures import Figure
-from bench.rounds import interleaved, middle, spread
+from bench.measurements import Figure
+from bench.timing import interleaved, middle, spread
 from taizhang.domain.access.models import Account
 from taizhang.domain.assessments.actions.schemes import create_draft
 from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion

@@ -19,8 +19,8 @@ import psutil
 from django.conf import settings
 from django.test import Client
 
-from bench import hall
-from bench.figures import Figure
+from bench import http_load
+from bench.measurements import Figure
 from bench.pages import THIRTY
 from taizhang.config.processes import run_taizhang
 from taizhang.domain.access.models import Account
@@ -45,7 +45,7 @@ class Worker:
     """One of the thirty, with the seconds that each page took."""
 
     role: Role
-    phone: hall.Phone
+    phone: http_load.Phone
     random: Random
     waits: list[float] = field(default_factory=list)
 
@@ -87,9 +87,11 @@ class Worker:
 def run() -> list[Figure]:
     """Measure."""
     run_taizhang("seed")
-    port = hall.find_free_port()
+    port = http_load.find_free_port()
     workers = list(_sign_in(port))
-    with hall.serving([sys.executable, "-m", "taizhang.config.cli", "serve", "--no-jobs", "--port", str(port)], port):
+    with http_load.serving(
+        [sys.executable, "-m", "taizhang.config.cli", "serve", "--no-jobs", "--port", str(port)], port
+    ):
         time.sleep(PAUSE)  # it listens before its processes have started
         psutil.cpu_percent()
         asyncio.run(_work(workers))
@@ -115,4 +117,4 @@ def _sign_in(port: int) -> Iterator[Worker]:
             browser = Client()
             browser.force_login(account)
             cookies = {settings.SESSION_COOKIE_NAME: browser.session.session_key}
-            yield Worker(role, hall.Phone(port, account.username, cookies), Random(random.random()))
+            yield Worker(role, http_load.Phone(port, account.username, cookies), Random(random.random()))

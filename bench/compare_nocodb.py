@@ -7,7 +7,8 @@ registries can be reached, override its xlsx with 0.18.5. Serve it to this machi
     const server = app.listen(8099, "127.0.0.1", async () => app.use(await Noco.init({}, server, app)));
 
 Set NC_DISABLE_TELE=true and NC_DB="pg://127.0.0.1:5432?u=USER&p=PASSWORD&d=DATABASE" for it. Then sign up, make an
-API token, and run `.venv/bin/python -m bench.peer http://127.0.0.1:8099 TOKEN`. Its answers are data, ours whole pages.
+API token, and run `.venv/bin/python -m bench.compare_nocodb http://127.0.0.1:8099 TOKEN`.
+Its answers are data, ours whole pages.
 """
 
 import json
@@ -23,8 +24,8 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 from bench.__main__ import machine
-from bench.figures import Figure
-from bench.rounds import interleaved, middle, spread
+from bench.measurements import Figure
+from bench.timing import interleaved, middle, spread
 
 ENTRIES, IMPORTED = 100_000, 20_000
 ROUNDS, VISITS = 3, 20

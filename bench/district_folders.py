@@ -14,7 +14,10 @@ ROOT = Path(__file__).resolve().parents[1]
 TIMES = 10
 SMALL, LARGE = "demo", "tenfold"
 STAMP = "made.sha256"
-_MULTIPLY = f"from taizhang.config import cli; cli.prepare(); from bench import tenfold; tenfold.alone({TIMES - 1})"
+_MULTIPLY = (
+    "from taizhang.config import cli; cli.prepare(); "
+    f"from bench import district_copies; district_copies.alone({TIMES - 1})"
+)
 
 
 def folders(kept: Path) -> tuple[Path, Path]:
@@ -53,7 +56,7 @@ def _is_made(folder: Path) -> bool:
 def _wanted() -> str:
     """One hash over whatever decides what lies in the database."""
     digest = hashlib.sha256(expected_state().encode())
-    for path in sorted([*(ROOT / "taizhang" / "seeds").glob("*.py"), ROOT / "bench" / "tenfold.py"]):
+    for path in sorted([*(ROOT / "taizhang" / "seeds").glob("*.py"), ROOT / "bench" / "district_copies.py"]):
         digest.update(path.read_bytes())
     return digest.hexdigest()
 

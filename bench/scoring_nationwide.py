@@ -1,7 +1,7 @@
 """Facts of as many organisations as one likes, their duties as rows beside them, and what scoring them takes.
 
-`python -m bench.nationwide FOLDER` measures what lies in a folder and prints it as JSON: in a process of its own, so
-that its memory is known.
+`python -m bench.scoring_nationwide FOLDER` measures what lies in a folder and prints it as JSON: in a process of its
+own, so that its memory is known.
 """
 
 import json
@@ -17,7 +17,7 @@ import numpy as np
 import pyarrow as pa
 import pyarrow.parquet as pq
 
-from bench.rounds import interleaved, middle
+from bench.timing import interleaved, middle
 from taizhang.domain.assessments.engine import spark
 from taizhang.domain.assessments.engine.batch import Scores, score_organizations
 from taizhang.domain.assessments.facts.table import DutyLayer, FactTable, read_parquet, to_arrow

@@ -7,7 +7,7 @@ import sys
 from pathlib import Path
 from time import perf_counter
 
-from bench.figures import Figure
+from bench.measurements import Figure
 
 ONE_MINUTE = 60  # seconds
 

@@ -9,7 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.test import Client
 
-from bench.figures import Figure
+from bench.measurements import Figure
 from taizhang.config import demo
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
