@@ -9,8 +9,8 @@ from django.db import transaction
 from taizhang.core import witness
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.comparisons import Discrepancy
 from taizhang.core.digests import restart_digests
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.kernel.errors import N_, Refused
 
 UUID_LENGTH = 36

@@ -7,17 +7,15 @@ A table that only actions write needs no function: its app names it in `tracking
 
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
-from dataclasses import dataclass
 from functools import partial
-from importlib import import_module
-from typing import Any
 
 from django.db import connection, transaction
 from django.db.models import OuterRef, Subquery
 from django.utils.module_loading import autodiscover_modules
-from django.utils.translation import gettext
 
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.core.models import AuditEntry
+from taizhang.core.row_comparison import compare_rows
 from taizhang.kernel.errors import N_
 
 FILES = "files"  # the comparison that reads every stored file, which takes as long as the disk
@@ -30,30 +28,8 @@ SELECT e.number, e.verb, e.details->>'subjects_sha256', s.digest FROM audit_audi
 ) s ON s.entry_id = e.number
 WHERE e.details ? 'subjects_sha256' AND e.details->>'subjects_sha256' IS DISTINCT FROM s.digest ORDER BY e.number
 """
-COMPARISONS: dict[str, "Comparison"] = {}
-
-
-@dataclass(frozen=True, slots=True)
-class Discrepancy:
-    """A row of which a part is not as it was recorded."""
-
-    what: str
-    name: str
-    key: str
-    part: str
-    stored: str
-    recorded: str
-
-    def __str__(self) -> str:
-        """Return a sentence that names the row and its correct value."""
-        sentence = gettext("{what} “{name}” ({key}): {part} is now “{stored}”, but was recorded as “{recorded}”.")
-        what, part = gettext(self.what), gettext(self.part)
-        return sentence.format(
-            what=what, name=self.name, key=self.key, part=part, stored=self.stored, recorded=self.recorded
-        )
-
-
 Comparison = Callable[[], Iterator[Discrepancy]]
+COMPARISONS: dict[str, Comparison] = {"rows": compare_rows}
 
 
 def register_comparison(key: str) -> Callable[[Comparison], Comparison]:
@@ -77,7 +53,6 @@ def find_discrepancies(*, files: bool = True) -> Iterator[Discrepancy]:
 def load_comparisons() -> dict[str, Comparison]:
     """Return the comparisons of all apps by their keys."""
     autodiscover_modules("comparisons")
-    import_module("taizhang.core.row_comparison")
     return COMPARISONS
 
 
@@ -102,7 +77,7 @@ def last_recorded_details(*verbs: str) -> Subquery:
     return Subquery(entries.values("details")[:1])
 
 
-def _plain(value: Any) -> str:
+def _plain(value: object) -> str:
     return "" if value is None else str(value)
 
 

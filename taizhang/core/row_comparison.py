@@ -8,8 +8,8 @@ from django.db import connection
 from django.db.models import Max, OuterRef, Subquery
 from django.utils.translation import gettext
 
-from taizhang.core.comparisons import Discrepancy, register_comparison
 from taizhang.core.digests import RESTART, sign, stored_digests_sql
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.core.models import AuditDigest, AuditEntry
 from taizhang.core.tracking import ABSENT, TrackedTable, tracked_tables
 from taizhang.kernel.errors import N_
@@ -59,7 +59,6 @@ class RowDiscrepancy(Discrepancy):
         )
 
 
-@register_comparison("rows")
 def compare_rows() -> Iterator[RowDiscrepancy]:
     """Check that the digests are complete and signed, and that only actions have written the tracked rows."""
     first = AuditDigest.objects.filter(table=RESTART).aggregate(last=Max("number"))["last"] or 1

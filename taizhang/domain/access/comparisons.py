@@ -8,7 +8,8 @@ from allauth.socialaccount.models import SocialAccount
 from django.db.models import OuterRef, Subquery
 from django.db.models.fields.json import KT
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.links import seal_link
 from taizhang.domain.access.models import Account, Grant

@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from hashlib import sha256
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.assessments.calculation import recalculate_results, stored_results
 from taizhang.domain.assessments.models import FrozenFacts, SchemeVersion
 from taizhang.domain.duties.packfile.pack import calculate_digest

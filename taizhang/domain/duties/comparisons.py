@@ -3,7 +3,8 @@
 from collections.abc import Iterator
 from typing import Any
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packfile.pack import calculate_digest
 from taizhang.kernel.errors import N_

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from taizhang.core.comparisons import Discrepancy, Part, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import Part, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.inspections.models import Draw
 from taizhang.kernel.drawing import digest
 from taizhang.kernel.errors import N_

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 
 from django.db.models import OuterRef, Subquery
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.kernel.errors import N_
 

@@ -4,7 +4,8 @@ from collections.abc import Iterator
 
 from django.db import connection
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, register_comparison
+from taizhang.core.comparisons import compare_parts, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packs import load_rules
 from taizhang.kernel.errors import N_

@@ -8,7 +8,8 @@ from django.db import connection
 from django.db.models import Count, Q
 from django.utils.translation import gettext
 
-from taizhang.core.comparisons import FILES, Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import FILES, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.records.evidence import store
 from taizhang.domain.records.models import Activity, Presence, StoredFile
 from taizhang.domain.records.queries import calculate_digests

@@ -2,7 +2,8 @@
 
 from collections.abc import Iterator
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, last_recorded_details, register_comparison
+from taizhang.core.comparisons import compare_parts, last_recorded_details, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.reports.documents import fingerprint
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.typesetting.document import unpack_document

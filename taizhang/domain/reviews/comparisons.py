@@ -4,7 +4,8 @@ from collections.abc import Iterator
 
 from django.db.models import OuterRef, Subquery
 
-from taizhang.core.comparisons import Discrepancy, compare_parts, register_comparison
+from taizhang.core.comparisons import compare_parts, register_comparison
+from taizhang.core.discrepancy import Discrepancy
 from taizhang.core.models import AuditEntry
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_

@@ -1,0 +1,25 @@
+"""Describe a difference between stored data and its record."""
+
+from dataclasses import dataclass
+
+from django.utils.translation import gettext
+
+
+@dataclass(frozen=True, slots=True)
+class Discrepancy:
+    """A row of which a part is not as it was recorded."""
+
+    what: str
+    name: str
+    key: str
+    part: str
+    stored: str
+    recorded: str
+
+    def __str__(self) -> str:
+        """Return a sentence that names the row and its correct value."""
+        sentence = gettext("{what} “{name}” ({key}): {part} is now “{stored}”, but was recorded as “{recorded}”.")
+        what, part = gettext(self.what), gettext(self.part)
+        return sentence.format(
+            what=what, name=self.name, key=self.key, part=part, stored=self.stored, recorded=self.recorded
+        )
