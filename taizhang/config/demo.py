@@ -3,6 +3,7 @@
 import os
 import sys
 from collections.abc import Callable
+from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
@@ -111,7 +112,7 @@ def _load_first_part(folder: Path, show: Progress, *, again: bool) -> None:
     unfinished.touch()
     incomplete_demo_mark(folder).touch()
     mark_as_demo(folder)  # first: half a demo is a demo too, and must not be served to the world
-    for share, step in import_module(SEEDS).load_first_part():
+    for share, step in import_module(SEEDS).load_first_part(analyze=partial(database.analyze, folder)):
         _within(show, start, 1.0)(share, format_message(step))
     unfinished.unlink()
 

@@ -12,8 +12,6 @@ from typing import TypeVar
 from django.db import connection, connections
 
 import taizhang
-from taizhang.config import database
-from taizhang.config.data_folder import find_data_folder
 from taizhang.core.actor import Actor, Channel
 from taizhang.domain.access.actions.accounts import open_accounts
 from taizhang.domain.access.actions.grants import give_grants
@@ -228,8 +226,11 @@ def load_posts(
     give_grants(entries=list(build_grants(signing_in, organizations, SINCE)), by=by)
 
 
-def load_first_part() -> Steps:
-    """Build what the first pages show; yield before each step the share of the time that is behind, and what comes."""
+def load_first_part(*, analyze: Callable[[], None]) -> Steps:
+    """Build what the first pages show; before each step, yield the share of the time that has passed and its name.
+
+    `analyze` updates the statistics of the database's query planner, and is called after each bulk load.
+    """
     _hurry()
     random, by = Random(SEED), BEFORE
     yield 0.0, N_("Rules and calendar")
@@ -245,9 +246,9 @@ def load_first_part() -> Steps:
     for month in ACTIVITY_DAYS:
         owed(month)
     yield 0.22, N_("Gatherings")
-    database.analyze(find_data_folder())
+    analyze()
     yield from run_in_parallel(*_build_halves(rosters, random, by.at))
-    database.analyze(find_data_folder())
+    analyze()
     yield from run_in_parallel(_create_assessed_data(), _create_other_data())  # the first takes longer
     read_notices()
 
