@@ -1,10 +1,10 @@
 """Build the page on which a gathering is recorded, blank or from a draft or record."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from functools import cached_property
-from typing import Any, cast
+from typing import Any
 from uuid import UUID
 
 from django.contrib.postgres.expressions import ArraySubquery
@@ -161,6 +161,7 @@ class FormPage:
     typed: FormData
     revises: Activity | None = None  # the record being revised
     fresh: bool = False  # nothing was ever sent of it
+    _preview: Preview | None = field(default=None, init=False)  # None until `preview` has calculated it
     reason_length = REASON_FOR_ABSENCE.max_length
 
     @cached_property
@@ -211,25 +212,25 @@ class FormPage:
         """The day it was held; today while none can be read."""
         return self.entry.held_on if self.entry else self.request.today
 
-    @cached_property
+    @property
     def preview(self) -> Preview | None:
-        """What would follow if it were handed in now."""
-        return preview_entry(self.entry, self.request.by) if self.entry else None
+        """What would follow if it were submitted now. It is costly, so `twins` and `roll` only reuse it."""
+        if self._preview is None and self.entry:
+            self._preview = preview_entry(self.entry, self.request.by)
+        return self._preview
 
     @cached_property
     def twins(self) -> Sequence[Activity]:
         """Records of the same day that may be the same gathering: shown before anything is typed."""
-        preview: Preview | None = self.__dict__.get("preview")
-        if preview is not None:
-            return preview.twins
+        if self._preview is not None:
+            return self._preview.twins
         return find_duplicates([self.entry], RECORDED_STATES)[self.id] if self.entry else ()
 
     @cached_property
     def roll(self) -> Roll:
         """The people expected; before anything is chosen, all members of the organisation."""
-        preview = self.__dict__.get("preview")
-        if preview is not None and preview.roll.lines:
-            return cast(Roll, preview.roll)
+        if self._preview is not None and self._preview.roll.lines:
+            return self._preview.roll
         day = self.day
         if self.pack is None or day < self.pack.valid_from:
             return _roll_of_another_pack(self.place, self.known, day)
