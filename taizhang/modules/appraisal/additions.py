@@ -48,7 +48,7 @@ class OpenRound:
     is_disputed: bool
 
 
-def list_home_lines(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield what waits for those who keep a branch's records: grades, scores and talks."""
     if desk.view is not View.OWN or not desk.may(KEEP):
         return
@@ -65,7 +65,7 @@ def list_home_lines(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), desk.code))
 
 
-def list_gathering_lines(request: PageRequest, activity: Activity) -> Iterator[Addition]:
+def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
     """Yield the sheet of an appraisal, and for a talk the way to write down what was said."""
     if activity.submission.state not in STANDING_STATES or not policy.may(request.account, VIEW, on=request.today):
         return

@@ -18,8 +18,8 @@ class AppraisalConfig(AppConfig):
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.people.columns import ModuleColumn, register_column
 
-        home_page.register("appraisal", additions.list_home_lines, order=50, reads=FACTS)
-        gathering_page.register("appraisal", additions.list_gathering_lines, order=50)
+        home_page.register("appraisal", additions.add_to_home, order=50, reads=FACTS)
+        gathering_page.register("appraisal", additions.add_to_gathering, order=50)
         register_lines("appraisal", own.list_lines, order=50)
         register_sheets("appraisal", own.list_sheets)
         register_column(ModuleColumn("last_talk", _("Last talk"), columns.read_talks, order=10))

@@ -75,7 +75,7 @@ def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addi
         yield ToDo(gettext("Political birthdays"), gettext("Whose it is this month"), url, "star")
 
 
-def add_to_own_page(request: PageRequest) -> Iterator[Line]:
+def list_own_lines(request: PageRequest) -> Iterator[Line]:
     """Say when the member's own birthday is, and whether it was held."""
     birthday = birthday_of(request.account.person, request.on.year)
     if birthday is None:

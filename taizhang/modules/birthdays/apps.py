@@ -22,4 +22,4 @@ class BirthdaysConfig(AppConfig):
         home_page.register(self.label, additions.add_to_home, order=70, reads=FACTS)
         gathering_page.register(self.label, additions.add_to_gathering, order=70)
         organization_page.register(self.label, additions.add_to_organization, order=70)
-        register_lines(self.label, additions.add_to_own_page, order=70)
+        register_lines(self.label, additions.list_own_lines, order=70)

@@ -81,7 +81,7 @@ def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
         yield Sheet(gettext("Exams"), headings, rows)
 
 
-def list_home_lines(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the open exams that a branch hands out slips for, or that an office has set itself."""
     if not desk.may(HOLD):
         return

@@ -24,4 +24,4 @@ class ExamsConfig(AppConfig):
         register_figure("exam.members", source, call=measures.build_checked_members_url)
         register_lines("exams", additions.list_own_lines, order=30)
         register_sheets("exams", additions.list_own_sheets)
-        home_page.register("exams", additions.list_home_lines, order=50, reads=HOME_TABLES)
+        home_page.register("exams", additions.add_to_home, order=50, reads=HOME_TABLES)

@@ -37,7 +37,7 @@ class OpenShare:
     places: int
 
 
-def list_additions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield an office's rolls to take, or the places that a branch has to give."""
     organization_id, name = desk.place.organization_id, F("course__entry__name")
     if desk.may(OFFER):

@@ -29,5 +29,5 @@ class LearningConfig(AppConfig):
         register_lines("hours", personal.list_hour_lines, order=10)
         register_lines("courses", personal.list_course_lines, order=15)
         register_sheets("learning", personal.list_sheets)
-        home_page.register("courses", additions.list_additions, order=40, reads=HOME_TABLES)
+        home_page.register("courses", additions.add_to_home, order=40, reads=HOME_TABLES)
         register_column(ModuleColumn("hours", _("Hours this year"), columns.read_hours, order=30))

@@ -38,7 +38,7 @@ class SurveyRow:
     judgements: int
 
 
-def list_home_lines(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Remind an organisation of its poster, and whoever holds a survey of closing it."""
     if not desk.may(HOLD):
         return
@@ -51,7 +51,7 @@ def list_home_lines(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     yield Lookup(rows[:MOST_LINES], SurveyRow, lambda rows: (_describe_open(row, today) for row in rows))
 
 
-def list_organization_lines(request: PageRequest, place: Placement) -> Iterator[Addition]:
+def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:
     """Show the latest results about an organisation."""
     if policy.scope(request.account, VIEW, on=request.today).covers(place.path):
         surveys = Survey.objects.with_result().filter(
@@ -61,7 +61,7 @@ def list_organization_lines(request: PageRequest, place: Placement) -> Iterator[
         yield Lookup(rows, SurveyRow, lambda rows: map(_describe_result, rows))
 
 
-def list_my_lines(request: PageRequest) -> Iterator[Line]:
+def list_own_lines(request: PageRequest) -> Iterator[Line]:
     """Invite a member to the surveys of their branch and above it. Whether they have answered is not known here."""
     own = find_own_organizations(request.account.person_id, request.today)
     surveys = Survey.objects.accepting(request.today).filter(audience=Audience.MEMBERS, organization__in=own)

@@ -20,9 +20,9 @@ class SurveysConfig(AppConfig):
         from taizhang.web.me.cards import register_lines
         from taizhang.web.reports.views.verification import RowSource, register_row_source
 
-        home_page.register("surveys", additions.list_home_lines, order=60, reads=HOME_TABLES)
-        organization_page.register("surveys", additions.list_organization_lines, order=60)
-        register_lines("surveys", additions.list_my_lines, order=60)
+        home_page.register("surveys", additions.add_to_home, order=60, reads=HOME_TABLES)
+        organization_page.register("surveys", additions.add_to_organization, order=60)
+        register_lines("surveys", additions.list_own_lines, order=60)
         register_fields("surveys", reports.build_survey_fields())
         rows = Survey.objects.select_related("ballot")
         register_row_source(reports.NOUN, RowSource(rows, lambda survey, _request: str(survey), "audience", "last_day"))
