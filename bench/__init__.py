@@ -1,1 +1,1 @@
-"""How fast it is, measured against something: `./dev bench [NAME ...]`."""
+"""Measure the speed of Taizhang against targets and baselines: `./dev bench [NAME ...]`."""

@@ -1,9 +1,12 @@
-"""`./dev bench [--json] [--nation] [NAME ...]`: runs these benchmarks, or all; answers 1 when one misses its promise.
+"""Run the named benchmarks, or all of them: `./dev bench [--json] [--nation] [NAME ...]`.
 
-A benchmark is a file in this folder with a docstring and `run() -> list[Figure]` (`bench.measurements`). It runs in a
-process of its own with Django set up, in demo mode on 31 May 2018, over a throw-away database that is migrated and
-empty; `bench.timing.interleaved` times rivals in turn, so that a busy machine is equally bad for each. Files without
-a `run` are shared by benchmarks. To add one, add a file. `bench.report` makes docs/performance.md of the JSON.
+The exit code is 1 if a result misses its target. A benchmark is a file in this folder that has a docstring and a
+function `run() -> list[Figure]` (see `bench.measurements`); files without `run` are support code. Each benchmark runs
+in its own process, with Django set up in demo mode on 31 May 2018 and a temporary database that is migrated and empty.
+Use `bench.timing.interleaved` to compare implementations, so that a busy machine slows each of them equally.
+
+To add a benchmark, add its file here and its section to `bench.report`, which generates docs/performance.md from the
+output of `--json`.
 """
 
 import ast

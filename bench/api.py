@@ -1,4 +1,4 @@
-"""The interface for programs at the demo's size: every reading call, a record submitted, a batch of presences."""
+"""Measure the response times of the API in the demo district: read requests, a new record and its attendances."""
 
 import json
 from collections.abc import Iterator

@@ -1,4 +1,7 @@
-"""Approvals one by one from several processes, each with duties, points and audit in one transaction."""
+"""Measure how many records several processes approve per second.
+
+Each approval is one transaction that also updates duties, points and the audit trail.
+"""
 
 from statistics import mean
 

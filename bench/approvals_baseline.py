@@ -1,4 +1,4 @@
-"""Approving as it is usually written: every row read and saved by the ORM, one after the other."""
+"""Provide the baseline of `bench.approvals`: an approval that reads and saves each row separately with the ORM."""
 
 from collections.abc import Sequence
 from uuid import UUID

@@ -1,4 +1,4 @@
-"""Several processes that do the same kind of work at once, timed from their common start to the last one's end."""
+"""Run approvals in several processes at once, and time them from their common start until the last one finishes."""
 
 import os
 from collections.abc import Callable, Sequence

@@ -1,4 +1,4 @@
-"""The demo district backed up, and restored into a new data folder until it is verified."""
+"""Measure how long it takes to back up the demo district, and to restore and verify it in a new data folder."""
 
 import os
 import resource

@@ -1,10 +1,11 @@
-"""django-mcq 0.4, a quiz app for Django, in the hall of bench/exams.py: the same Python, gunicorn and PostgreSQL.
+"""Run the load test of `bench.exams` on django-mcq 0.4, a quiz app, with the same Python, gunicorn and PostgreSQL.
 
     pip install --no-deps --target FOLDER django-mcq==0.4
     PYTHONPATH=FOLDER .venv/bin/python -m bench.compare_django_mcq > bench/results/DAY-mcq.json
 
-It shows one question a page and stores each answer, as we do. It has no clock, no draw, no codes and one kind of
-question, and stores nothing when somebody begins. Its people are signed in before; its page has no frame.
+Like Taizhang, django-mcq shows one question per page and stores each answer. It has no time limit, no random selection
+of questions, no access codes and only one type of question, and it stores nothing when a candidate starts. Its
+candidates are signed in before the test, and its pages have no surrounding layout.
 """
 
 import atexit

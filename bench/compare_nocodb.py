@@ -1,14 +1,17 @@
-"""NocoDB with the table of bench/registers.py: 100,000 entries, without log rows, since it links a million in an hour.
+"""Measure NocoDB with the 100,000 entries of `bench.registers`, for comparison.
 
-With Node.js 22, `pnpm add --config.node-linker=hoisted --allow-build=sqlite3 nocodb@0.301.3` installs it; where only
-registries can be reached, override its xlsx with 0.18.5. Serve it to this machine alone with `node index.js`:
+The log rows are left out, because NocoDB needs an hour to link a million rows. NocoDB returns JSON data, whereas
+Taizhang renders whole pages.
+
+With Node.js 22, install it with `pnpm add --config.node-linker=hoisted --allow-build=sqlite3 nocodb@0.301.3`. If only
+package registries can be reached, override its dependency xlsx with version 0.18.5. Save these lines as index.js, and
+run `node index.js` to serve NocoDB on the loopback address:
 
     const { Noco } = require("nocodb"), app = require("express")();
     const server = app.listen(8099, "127.0.0.1", async () => app.use(await Noco.init({}, server, app)));
 
-Set NC_DISABLE_TELE=true and NC_DB="pg://127.0.0.1:5432?u=USER&p=PASSWORD&d=DATABASE" for it. Then sign up, make an
-API token, and run `.venv/bin/python -m bench.compare_nocodb http://127.0.0.1:8099 TOKEN`.
-Its answers are data, ours whole pages.
+Set NC_DISABLE_TELE=true and NC_DB="pg://127.0.0.1:5432?u=USER&p=PASSWORD&d=DATABASE" in its environment. Then sign up,
+create an API token, and run `.venv/bin/python -m bench.compare_nocodb http://127.0.0.1:8099 TOKEN`.
 """
 
 import json

@@ -1,7 +1,8 @@
-"""Thirty people at work in the demo district for a minute and a half, over HTTP against `taizhang serve`.
+"""Measure response times while 30 users work in the demo district for 90 seconds, over HTTP against `taizhang serve`.
 
-All begin in the same moment, and think for two seconds between pages. Secretaries hand in a record at every fourth
-turn, offices approve one at two of five; otherwise they read. Each of these acts ends most cached counts.
+All users start at the same moment and pause for about two seconds between pages. A secretary submits a record in one
+step out of four, and an office approves one in two steps out of five. All other steps read a page. Each submission or
+approval invalidates most cached counts.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""The demo's district, settled and recording: 23,000 fictional members in more than 900 branches."""
+"""Load the demo district in stages: first its 23,000 fictional members in over 900 branches, then their records."""
 
 from random import Random
 

@@ -1,4 +1,4 @@
-"""The demo district several times over: everything below its top copied, row by row, inside the database."""
+"""Enlarge the demo district by copying every row below its top organisation directly in the database."""
 
 from collections.abc import Iterator
 from functools import cache

@@ -1,4 +1,7 @@
-"""The demo district and one ten times as large, kept until the schema, the seeds or the way of copying change."""
+"""Create the data folders of the demo district and of a district ten times as large.
+
+Both are cached until the schema, the seeds or `bench.district_copies` change.
+"""
 
 import hashlib
 import os

@@ -1,4 +1,4 @@
-"""The first day of a district of the demo's size: three workbooks to 955 branches, 23,000 people and 1,600 accounts."""
+"""Measure the setup of a new district from three workbooks: 955 branches, 23,000 people and about 1,600 accounts."""
 
 from datetime import date
 from time import perf_counter

@@ -1,4 +1,4 @@
-"""A month of duties for the demo's district: ours in one act, and the usual loop of get_or_create."""
+"""Measure how long it takes to issue a month of duties in the demo district, against a loop of `get_or_create`."""
 
 from collections.abc import Iterable
 from time import perf_counter

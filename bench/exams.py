@@ -1,6 +1,7 @@
-"""A thousand people with slips begin an exam in the same moment and answer, over HTTP against `taizhang serve`.
+"""Measure an exam that 1,000 candidates start at the same moment, over HTTP against `taizhang serve`.
 
-Each gets a paper of their own, 20 of 120 questions. The server, its database and all phones share the machine.
+Each candidate enters a printed access code and gets an individual paper with 20 of 120 questions. The server, its
+database and all simulated phones share one machine.
 """
 
 import sys

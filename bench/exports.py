@@ -1,6 +1,6 @@
-"""A list of 100,000 rows as a workbook: peak memory beside that of 10,000 rows, and beside the usual way with openpyxl.
+"""Measure the time and peak memory of an Excel export of 100,000 rows, against 10,000 rows and against openpyxl.
 
-Each export runs in a process of its own that first writes a small one, so that what is loaded once is not counted.
+Each export runs in its own process, which first writes a small workbook so that start-up costs are not timed.
 """
 
 import io

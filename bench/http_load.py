@@ -1,7 +1,8 @@
-"""A hall of people with phones who sit an exam over HTTP, on a server that a benchmark has started on this machine.
+"""Simulate users with phones over HTTP, against a server that a benchmark has started on this machine.
 
-All press “begin” in the same moment. Then each answers a question every ten seconds, which is faster than people
-read. Times count from when a person wanted to press, so a server that falls behind cannot slow its clients down.
+In an exam, all candidates start at the same moment. Each then answers a question every ten seconds, which is faster
+than people read. A response time counts from the moment at which the request was due, so a server that falls behind
+cannot improve its results by slowing its clients down.
 """
 
 import asyncio

@@ -1,4 +1,4 @@
-"""A roster of 20,000 rows and 26 columns: ours, and the usual way with openpyxl, full_clean and save."""
+"""Measure the import of a roster of 20,000 rows and 26 columns, against openpyxl with `full_clean` and `save`."""
 
 import io
 from datetime import datetime

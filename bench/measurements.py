@@ -1,4 +1,4 @@
-"""What a benchmark says: a number, and what it promises."""
+"""Define the result of a benchmark: a labelled number with an optional target."""
 
 from dataclasses import asdict, dataclass
 

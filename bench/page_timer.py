@@ -1,4 +1,4 @@
-"""The site of one district in a process of its own: finds pages, visits them when told to, says how long it took."""
+"""Load one district in a separate process that finds its pages and times requests for `bench.pages`."""
 
 import gc
 import json

@@ -1,4 +1,4 @@
-"""Every page a person can open, in the demo district and in one ten times as large, visited in turn."""
+"""Measure every page in the demo district and in a district ten times as large, alternating between the two."""
 
 import os
 from collections.abc import Iterator

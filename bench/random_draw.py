@@ -1,4 +1,4 @@
-"""Drawing from all five million Party organisations of the country, under one seed."""
+"""Measure a repeatable random draw from five million organisations, which is the size of the whole country."""
 
 from collections.abc import Iterator
 from time import perf_counter

@@ -1,4 +1,4 @@
-"""A register of 100,000 entries with a million log rows: its pages, and an import of 20,000 rows."""
+"""Measure the pages of a register with 100,000 entries and a million log rows, and an import of 20,000 rows."""
 
 import io
 from collections.abc import Iterator

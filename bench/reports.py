@@ -1,4 +1,4 @@
-"""The monthly reports of all 113 villages and communities of the demo, as Word and as PDF."""
+"""Measure how fast the monthly reports of all villages and communities of the demo are written as PDF and Word."""
 
 from collections.abc import Callable, Iterator
 from io import BytesIO

@@ -1,4 +1,4 @@
-"""A fictional district and rosters of its members, made in this process; nobody in them exists."""
+"""Generate a fictional district and workbooks that list its fictional members, for the import benchmarks."""
 
 import io
 from collections.abc import Iterator

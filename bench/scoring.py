@@ -1,7 +1,7 @@
-"""Scores: of the demo's district against a loop over its organisations, of a province, and if asked of the nation.
+"""Measure the scoring of the demo district, of what-if previews, and of a province of 300,000 organisations.
 
-`./dev bench assess --nation` adds 5.25 million organisations: some six minutes and eight gigabytes of disk the first
-time. Without it the largest is a province of 300,000.
+`./dev bench scoring --nation` also scores 5.25 million organisations. Generating their data takes about six minutes
+and eight gigabytes of disk.
 """
 
 import json

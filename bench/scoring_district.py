@@ -1,4 +1,4 @@
-"""The district judged twice: by the engine, and by a loop over its organisations as one would write it at first."""
+"""Score the demo district in two ways: with the scoring engine, and with a plain ORM loop as the baseline."""
 
 from collections import defaultdict
 from collections.abc import Sequence

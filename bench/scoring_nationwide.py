@@ -1,7 +1,7 @@
-"""Facts of as many organisations as one likes, their duties as rows beside them, and what scoring them takes.
+"""Generate scoring data for any number of organisations as Parquet files, and measure how long scoring them takes.
 
-`python -m bench.scoring_nationwide FOLDER` measures what lies in a folder and prints it as JSON: in a process of its
-own, so that its memory is known.
+The same duties are also written one per row, for the DuckDB baseline. `python -m bench.scoring_nationwide FOLDER`
+measures the files in a folder and prints JSON. It runs as a separate process, so that its peak memory can be measured.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""What-if: two weights of a scheme change, or a rhythm of a pack; what the browser is answered, and how soon."""
+"""Measure the what-if previews, which show the effect of other weights in a scheme or another frequency in a pack."""
 
 from copy import deepcopy
 from datetime import UTC, date, datetime

@@ -1,4 +1,4 @@
-"""Timing rivals in turn: a busy minute of the machine is then nobody's advantage."""
+"""Time several implementations in alternating rounds, so that a busy machine slows each of them equally."""
 
 import gc
 from collections.abc import Callable
