@@ -38,7 +38,13 @@ def run() -> list[Figure]:
     ones = [href for where in lists if (href := _first(office.get(where).json()))]
     reading = [_timed(where, lambda where=where: office.get(where)) for where in [*lists, *ones]]
     slowest = max(reading, key=lambda each: each.value)
-    worst = Figure(f"slowest of {len(reading)} reading calls", slowest.value, "ms", at_most=SOON, note=slowest.what)
+    worst = Figure(
+        f"Response time of the slowest of {len(reading)} read requests",
+        slowest.value,
+        "ms",
+        at_most=SOON,
+        note=slowest.what,
+    )
     return [*sorted(reading, key=lambda each: -each.value), worst, *_writing(secretary)]
 
 
@@ -54,7 +60,9 @@ def _writing(secretary: Client) -> Iterator[Figure]:
     body = {"organization": code, "institutions": ["L05"], "title": "学习", "held_on": clock.today().isoformat()}
     made: list[Any] = []
     yield _timed(
-        "a record submitted", lambda: made.append(_send(secretary, "activities", {"id": _new(), **body})), SOON
+        "Response time for submitting a record",
+        lambda: made.append(_send(secretary, "activities", {"id": _new(), **body})),
+        SOON,
     )
     where = f"activities/{made[-1].json()['id']}"
     roll = secretary.get(f"{ROOT}{where}/attendances?limit=200&counts=true").json()["items"]
@@ -63,7 +71,7 @@ def _writing(secretary: Client) -> Iterator[Figure]:
         items = [{"id": _new(), "person_id": line["person"]["id"], "presence": "leave"} for line in roll[1:]]
         assert _send(secretary, f"{where}/attendances", {"items": items}).status_code == 200
 
-    yield _timed(f"{len(roll) - 1} presences with a receipt each", batch, SOON)
+    yield _timed(f"Response time for recording {len(roll) - 1} attendances in one batch", batch, SOON)
 
 
 def _timed(name: str, act: Any, at_most: float | None = None) -> Figure:

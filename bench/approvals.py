@@ -35,13 +35,20 @@ def run() -> list[Figure]:
     two, four, rival = crews["two"], crews["four"], crews["rival"]
     ratio = middle([own / other for own, other in zip(two.rates, rival.rates, strict=True)])
     return [
-        Figure("approvals a second, two processes", middle(two.rates), "/s", at_least=150, note=_rounds(two)),
-        Figure("ours, four processes", middle(four.rates), "/s", note=_rounds(four)),
-        Figure("time of both cores for one, client and server", mean(two.costs), "ms"),
-        Figure("statements in one transaction", two.statements, ""),
-        Figure("rival: row by row with the ORM, two processes", middle(rival.rates), "/s", note=_rounds(rival)),
-        Figure("its statements in one transaction", rival.statements, ""),
-        Figure("how many times as fast", ratio, "×"),
+        Figure(
+            "Records approved per second by two processes", middle(two.rates), "/s", at_least=150, note=_rounds(two)
+        ),
+        Figure("Records approved per second by four processes", middle(four.rates), "/s", note=_rounds(four)),
+        Figure("Processor time per approval, application and database together", mean(two.costs), "ms"),
+        Figure("SQL statements per approval", two.statements, ""),
+        Figure(
+            "Baseline (row by row with the ORM): records approved per second by two processes",
+            middle(rival.rates),
+            "/s",
+            note=_rounds(rival),
+        ),
+        Figure("Baseline (row by row with the ORM): SQL statements per approval", rival.statements, ""),
+        Figure("Speed-up of approvals over saving row by row with the ORM", ratio, "×"),
     ]
 
 

@@ -20,9 +20,9 @@ def run() -> list[Figure]:
     backing_up, _processor = _time(home, "backup", backup, "--keys", keys)
     restoring, processor = _time(home / "restored", "restore", backup, "--keys", keys)
     return [
-        Figure("the demo backed up", backing_up, "s", note=f"{backup.stat().st_size / 1e6:.0f} MB"),
-        Figure("the demo restored and verified", restoring, "s", at_most=ONE_MINUTE),
-        Figure("processor time of that, without the database", processor, "s"),
+        Figure("Time to back up the demo district", backing_up, "s", note=f"{backup.stat().st_size / 1e6:.0f} MB"),
+        Figure("Time to restore and verify the demo district", restoring, "s", at_most=ONE_MINUTE),
+        Figure("Processor time of the restore, without the database", processor, "s"),
     ]
 
 

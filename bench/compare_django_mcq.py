@@ -113,4 +113,8 @@ if __name__ == "__main__":
     home = tempfile.mkdtemp(prefix="tz-bench-")
     atexit.register(shutil.rmtree, home)  # after the database has stopped
     measured = [replace(figure, at_most=None).values() for figure in measure(home)]
-    print(json.dumps({"day": f"{date.today()}", "machine": machine(), "benchmarks": {"mcq": measured}}, indent=1))
+    print(
+        json.dumps(
+            {"day": f"{date.today()}", "machine": machine(), "benchmarks": {"compare_django_mcq": measured}}, indent=1
+        )
+    )

@@ -95,7 +95,7 @@ class Table:
         provincial = "&where=(Tier,eq,provincial)"
         board = f"/api/v1/db/data/noco/{self.base}/{self.name}/group/{self.fields['Step']}?limit={CARDS}"
         filtered = [records + provincial, totals + provincial]
-        return {"list with totals": [records, totals], "filtered by a field": filtered, "board": [board]}
+        return {"list with totals": [records, totals], "list filtered by a field": filtered, "board view": [board]}
 
 
 def main(address: str, token: str) -> None:
@@ -104,11 +104,11 @@ def main(address: str, token: str) -> None:
     table = _make_table(Peer(address, token))
     start = perf_counter()
     table.add(ENTRIES, _entry)
-    print(Figure("100,000 entries filled in", perf_counter() - start, "s"), flush=True)
+    print(Figure("Time to insert 100,000 entries", perf_counter() - start, "s"), flush=True)
     for name, requests in table.pages().items():
         print(_visit(table.peer, name, requests), flush=True)
     took = interleaved(ROUNDS, peer=lambda number: table.add(IMPORTED, partial(_imported, number)))["peer"]
-    print(Figure("20,000 entries imported", middle(took), "s", note=spread(took)))
+    print(Figure("Time to import 20,000 entries", middle(took), "s", note=spread(took)))
 
 
 def _make_table(peer: Peer) -> Table:
@@ -138,7 +138,7 @@ def _visit(peer: Peer, name: str, requests: list[str]) -> Figure:
             start = perf_counter()
             list(together.map(peer.ask, requests))
             took.append(1000 * (perf_counter() - start))
-    return Figure(f"a register of 100,000 entries, {name}, p95", quantiles(took[1:], n=20)[18], "ms")
+    return Figure(f"Response time with 100,000 entries: {name}, p95", quantiles(took[1:], n=20)[18], "ms")
 
 
 if __name__ == "__main__":

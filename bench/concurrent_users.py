@@ -99,9 +99,15 @@ def run() -> list[Figure]:
         busy = psutil.cpu_percent()
     waits = [1000 * wait for worker in workers for wait in worker.waits]
     return [
-        Figure("thirty people at work, median", median(waits), "ms", at_most=MIDDLE, note=f"of {len(waits):,} pages"),
-        Figure("thirty people at work, p95", quantiles(waits, n=20)[-1], "ms", at_most=LATE),
-        Figure("processors busy meanwhile", busy, "%"),
+        Figure(
+            "Page response time with 30 concurrent users, median",
+            median(waits),
+            "ms",
+            at_most=MIDDLE,
+            note=f"of {len(waits):,} pages",
+        ),
+        Figure("Page response time with 30 concurrent users, p95", quantiles(waits, n=20)[-1], "ms", at_most=LATE),
+        Figure("Processor usage with 30 concurrent users", busy, "%"),
     ]
 
 

@@ -43,9 +43,15 @@ def run() -> list[Figure]:
     branches = Placement.objects.branches().count()
     made = f"{branches:,} branches, {Person.objects.count():,} people, {len(accounts):,} accounts"
     return [
-        Figure("read and previewed", looked - begun, "s"),
-        Figure("previewed again with the answer", answered - looked, "s"),
-        Figure("applied", applied - answered, "s"),
-        Figure("codes of all slips", ended - applied, "s"),
-        Figure("a district founded, from its files to the slips", ended - begun, "s", at_most=TEN_MINUTES, note=made),
+        Figure("Time to read and preview the workbooks", looked - begun, "s"),
+        Figure("Time to preview again after answering the import's question", answered - looked, "s"),
+        Figure("Time to apply the import", applied - answered, "s"),
+        Figure("Time to create all sign-in codes", ended - applied, "s"),
+        Figure(
+            "Time from reading the workbooks to having all sign-in codes",
+            ended - begun,
+            "s",
+            at_most=TEN_MINUTES,
+            note=made,
+        ),
     ]

@@ -39,11 +39,22 @@ def run() -> list[Figure]:
     duties = " / ".join(f"{count:,}" for count in created)
     done = " / ".join(f"{count:,}" for count in managed)
     return [
-        Figure("duties of a month issued", middle(took["ours"]), "s", at_most=2, note=spread(took["ours"])),
-        Figure("duties issued in the longest month", max(created), "", note=duties),
-        Figure("the same month again: nothing new", middle(took["again"]), "s", note=spread(took["again"])),
-        Figure("rival: facts and get_or_create, a duty", 1000 * middle(each), "ms", note=f"{done} done"),
-        Figure("how many times as fast, by the duty", ratio, "×"),
+        Figure(
+            "Time to issue one month of duties for the demo district",
+            middle(took["ours"]),
+            "s",
+            at_most=2,
+            note=spread(took["ours"]),
+        ),
+        Figure("Duties issued in the largest month", max(created), "", note=duties),
+        Figure(
+            "Time to issue the same month again, which creates nothing",
+            middle(took["again"]),
+            "s",
+            note=spread(took["again"]),
+        ),
+        Figure("Baseline (a loop of get_or_create): time per duty", 1000 * middle(each), "ms", note=f"{done} done"),
+        Figure("Speed-up per duty over a loop of get_or_create", ratio, "×"),
     ]
 
 

@@ -34,14 +34,14 @@ def run() -> list[Figure]:
     ours, theirs = (_middle(took[way, MANY]) for way in ("ours", "rival"))
     note = "of the whole process"
     return [
-        Figure("ours: peak memory, 10,000 rows", few, "MB", note=note),
-        Figure("ours: peak memory, 100,000 rows", many, "MB", note=note),
-        Figure("memory for ten times the rows", many / few, "×", at_most=1.1),
-        Figure("ours: 100,000 rows written", ours, "s"),
-        Figure("rival: openpyxl, peak memory, 100,000 rows", rival, "MB", note=note),
-        Figure("rival: openpyxl, 100,000 rows written", theirs, "s"),
-        Figure("how many times the memory the rival takes", rival / many, "×", at_least=2),
-        Figure("how many times as fast", theirs / ours, "×", at_least=1),
+        Figure("Peak memory for 10,000 rows", few, "MB", note=note),
+        Figure("Peak memory for 100,000 rows", many, "MB", note=note),
+        Figure("Peak memory for 100,000 rows, relative to 10,000 rows", many / few, "×", at_most=1.1),
+        Figure("Time to export 100,000 rows", ours, "s"),
+        Figure("Baseline (openpyxl): peak memory for 100,000 rows", rival, "MB", note=note),
+        Figure("Baseline (openpyxl): time to export 100,000 rows", theirs, "s"),
+        Figure("Peak memory of openpyxl for 100,000 rows, relative to Taizhang", rival / many, "×", at_least=2),
+        Figure("Speed-up over openpyxl for 100,000 rows", theirs / ours, "×", at_least=1),
     ]
 
 

@@ -101,7 +101,13 @@ def count_lost(phones: Sequence[Phone], stored: Mapping[str, Sequence[str]]) -> 
     """Count the answers that should have been given and are not stored as they were."""
     pairs = (zip(phone.answers, stored.get(phone.key, ()), strict=False) for phone in phones)
     kept = sum(sent == saved for answers in pairs for sent, saved in answers)
-    return Figure("answers lost", ANSWERS * len(phones) - kept, "", at_most=0, note=f"of {ANSWERS * len(phones):,}")
+    return Figure(
+        "Answers that were sent but not stored correctly",
+        ANSWERS * len(phones) - kept,
+        "",
+        at_most=0,
+        note=f"of {ANSWERS * len(phones):,}",
+    )
 
 
 async def _sit(phones: Sequence[Phone], server: psutil.Process, arrive: Step, begin: Step) -> list[Figure]:
@@ -114,12 +120,19 @@ async def _sit(phones: Sequence[Phone], server: psutil.Process, arrive: Step, be
     sittings = [_answer(phone, begun + random.uniform(0, PAUSE), Random(random.random())) for phone in phones]
     saved, shown = zip(*(pair for pairs in await asyncio.gather(*sittings) for pair in pairs), strict=True)
     return [
-        Figure(f"{len(phones):,} people begin an exam", begun - start, "s", at_most=BEGIN_SECONDS),
-        Figure("an answer saved, p95", 1000 * quantiles(saved, n=20)[-1], "ms", at_most=SAVE_MILLISECONDS),
-        Figure("saved and the next question shown, p95", 1000 * quantiles(shown, n=20)[-1], "ms"),
-        Figure("server's processor time to begin", 1000 * (busy - idle) / len(phones), "ms"),
         Figure(
-            "server's processor time for a question", 1000 * (_read_processor_time(server) - busy) / len(saved), "ms"
+            f"Time until all {len(phones):,} candidates see their first question",
+            begun - start,
+            "s",
+            at_most=BEGIN_SECONDS,
+        ),
+        Figure("Time to save an answer, p95", 1000 * quantiles(saved, n=20)[-1], "ms", at_most=SAVE_MILLISECONDS),
+        Figure("Time to save an answer and show the next question, p95", 1000 * quantiles(shown, n=20)[-1], "ms"),
+        Figure("Processor time of the web server per candidate who starts", 1000 * (busy - idle) / len(phones), "ms"),
+        Figure(
+            "Processor time of the web server per question",
+            1000 * (_read_processor_time(server) - busy) / len(saved),
+            "ms",
         ),
     ]
 

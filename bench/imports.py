@@ -43,12 +43,19 @@ def run() -> list[Figure]:
     ratio = middle([rival / (own / PEOPLE) for rival, own in zip(each, took["ours"], strict=True)])
     rows = " / ".join(f"{count:,}" for count in managed)
     return [
-        Figure("20,000 people imported", middle(took["ours"]), "s", at_most=5, note=spread(took["ours"])),
-        Figure("ours: of that, the processor in this process", middle(busy), "s", note=spread(busy)),
-        Figure("time for ten times the people", middle(busy) / middle(small), "×", at_most=11),
-        Figure("the same file again: nothing to change", middle(again), "s", note=spread(again)),
-        Figure("rival: openpyxl + full_clean + save, a row", 1000 * middle(each), "ms", note=f"{rows} rows done"),
-        Figure("how many times as fast, by the row", ratio, "×", at_least=10),
+        Figure("Time to import 20,000 people", middle(took["ours"]), "s", at_most=5, note=spread(took["ours"])),
+        Figure("Processor time of that import, without the database", middle(busy), "s", note=spread(busy)),
+        Figure(
+            "Processor time for 20,000 people, relative to 2,000 people", middle(busy) / middle(small), "×", at_most=11
+        ),
+        Figure("Time to import the same file again, which changes nothing", middle(again), "s", note=spread(again)),
+        Figure(
+            "Baseline (openpyxl, full_clean and save): time per row",
+            1000 * middle(each),
+            "ms",
+            note=f"{rows} rows done",
+        ),
+        Figure("Speed-up per row over openpyxl with Django's full_clean and save", ratio, "×", at_least=10),
     ]
 
 

@@ -82,7 +82,13 @@ def measure_thirty(site: Site) -> Figure:
     best = dict(zip(pages, map(min, zip(*rounds, strict=True)), strict=True))
     post, address = max(best, key=lambda page: best[page])
     note = f"most: {address} ({post}), {1000 * best[post, address]:.0f} ms"
-    return Figure("thirty pages, processor time", sum(best.values()), "s", at_most=PROCESSOR_TIME, note=note)
+    return Figure(
+        "Total processor time of 30 common pages, each at its best of nine requests, without the database",
+        sum(best.values()),
+        "s",
+        at_most=PROCESSOR_TIME,
+        note=note,
+    )
 
 
 def _rounds(small: Site, large: Site, found: dict[str, Page], seen: Sight) -> None:
@@ -107,9 +113,13 @@ def _machine(seen: Sight) -> Iterator[Figure]:
     paces = [pace for both in seen.values() for one in both for pace in one.paces]
     best, late = min(paces), _late(paces)
     note = f"the same work each time took {best:.1f} ms, half of the time over {median(paces):.1f}"
-    yield Figure("the machine itself: p95 of its best pace", late / best, "×", note=note)
+    yield Figure(
+        "Noise of the machine: p95 time of a fixed task, relative to its best time", late / best, "×", note=note
+    )
     slow = [name for name, (one, _ten) in seen.items() if one.steady(best) > SOON]
-    yield Figure(f"had it kept its best pace: with a p95 over {SOON} ms", len(slow), "", note=", ".join(slow))
+    yield Figure(
+        f"Pages with a p95 over {SOON} ms after correcting for that noise", len(slow), "", note=", ".join(slow)
+    )
 
 
 def _each(seen: Sight) -> Iterator[Figure]:
@@ -148,17 +158,35 @@ def _all(seen: Sight) -> Iterator[Figure]:
     more = [name for name, (one, ten) in seen.items() if ten.look["queries"] > one.look["queries"]]
     changed = [name for name, both in seen.items() if not all(_kept_or_fresh(one) for one in both)]
     absent = [name for name, both in seen.items() if not all(one.look["there"] for one in both)]
-    yield Figure("pages", len(seen), "")
+    yield Figure("Pages measured", len(seen), "")
     for number, size, limit in ((0, "the demo district", SOON), (1, f"a district {TIMES} times as large", SOON_LARGE)):
         late = {name: both[number].p95 for name, both in seen.items()}
         slowest, slow = max(late, key=lambda name: late[name]), [name for name in late if late[name] > limit]
         yield Figure(
-            f"slowest page of {size}, p95", late[slowest], "ms", at_most=limit, note=", ".join(slow or [slowest])
+            f"Response time of the slowest page in {size}, p95",
+            late[slowest],
+            "ms",
+            at_most=limit,
+            note=", ".join(slow or [slowest]),
         )
     dearest = max(most, key=lambda name: most[name])
-    yield Figure("most queries of a page", most[dearest], "", at_most=BUDGET, note=dearest)
-    yield Figure("pages with more queries in the large district", len(more), "", at_most=0, note=", ".join(more))
-    yield Figure("pages that are not in both districts", len(absent), "", at_most=0, note=", ".join(absent))
-    yield Figure("unchanged pages not answered 304", len(changed), "", at_most=0, note=", ".join(changed))
+    yield Figure("Highest number of SQL queries of any page", most[dearest], "", at_most=BUDGET, note=dearest)
+    yield Figure(
+        "Pages that run more SQL queries in the large district than in the demo district",
+        len(more),
+        "",
+        at_most=0,
+        note=", ".join(more),
+    )
+    yield Figure("Pages that could not be opened in both districts", len(absent), "", at_most=0, note=", ".join(absent))
+    yield Figure(
+        "Unchanged pages that are sent again instead of 304 Not Modified",
+        len(changed),
+        "",
+        at_most=0,
+        note=", ".join(changed),
+    )
     for number, size in enumerate(("the demo district", f"a district {TIMES} times as large")):
-        yield Figure(f"slowest first visit in {size}", max(both[number].first for both in seen.values()), "ms")
+        yield Figure(
+            f"Slowest response with empty caches in {size}", max(both[number].first for both in seen.values()), "ms"
+        )

@@ -17,8 +17,14 @@ def run() -> list[Figure]:
     drawn = draw(text, seed)
     took = perf_counter() - began
     return [
-        Figure("a draw from five million organisations", took, "s", at_most=20, note=f"{len(text) / 1e6:.0f} MB"),
-        Figure("of them drawn", len(drawn), ""),
+        Figure(
+            "Time to draw 400 out of five million organisations",
+            took,
+            "s",
+            at_most=20,
+            note=f"{len(text) / 1e6:.0f} MB",
+        ),
+        Figure("Organisations drawn", len(drawn), ""),
     ]
 
 

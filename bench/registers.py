@@ -54,10 +54,10 @@ def run() -> list[Figure]:
     _fill(register)
     browser = _sign_in()
     address = f"/registers/{register.code}/"
-    pages = {"list with totals": address, "filtered by a field": f"{address}?field_tier=provincial"}
-    pages |= {"board": f"{address}?view=board"}
+    pages = {"list with totals": address, "list filtered by a field": f"{address}?field_tier=provincial"}
+    pages |= {"board view": f"{address}?view=board"}
     found = [_visit(browser, name, each, 300) for name, each in pages.items()]
-    found.append(_visit(browser, "chart of its log", f"{address}?view=chart", None))
+    found.append(_visit(browser, "chart of the log rows", f"{address}?view=chart", None))
     found.append(_calculate(register))
     books = [_write_book(number, IMPORTED) for number in range(ROUNDS)]
     fewer = [_write_book(ROUNDS + number, IMPORTED // 10) for number in range(ROUNDS)]
@@ -66,8 +66,13 @@ def run() -> list[Figure]:
     small = [_import(register, book, ROUNDS + number) for number, book in enumerate(fewer)]
     return [
         *found,
-        Figure("20,000 entries imported", middle(took), "s", at_most=10, note=spread(took)),
-        Figure("time for ten times the entries", middle(busy) / middle(small), "×", at_most=11),
+        Figure("Time to import 20,000 entries", middle(took), "s", at_most=10, note=spread(took)),
+        Figure(
+            "Processor time to import 20,000 entries, relative to 2,000 entries",
+            middle(busy) / middle(small),
+            "×",
+            at_most=11,
+        ),
     ]
 
 
@@ -115,7 +120,7 @@ def _visit(browser: Client, name: str, address: str, at_most: float | None) -> F
         took.append(1000 * (perf_counter() - start))
         if answer.status_code != 200:
             raise RuntimeError(f"{address}: {answer.status_code}")
-    return Figure(f"a register of 100,000 entries, {name}, p95", quantiles(took, n=20)[18], "ms", at_most=at_most)
+    return Figure(f"Response time with 100,000 entries: {name}, p95", quantiles(took, n=20)[18], "ms", at_most=at_most)
 
 
 def _calculate(register: Register) -> Figure:
@@ -127,7 +132,11 @@ def _calculate(register: Register) -> Figure:
         calculate_in_database(definition, find_entries(register.code, TODAY), TODAY)
         took.append(perf_counter() - start)
     return Figure(
-        "a register of 100,000 entries, its measures after a change", middle(took), "s", at_most=2, note=spread(took)
+        "Time to recalculate the totals of 100,000 entries after a change",
+        middle(took),
+        "s",
+        at_most=2,
+        note=spread(took),
     )
 
 

@@ -1,111 +1,253 @@
-"""`python -m bench.report FILE.json ... > docs/performance.md`: writes what `./dev bench --json` measured.
+"""Generate docs/performance.md from the output of `./dev bench --json`: `python -m bench.report FILE.json ...`.
 
-A later file replaces what an earlier one says of the same figure, so that a benchmark can be run alone.
+A result in a later file replaces the result with the same label in an earlier file, so that a benchmark can be run
+alone. Only results that have a target are shown, and those that are compared with another product.
 """
 
 import json
 import sys
-from collections.abc import Iterable, Iterator, Mapping
+import textwrap
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import groupby
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
-HEAD = """# Performance
+Run = Mapping[str, Any]  # one file of results: "day", "machine" and "benchmarks"
+Result = Mapping[str, Any]  # as `Figure.values` returns it
 
-`./dev bench` measures all of this and exits with 1 when a promise is broken; `./dev bench NAME` runs one,
-`./dev bench assess --nation` the scores of a nation too. A dash stands for what was not measured yet.
-Promises are for two idle cores. The demo district has 955 branches and 23,298 people.
-Single pages are timed with their counts cached; the first visit after a change takes longer.
 
-| Promise | Measured | Kept | Run | Benchmark |
-|---|---|---|---|---|
-"""
-PEER = """
-## Beside NocoDB
+class Section(NamedTuple):
+    """The heading and the introduction of one benchmark."""
 
-The table of the benchmark `registers` in NocoDB 0.301.3, without the log rows, which it takes too slowly. Its answers
-are data, ours whole pages (`bench/compare_nocodb.py`, day of run {number}).
+    title: str
+    text: str
 
-| | Taizhang | NocoDB |
-|---|---|---|
-"""
-QUIZ_PEER = """
-## Beside django-mcq
 
-The hall of the benchmark `exams` in django-mcq 0.4, with the same server and database
-(`bench/compare_django_mcq.py`, run {number}).
-It has no clock, draw or codes, and stores nothing when somebody begins. Moodle is in no package registry that we use.
+class Comparison(NamedTuple):
+    """Another product that was given the work of one of our benchmarks."""
 
-| | Taizhang | django-mcq |
-|---|---|---|
-"""
-PEERS = {"peer": ("registers", PEER), "mcq": ("exams", QUIZ_PEER)}  # our benchmark that each stands beside
-NO_REASON = "not examined yet"
-REASONS = {  # why a promise is missed, by its figure; shown only while it is
-    "20,000 people imported": "reading the workbook, encrypting numbers and writing rows run in turn, on one core",
-    "a district scored, times as fast as a loop over its organisations": (
-        "over half of the time is one query, which finds the state of each duty of the year"
+    product: str
+    benchmark: str
+    command: str
+    text: str
+
+
+INTRODUCTION = """# Performance
+
+This page is for administrators who want to know what one server can handle, and for developers who check a change for
+speed. It lists every performance target with its latest result.
+
+`./dev bench` runs all benchmarks, and `./dev bench NAME` runs one. The command exits with 1 if a target is missed.
+
+* The targets apply to a machine with two idle cores. The demo district has 955 branches and 23,298 people.
+* A time is the median of several rounds, unless its row or section says otherwise. "p95" is the time within which 95%
+  of the requests finish.
+* For a target of "at most", lower is better. For a target of "at least", higher is better.
+* A speed-up is the time of the baseline divided by the time of Taizhang, so 2 × means twice as fast.
+* The "load" of a machine is its one-minute load average at the end of the run. Above 2, processes wait for a core.
+
+The [glossary](glossary.md) explains terms such as duty, record and scheme."""
+CLOSING = """## Updating this page
+
+`bench/report.py` generates this page from the files in `bench/results/`. It reads them in the order of their names, and
+a later result replaces an earlier one with the same label. For example, to measure the imports again on an idle
+machine:
+
+    ./dev bench --json imports > bench/results/2027-01-15-imports.json
+    .venv/bin/python -m bench.report bench/results/*.json > docs/performance.md"""
+SECTIONS = {
+    "pages": Section(
+        "Single pages",
+        "The benchmark requests every page up to 20 times, one request at a time and without a network. It does so in "
+        "the demo district and in a large district that holds ten copies of it. The pages are timed with their counts "
+        "cached, so the first request after a change takes longer.",
     ),
-    "thirty people at work, median": "what they hand in ends the cached counts, and Django writes those queries anew",
-    "thirty people at work, p95": "all begin at once, and a secretary's home asks some twenty sources",
+    "concurrent_users": Section(
+        "Concurrent users",
+        "Thirty users work in the demo district for 90 seconds, over HTTP. They read pages, submit records and approve "
+        "them, and pause for about two seconds between pages.",
+    ),
+    "exams": Section(
+        "Online exams",
+        "In a single run over HTTP, 1,000 candidates start an exam at the same moment. Each then answers three "
+        "questions, one every ten seconds. The server, the database and the simulated phones share the machine.",
+    ),
+    "api": Section(
+        "API",
+        "Each request is sent 20 times to the API of the demo district, without a network. The response to a batch has a "
+        "receipt for each item.",
+    ),
+    "approvals": Section(
+        "Approvals",
+        "Each approval of a record is one transaction that also updates duties, points and the audit trail.",
+    ),
+    "duties": Section("Issuing duties", "One month of the demo district has about 13,400 duties."),
+    "scoring": Section(
+        "Scoring",
+        "The demo district is read from PostgreSQL, and its scores are written back. A what-if preview shows the "
+        "effect of a draft scheme or rule pack before it is published. The province (300,000 organisations) and the "
+        "nation (5.25 million organisations with 989 million duties) are generated data in Parquet files, which are "
+        "read once. Their baseline is DuckDB, which only adds up one column of the same duties, stored one per row.",
+    ),
+    "registers": Section(
+        "Registers",
+        "A register is a table that a district defines itself. This one holds 100,000 investment projects with a "
+        "million log rows that record their progress. The imported entries come from an Excel workbook.",
+    ),
+    "imports": Section(
+        "Importing people",
+        "The roster is an Excel workbook with 26 columns. The baseline reads it with openpyxl, and validates and saves "
+        "one row at a time. If the time grew in proportion to the rows, ten times the people would take 10 × as long.",
+    ),
+    "district_setup": Section(
+        "Setting up a district",
+        "In a single run, three workbooks are previewed and imported. They create 955 branches, 23,000 people and "
+        "about 1,600 accounts, and each account gets the code for its printed sign-in slip.",
+    ),
+    "exports": Section(
+        "Exporting to Excel",
+        "The audit trail is exported as a workbook. The baseline builds the same workbook in memory with openpyxl.",
+    ),
+    "reports": Section(
+        "Writing reports",
+        "In a single run, the monthly reports of all villages and communities of the demo district are written in both "
+        "formats. A Word file counts as many pages as its PDF.",
+    ),
+    "random_draw": Section(
+        "Random draws",
+        "A draw selects organisations at random in a way that anyone can repeat. This single run starts from the "
+        "published list of candidates, which is a text of 179 MB.",
+    ),
+    "backup_restore": Section(
+        "Backup and restore",
+        "The demo district is backed up and then restored into a new data folder. The target for restoring and "
+        "verifying it is at most 60 seconds.",
+    ),
 }
-TAIL = """
-Times are medians of several rounds unless they say p95. This page is generated:
-
-    ./dev bench --json > bench/results/DAY.json
-    .venv/bin/python -m bench.report bench/results/*.json > docs/performance.md
-"""
-
-
-def page(runs: Iterable[Mapping[str, Any]]) -> str:
-    """Return the page for these runs, the oldest first."""
-    rows: dict[tuple[str, str], str] = {}
-    latest: dict[str, Any] = {}
-    machines, peers = [], {}
-    for number, run in enumerate(runs, start=1):
-        machines.append(f"{number}. {run['day']}: {run['machine']}\n")
-        latest |= run["benchmarks"]
-        for peer in run["benchmarks"].keys() & PEERS.keys():
-            ours, heading = PEERS[peer]
-            peers[peer] = heading.format(number=number) + "".join(_compare(latest[ours], latest[peer]))
-        for name, figures in run["benchmarks"].items():
-            for figure in figures:
-                if promised := _promise(figure):
-                    measured = _number(figure["value"], figure["unit"])
-                    by = "–" if figure["value"] is None else number
-                    row = f"| {figure['what']}: {promised} | {measured} | {_verdict(figure)} | {by} | `{name}` |\n"
-                    rows[name, figure["what"]] = row
-    compared = "".join(peers.get(peer, "") for peer in PEERS)
-    return f"{HEAD}{''.join(rows[key] for key in sorted(rows))}{compared}\n## Runs\n\n{''.join(machines)}{TAIL}"
-
-
-def _compare(our_figures: Iterable[Any], their_figures: Iterable[Any]) -> Iterator[str]:
-    """Yield a line for each figure of the peer, beside ours of the same name."""
-    ours = {figure["what"]: figure for figure in our_figures}
-    for theirs in their_figures:
-        measured = (_number(each["value"], each["unit"]) for each in (ours[theirs["what"]], theirs))
-        yield f"| {theirs['what']} | {' | '.join(measured)} |\n"
-
-
-def _verdict(figure: Mapping[str, Any]) -> str:
-    """Say whether a promise is kept, and why not."""
-    if figure["value"] is None:
-        return "–"
-    return f"**no**: {REASONS.get(figure['what'], NO_REASON)}" if figure["missed"] else "yes"
+COMPARISONS = {
+    "compare_nocodb": Comparison(
+        "NocoDB",
+        "registers",
+        ".venv/bin/python -m bench.compare_nocodb URL TOKEN",
+        "NocoDB 0.301.3 holds the same table as the benchmark `registers`, but without the log rows, which it loads "
+        "too slowly. It returns only data, whereas Taizhang renders whole pages.",
+    ),
+    "compare_django_mcq": Comparison(
+        "django-mcq",
+        "exams",
+        "PYTHONPATH=FOLDER .venv/bin/python -m bench.compare_django_mcq",
+        "django-mcq 0.4 is a quiz app for Django. It gets the same load as the benchmark `exams`, with the same web "
+        "server and database. It has no time limit, random selection of questions or access codes, and it stores "
+        "nothing when a candidate starts. Moodle was not measured, because it is in no package registry that the "
+        "project uses.",
+    ),
+}
+NO_REASON = "The cause has not been examined yet."
+REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
+    "Time to import 20,000 people": (
+        "Reading the workbook, encrypting the personal numbers and writing the rows run one after another on one core."
+    ),
+    "Demo district: speed-up of scoring over an ORM loop with one query per organisation": (
+        "Over half of the time goes to one query, which finds the state of each duty of the year."
+    ),
+    "Page response time with 30 concurrent users, median": (
+        "Each submission invalidates the cached counts, and Django then has to build their queries again."
+    ),
+    "Page response time with 30 concurrent users, p95": (
+        "All users start at the same moment, and a secretary's home page reads from about twenty sources."
+    ),
+}
+NATION = "Nation:"  # begins the labels of the results that need the option --nation
+WIDTH = 120
 
 
-def _promise(figure: Mapping[str, Any]) -> str:
-    """Return the limit of a figure in words, or nothing when it has none."""
-    for sign, key in (("≤", "at_most"), ("≥", "at_least")):
-        if figure[key] is not None:
-            return f"{sign} {_number(figure[key], figure['unit'])}"
+def page(runs: Iterable[Run]) -> str:
+    """Return the page for these runs, which are ordered from the oldest to the newest."""
+    runs = list(runs)
+    blocks = [INTRODUCTION]
+    for name, section in SECTIONS.items():
+        blocks += [f"## {section.title}", _wrap(section.text), *_describe_results(name, runs)]
+    for name, comparison in COMPARISONS.items():
+        blocks += _describe_comparison(name, comparison, runs)
+    return "\n\n".join([*blocks, CLOSING]) + "\n"
+
+
+def _describe_results(name: str, runs: Sequence[Run]) -> Iterator[str]:
+    """Yield the latest results of a benchmark that have a target, in one table for each run that measured some."""
+    latest: dict[str, tuple[Run, Result]] = {}
+    for run in runs:
+        for result in run["benchmarks"].get(name, ()):
+            if _format_target(result) and result["value"] is not None:
+                latest.pop(result["what"], None)  # keeps the results of one run together
+                latest[result["what"]] = (run, result)
+    if not latest:
+        yield f"No result has been recorded yet. The command is `./dev bench {name}`."
+    for run, pairs in groupby(latest.values(), key=lambda pair: pair[0]):
+        results = [result for _run, result in pairs]
+        option = " --nation" if any(result["what"].startswith(NATION) for result in results) else ""
+        yield _describe_run("Measured", f"./dev bench {name}{option}", run)
+        yield _format_table(("Measurement", "Target", "Result", "Target met"), map(_list_cells, results))
+
+
+def _describe_comparison(name: str, comparison: Comparison, runs: Sequence[Run]) -> Iterator[str]:
+    """Yield the latest results of another product, next to the results of ours that were the latest at that time."""
+    positions = [position for position, run in enumerate(runs) if name in run["benchmarks"]]
+    if not positions:
+        return
+    their_run = runs[positions[-1]]
+    our_run = [run for run in runs[: positions[-1] + 1] if comparison.benchmark in run["benchmarks"]][-1]
+    ours = {result["what"]: result for result in our_run["benchmarks"][comparison.benchmark]}
+    yield f"## Comparison with {comparison.product}"
+    yield _wrap(f"{comparison.text} `bench/{name}.py` explains how to install it.")
+    yield _describe_run("Taizhang was measured", f"./dev bench {comparison.benchmark}", our_run)
+    yield _describe_run(f"{comparison.product} was measured", comparison.command, their_run)
+    rows = [
+        (theirs["what"], _format_value(ours[theirs["what"]]), _format_value(theirs))
+        for theirs in their_run["benchmarks"][name]
+    ]
+    yield _format_table(("Measurement (lower is better)", "Taizhang", comparison.product), rows)
+
+
+def _describe_run(opening: str, command: str, run: Run) -> str:
+    """Return the date, the command and the machine of a run."""
+    return f"{opening} on {run['day']} with `{command}`.\nMachine: {run['machine']}."
+
+
+def _list_cells(result: Result) -> tuple[str, ...]:
+    """Return the row of a result, with the reason if it misses its target."""
+    verdict = f"**No.** {REASONS.get(result['what'], NO_REASON)}" if result["missed"] else "Yes"
+    return result["what"], _format_target(result), _format_value(result), verdict
+
+
+def _format_table(headings: Sequence[str], rows: Iterable[Sequence[str]]) -> str:
+    """Return a Markdown table."""
+    lines = [f"| {' | '.join(cells)} |" for cells in (headings, *rows)]
+    return "\n".join([lines[0], "|---" * len(headings) + "|", *lines[1:]])
+
+
+def _format_target(result: Result) -> str:
+    """Return the target of a result in words, or "" if it has none."""
+    for words, key in (("at most", "at_most"), ("at least", "at_least")):
+        if result[key] is not None:
+            return f"{words} {_format_number(result[key], result['unit'])}"
     return ""
 
 
-def _number(value: float | None, unit: str) -> str:
-    """Return a number with as many digits as matter, and its unit; a dash when nothing was measured yet."""
-    if value is None:
-        return "–"
-    return f"{value:,.0f} {unit}".strip() if value >= 100 or value == int(value) else f"{value:.2g} {unit}".strip()
+def _format_value(result: Result) -> str:
+    """Return the measured value, with all its digits if rounding would make a missed target look met."""
+    rounded = _format_number(result["value"], result["unit"])
+    if result["missed"] and _format_target(result).endswith(f" {rounded}"):
+        return f"{result['value']:,} {result['unit']}".strip()
+    return rounded
+
+
+def _format_number(value: float, unit: str) -> str:
+    """Return a number with its unit: a whole number from 10, and two significant digits below that."""
+    return (f"{value:,.0f} {unit}" if value >= 10 else f"{value:.2g} {unit}").strip()
+
+
+def _wrap(text: str) -> str:
+    return textwrap.fill(text, WIDTH, break_on_hyphens=False)
 
 
 if __name__ == "__main__":

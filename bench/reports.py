@@ -27,10 +27,16 @@ def run() -> list[Figure]:
     _words, word_seconds = _timed(to_docx, made)
     pages = sum(map(_pages, pdfs))
     return [
-        Figure("reports written", len(made), "", note=f"{pages} pages"),
-        Figure("one report as PDF", opened, "s", at_most=1),
-        Figure("PDF, pages a second", pages / pdf_seconds, "", at_least=20),
-        Figure("Word, pages a second", pages / word_seconds, "", at_least=20, note="as many pages as the PDF has"),
+        Figure("Reports written", len(made), "", note=f"{pages} pages"),
+        Figure("Time to compose the first report and write it as PDF", opened, "s", at_most=1),
+        Figure("Pages written per second as PDF", pages / pdf_seconds, "", at_least=20),
+        Figure(
+            "Pages written per second as Word files",
+            pages / word_seconds,
+            "",
+            at_least=20,
+            note="as many pages as the PDF has",
+        ),
     ]
 
 

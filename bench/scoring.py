@@ -47,10 +47,27 @@ def district(place: District, rounds: int = ROUNDS) -> list[Figure]:
     ratio = middle([other / own for own, other in zip(took["ours"], took["loop"], strict=True)])
     count, turns = f"{len(place.facts())} organisations", spread(took["loop"])
     return [
-        Figure("district, read, score, rank, roll up, trend, write", 1000 * middle(took["ours"]), "ms", note=count),
-        Figure("rival: a loop over the organisations with the ORM", middle(took["loop"]), "s", note=turns),
-        Figure("a district scored, times as fast as a loop over its organisations", ratio, "×", at_least=50),
-        Figure("one score explained", 1000 * middle(took["explain"]), "ms", at_most=100),
+        Figure(
+            "Demo district: time to read, score, rank, aggregate and store all organisations",
+            1000 * middle(took["ours"]),
+            "ms",
+            note=count,
+        ),
+        Figure(
+            "Demo district, baseline: time of an ORM loop over the organisations", middle(took["loop"]), "s", note=turns
+        ),
+        Figure(
+            "Demo district: speed-up of scoring over an ORM loop with one query per organisation",
+            ratio,
+            "×",
+            at_least=50,
+        ),
+        Figure(
+            "Demo district: time to explain the score of one organisation",
+            1000 * middle(took["explain"]),
+            "ms",
+            at_most=100,
+        ),
     ]
 
 
@@ -64,21 +81,44 @@ def larger(name: str, organizations: int, folder: Path | None = None) -> list[Fi
     done = subprocess.run(command, capture_output=True, text=True, check=True, cwd=Path(__file__).parents[1])
     found = json.loads(done.stdout)
     limits = {"whole": 15, "again": 3, "peak": 4} if name == "nation" else {}
+    scale = name.capitalize()
     note = f"{organizations:,} organisations, {duties:,} duties"
     each, beside = 1e9 * found["again"] / organizations, 1e9 * found["district"] / scoring_nationwide.DISTRICT
-    by_spark = [Figure(f"{name}, the same by Spark, once it runs", found["spark"], "s")] if "spark" in found else []
+    by_spark = (
+        [Figure(f"{scale}: time to score with Spark, without its start-up", found["spark"], "s")]
+        if "spark" in found
+        else []
+    )
     return [
         *by_spark,
-        Figure(f"{name}, from Parquet to ranks", found["whole"], "s", at_most=limits.get("whole"), note=note),
-        Figure(f"{name}, a second scheme on loaded facts", found["again"], "s", at_most=limits.get("again")),
-        Figure(f"{name}, an organisation of it", each, "ns", note=f"of a district alone {beside:.0f} ns"),
-        Figure(f"{name}, how many times one of a district", each / beside, "×", at_most=1.5),
         Figure(
-            f"{name}, a bare sum in DuckDB over the duties as rows",
+            f"{scale}: time to read the Parquet file, score and rank",
+            found["whole"],
+            "s",
+            at_most=limits.get("whole"),
+            note=note,
+        ),
+        Figure(
+            f"{scale}: time to score data in memory with a second scheme",
+            found["again"],
+            "s",
+            at_most=limits.get("again"),
+        ),
+        Figure(f"{scale}: scoring time per organisation", each, "ns", note=f"of a district alone {beside:.0f} ns"),
+        Figure(
+            f"{scale}: scoring time per organisation, relative to a district of 1,600", each / beside, "×", at_most=1.5
+        ),
+        Figure(
+            f"{scale}: time of the baseline, a DuckDB sum over one row per duty",
             found["bare"],
             "s",
             note=f"{found['threads']} threads",
         ),
-        Figure(f"{name}, times as fast as a bare sum in DuckDB", found["bare"] / found["again"], "×", at_least=2),
-        Figure(f"{name}, memory at its peak", found["peak"], "GiB", at_most=limits.get("peak")),
+        Figure(
+            f"{scale}: speed-up of scoring in memory over a DuckDB sum of one column",
+            found["bare"] / found["again"],
+            "×",
+            at_least=2,
+        ),
+        Figure(f"{scale}: peak memory", found["peak"], "GiB", at_most=limits.get("peak")),
     ]

@@ -46,11 +46,11 @@ def tried(on: date, rounds: int) -> list[Figure]:
     took = interleaved(rounds, **rivals)
     draft.delete()
     return [
-        Figure(f"what-if: {what}", 1000 * middle(took[name]), "ms", at_most=most, note=spread(took[name]))
+        Figure(f"What-if preview: {what}", 1000 * middle(took[name]), "ms", at_most=most, note=spread(took[name]))
         for name, what, most in (
-            ("beside", "a weight changed, the district judged anew", SOON),
-            ("page", "who changes, and why", SOON),
-            ("pack", "a rhythm changed, its duties planned anew", A_SECOND),
+            ("beside", "time to score the demo district again after changing two weights", SOON),
+            ("page", "time to list the organisations whose result changes, with reasons", SOON),
+            ("pack", "time to plan the duties again after changing a requirement's frequency", A_SECOND),
         )
     ]
 

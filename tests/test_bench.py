@@ -1,4 +1,4 @@
-"""The benchmarks are found by their files, and say whether they keep what they promise."""
+"""The benchmarks are found by their files, and say whether they meet their targets."""
 
 import json
 import subprocess
@@ -51,14 +51,14 @@ def test_an_unknown_benchmark_answers_two_and_names_the_known():
     assert "dance" in done.stderr and "imports" in done.stderr
 
 
-def test_a_figure_says_whether_it_keeps_its_promise():
+def test_a_figure_says_whether_it_meets_its_target():
     assert Figure("x", 4.9, "s", at_most=5).missed is False
     assert Figure("x", 5.1, "s", at_most=5).missed is True
     assert Figure("x", 9, "×", at_least=10).missed is True
-    assert "MISSED" in str(Figure("x", 9, "×", at_least=10)) and "kept" in str(Figure("x", 1, "s", at_most=5))
+    assert "MISSED" in str(Figure("x", 9, "×", at_least=10)) and "met" in str(Figure("x", 1, "s", at_most=5))
 
 
-def test_rivals_take_turns():
+def test_compared_implementations_are_timed_in_turn():
     turns: list[tuple[str, int]] = []
     took = interleaved(2, a=lambda n: turns.append(("a", n)), b=lambda n: turns.append(("b", n)))
     assert turns == [("a", 0), ("b", 0), ("a", 1), ("b", 1)]
@@ -82,43 +82,58 @@ def test_a_page_is_judged_by_its_time_queries_and_304():
 
     assert missed(home=(seen(140), seen(390)), ledger=(seen(40), seen(90))) == []
     assert missed(home=(seen(160), seen(390)), ledger=(seen(40), seen(410))) == [
-        ("slowest page of the demo district, p95", "home"),
-        ("slowest page of a district 10 times as large, p95", "ledger"),
+        ("Response time of the slowest page in the demo district, p95", "home"),
+        ("Response time of the slowest page in a district 10 times as large, p95", "ledger"),
     ]
     assert missed(home=(seen(9), seen(9)), tree=(seen(3), seen(9, 16, unchanged=False))) == [
-        ("most queries of a page", "tree"),
-        ("pages with more queries in the large district", "tree"),
-        ("unchanged pages not answered 304", "tree"),
+        ("Highest number of SQL queries of any page", "tree"),
+        ("Pages that run more SQL queries in the large district than in the demo district", "tree"),
+        ("Unchanged pages that are sent again instead of 304 Not Modified", "tree"),
     ]
-    assert missed(entry=(seen(20), seen(20, there=False))) == [("pages that are not in both districts", "entry")]
+    assert missed(entry=(seen(20), seen(20, there=False))) == [
+        ("Pages that could not be opened in both districts", "entry")
+    ]
 
 
-def test_the_report_has_the_latest_value_of_each_promise_and_nothing_else():
-    def run(day: str, *figures: Figure) -> dict[str, object]:
-        return {"day": day, "machine": "two cores", "benchmarks": {"imports": [each.values() for each in figures]}}
-
-    first = run("2026-01-01", Figure("a roster", 4.26, "s", at_most=5), Figure("speed", 12, "×", at_least=10))
-    page = report.page([first, run("2026-01-02", Figure("a roster", 3, "s", at_most=5), Figure("a rival", 9, "s"))])
-    rows = [line for line in page.splitlines() if line.endswith("` |")]
-    assert rows == ["| a roster: ≤ 5 s | 3 s | yes | 2 | `imports` |", "| speed: ≥ 10 × | 12 × | yes | 1 | `imports` |"]
+def recorded_run(day: str, **benchmarks: list[Figure]) -> report.Run:
+    results = {name: [figure.values() for figure in figures] for name, figures in benchmarks.items()}
+    return {"day": day, "machine": f"the machine of {day}", "benchmarks": results}
 
 
-def test_a_peer_stands_beside_our_latest_run_and_an_answer_that_differs_is_lost():
+def test_the_report_has_the_latest_result_of_each_target_under_its_date_command_and_machine():
+    first = [Figure("a roster", 4.26, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
+    second = [Figure("a roster", 3, "s", at_most=5), Figure("a baseline", 9, "s")]
+    page = report.page([recorded_run("Monday", imports=first), recorded_run("Friday", imports=second)])
+    assert [line for line in page.splitlines() if line.startswith(("Measured", "Machine", "| a ", "| speed"))] == [
+        "Measured on Monday with `./dev bench imports`.",
+        "Machine: the machine of Monday.",
+        "| speed | at least 10 × | 12 × | Yes |",
+        "Measured on Friday with `./dev bench imports`.",
+        "Machine: the machine of Friday.",
+        "| a roster | at most 5 s | 3 s | Yes |",
+    ]
+
+
+def test_every_benchmark_has_a_section_in_the_report():
+    assert set(report.SECTIONS) == set(bench.benchmarks())
+
+
+def test_another_product_is_compared_with_our_latest_run_and_an_answer_that_differs_is_lost():
     phones = [http_load.Phone(0, "a", answers=["A", "B", "C"]), http_load.Phone(0, "b", answers=["A", "B", "C"])]
     lost = http_load.count_lost(phones, {"a": ["A", "D", "C"], "b": ["A", "B"]})
-    runs = [{"exams": [Figure(lost.what, 0, "").values()]}, {"mcq": [replace(lost, at_most=None).values()]}]
-    page = report.page({"day": "", "machine": "", "benchmarks": benchmarks} for benchmarks in runs)
-    assert "| answers lost | 0 | 2 |" in page.partition("## Beside django-mcq")[2]
+    ours = recorded_run("Monday", exams=[Figure(lost.what, 0, "")])
+    theirs = recorded_run("Friday", compare_django_mcq=[replace(lost, at_most=None)])
+    assert f"| {lost.what} | 0 | 2 |" in report.page([ours, theirs]).partition("## Comparison with django-mcq")[2]
 
 
-def test_the_report_gives_the_reason_of_a_missed_promise_only(monkeypatch):
-    monkeypatch.setattr(report, "REASONS", {"a roster": "the disk", "speed": "the moon"})
-    figures = [Figure("a roster", 6, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
-    page = report.page([{"day": "", "machine": "", "benchmarks": {"imports": [each.values() for each in figures]}}])
-    assert "| 6 s | **no**: the disk |" in page and "the moon" not in page
+def test_the_report_gives_the_reason_of_a_missed_target_only_and_does_not_round_the_miss_away(monkeypatch):
+    monkeypatch.setattr(report, "REASONS", {"a roster": "The disk.", "speed": "The moon."})
+    figures = [Figure("a roster", 5.04, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
+    page = report.page([recorded_run("Monday", imports=figures)])
+    assert "| 5.04 s | **No.** The disk. |" in page and "The moon." not in page
 
 
-def test_every_promise_that_is_missed_has_its_reason():
+def test_every_target_that_is_missed_has_its_reason():
     results = sorted((bench.FOLDER / "results").glob("*.json"))
     assert report.NO_REASON not in report.page(json.loads(path.read_text("utf-8")) for path in results)
 
