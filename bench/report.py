@@ -74,8 +74,8 @@ SECTIONS = {
     ),
     "api": Section(
         "API",
-        "Each request is sent 20 times to the API of the demo district, without a network. The response to a batch has a "
-        "receipt for each item.",
+        "Each request is sent 20 times to the API of the demo district, without a network. The response to a batch "
+        "has a receipt for each item.",
     ),
     "approvals": Section(
         "Approvals",
@@ -122,6 +122,13 @@ SECTIONS = {
         "Backup and restore",
         "The demo district is backed up and then restored into a new data folder. The target for restoring and "
         "verifying it is at most 60 seconds.",
+    ),
+    "microbenchmarks": Section(
+        "Microbenchmarks",
+        "Each row compares two counts or processor times of the same run, so it depends little on the load of the "
+        "machine. `call_with_room` in `taizhang/kernel/stack.py` stops Python from mapping and unmapping memory during "
+        "deep calls, here 500 recursions of 600 calls. A pack file with ten times the keys must take at most 10 × as "
+        "long to check, which rules out a time that grows with the square of the size.",
     ),
 }
 COMPARISONS = {
