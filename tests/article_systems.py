@@ -1,4 +1,4 @@
-"""The systems of the article with their pages and figures. `python -m tests.article_systems` writes docs/systems.md."""
+"""List the article's systems, pages and figures. `python -m tests.article_systems` writes docs/systems.md."""
 
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -10,8 +10,16 @@ PAGE = ROOT / "docs" / "systems.md"
 FIGURES = [row["id"] for row in loads((ROOT / "taizhang/packs/erqi-2018.figures.toml").read_text("utf-8"))["figure"]]
 HEAD = """# Systems
 
-Each system of the source article, its pages, and what `taizhang figures` computes of it. `/figures/ID/` lists the rows
-behind one. Written by `python -m tests.article_systems`.
+This page is for readers who know the [source article](../README.md) and want to find its subjects in Taizhang. A
+*system* is one of the practices that the article describes. Each row gives its Chinese and English name, the addresses
+of its pages, and the identifiers of the article's figures that Taizhang calculates for it. The last cell is empty where
+Taizhang calculates no figure.
+
+`taizhang figures` prints all figures, calculated from the records, and the page `/figures/ID/` lists the rows behind
+one. For example, the article reports 5,247 political birthdays. In the demo, `/birthdays/` shows them by month, and
+`/figures/life.birthdays/` lists those that are counted.
+
+This page is generated. To change it, edit `tests/article_systems.py` and run `python -m tests.article_systems`.
 
 | System | Pages | Figures |
 |---|---|---|
@@ -31,42 +39,44 @@ class System(NamedTuple):
 
 
 SYSTEMS = (
-    System("“136”思路 programme", "/packs/", "programme.*"),
-    System("常委会、领导小组会、推进会 committees", "/committees/ /committees/decisions/", "committee.*"),
-    System("制度文件 policies", "/reports/?kind=policy", "documents.issued"),
-    System("容错办法 tolerated errors", "/registers/error-tolerance/"),
-    System("三级党建责任 offices and deputies", "/organizations/ /staffing/", "offices.* posts.*"),
-    System("项目化、台账式、积分制 ledger", "/ledger/ /records/ /points/", "life.institutions life.records"),
-    System("双重组织生活 dual life", "/records/?institution=L09", "life.dual_cadres"),
+    System("“136”思路 work programme", "/packs/", "programme.*"),
+    System("常委会、领导小组会、推进会 committee meetings", "/committees/ /committees/decisions/", "committee.*"),
+    System("制度文件 policy documents", "/reports/?kind=policy", "documents.issued"),
+    System("容错办法 tolerance of honest errors", "/registers/error-tolerance/"),
+    System("三级党建责任 offices and deputy secretaries", "/organizations/ /staffing/", "offices.* posts.*"),
+    System("项目化、台账式、积分制 ledger and points", "/ledger/ /records/ /points/", "life.institutions life.records"),
+    System("双重组织生活 leading cadres in their own branch", "/records/?institution=L09", "life.dual_cadres"),
     System("政治生日 political birthdays", "/birthdays/", "life.birthdays"),
     System("民主评议、谈心谈话 appraisal and talks", "/appraisals/ /appraisals/talks/"),
     System("党费 dues", "/dues/"),
     System("换届选举 elections", "/elections/"),
     System("派驻纪检组 supervision groups", "/supervision/", "supervision.*"),
-    System("阵地奖补 centres", "/registers/building-sites/", "sites.*"),
+    System("阵地奖补 subsidies for service centres", "/registers/building-sites/", "sites.*"),
     System("教育培训 training", "/registers/trainings/ /learning/ /learning/courses/", "training.*"),
     System("微考场、党性体检 exams", "/exams/", "exam.members"),
-    System("党员活动日 activity day", "/calendar/ /records/?institution=L05", "activity_day.*"),
-    System("红色主题教育 red themes", "/records/?red=true", "activities.red_theme"),
-    System("结对服务 pairing", "/registers/pairings/", "pairing.*"),
+    System("党员活动日 members' activity day", "/calendar/ /records/?institution=L05", "activity_day.*"),
+    System("红色主题教育 education on revolutionary history", "/records/?red=true", "activities.red_theme"),
+    System("结对服务 units paired with communities", "/registers/pairings/", "pairing.*"),
     System("年度目标 annual targets", "/registers/annual-targets/", "targets.annual"),
-    System("重点事项 key items", "/reports/?kind=key-items", "targets.key_items"),
+    System("重点事项 key work items", "/reports/?kind=key-items", "targets.key_items"),
     System("述职评议 review meetings", "/review-meetings/"),
     System("清单对标 duties", "/duties/"),
     System("书记面对面、书记问效 secretaries' talks", "/registers/face-to-face/"),
-    System("周报、月报、例会、观摩、点评 rhythm", "/reports/", "rhythm.*"),
-    System("专家智库 experts", "/consultations/", "experts.*"),
-    System("四类建设标准 standards", "/packs/", "standards.*"),
+    System("周报、月报、例会、观摩、点评 regular reports and meetings", "/reports/", "rhythm.*"),
+    System("专家智库 panel of experts", "/consultations/", "experts.*"),
+    System("四类建设标准 standards of the four categories", "/packs/", "standards.*"),
     System("督查、抽查、暗查 inspections", "/visits/ /visits/rounds/ /draws/ /findings/", "inspections.*"),
     System("考核及结果运用 assessments", "/scores/ /scores/results/ /schemes/"),
-    System("人民是阅卷人 residents", "/surveys/ /cases/"),
+    System("人民是阅卷人 residents' opinions", "/surveys/ /cases/"),
     System("特色活动 feature events", "/registers/feature-events/", "campaign.*"),
-    System("人才服务 talent", "/registers/talent-apartments/ /registers/medical-cards/", "talent.*"),
+    System(
+        "人才服务 services for skilled workers", "/registers/talent-apartments/ /registers/medical-cards/", "talent.*"
+    ),
     System("经验和荣誉 recognition", "/registers/recognition/", "recognition.*"),
-    System("项目建设 projects", "/registers/investment-projects/", "projects.*"),
-    System("温暖二七 welfare", "/registers/welfare-projects/", "welfare.*"),
+    System("项目建设 investment projects", "/registers/investment-projects/", "projects.*"),
+    System("温暖二七 welfare projects", "/registers/welfare-projects/", "welfare.*"),
     System("志愿服务 volunteers", "/registers/volunteer-stations/", "volunteer.*"),
-    System("社区小厨房 kitchens", "/registers/community-kitchens/", "meals.*"),
+    System("社区小厨房 community kitchens", "/registers/community-kitchens/", "meals.*"),
 )
 
 
