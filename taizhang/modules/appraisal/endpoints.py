@@ -103,10 +103,10 @@ def appraisals(request: PageRequest) -> Page[AppraisalTotals]:
 def opening(request: PageRequest, key: UUID, body: AppraisalSent) -> AppraisalTotals | Created:
     """Open the sheet of a gathering that was recorded as an appraisal."""
     activity = find_record(request, key)
-    with run_once(request, body) as before:
+    with run_once(request, body) as is_repeated:
         appraisal = sheets.open_appraisal(activity=activity, year=body.year, by=request.by)
         totals = _find_totals(request, appraisal.pk)
-    return totals if before else Created(totals)
+    return totals if is_repeated else Created(totals)
 
 
 @get("appraisals/{uuid:key}/grades", "appraisal_grades", KEEP, Items[AppraisedMember])
@@ -119,8 +119,8 @@ def grades(request: PageRequest, key: UUID) -> Items[AppraisedMember]:
 def grading(request: PageRequest, key: UUID, body: GradesSent) -> AppraisalTotals | Created:
     """Fill in the sheet, and announce it if asked; all or nothing."""
     appraisal = find_kept_appraisal(request, key)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             entries = {
                 line.person_id: sheets.LineEntry(**line.model_dump(exclude={"person_id"})) for line in body.lines
             }
@@ -128,18 +128,18 @@ def grading(request: PageRequest, key: UUID, body: GradesSent) -> AppraisalTotal
             if body.announce:
                 sheets.announce_grades(appraisal=appraisal, by=request.by)
         totals = _find_totals(request, key)
-    return totals if before else Created(totals)
+    return totals if is_repeated else Created(totals)
 
 
 @post("appraisal-grades/{uuid:key}/corrections", "appraisal_correction", KEEP, AppraisedMember)
 def correction(request: PageRequest, key: UUID, body: GradeCorrectionSent) -> AppraisedMember | Created:
     """Correct an announced grade, with a reason that the member reads."""
     line = find_one(find_kept_lines(request), key)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             line = sheets.correct_grade(line=line, grade=body.grade, because=body.because, by=request.by)
     member = AppraisedMember.from_orm(line)
-    return member if before else Created(member)
+    return member if is_repeated else Created(member)
 
 
 @get("talks", "talks", VIEW, Page[MemberTalks])

@@ -13,6 +13,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, ScoreRound, TalkNote
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW = Permission.RECORDS_VIEW  # totals
 KEEP = Permission.RECORDS_WRITE  # names: only those who keep a branch's own records hold it
@@ -21,14 +22,12 @@ M = TypeVar("M", bound=Model)
 
 def find_one(rows: QuerySet[M], key: UUID) -> M:
     """Find one of the reader's rows; else 404, whether it exists or not."""
-    row = rows.filter(pk=key).first()
-    if row is None:
-        raise Refused(
-            N_("This does not exist, or you do not have access to it."),
-            N_("Look for it in the list."),
-            code="appraisal.unknown",
-        )
-    return row
+    refusal = Refused(
+        N_("This does not exist, or you do not have access to it."),
+        N_("Look for it in the list."),
+        code="appraisal.unknown",
+    )
+    return first_or_refuse(rows.filter(pk=key), refusal)
 
 
 def find_appraisals(request: PageRequest, permission: Permission) -> Any:
