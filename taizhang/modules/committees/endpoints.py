@@ -80,13 +80,13 @@ def deciding(request: PageRequest, key: UUID, body: CommitteeDecisionSent) -> Co
     """Enter a decision; it becomes a duty of the organisation that carries it out."""
     meeting, place = find_meeting(request, key, WRITE), find_organization(request, body.organization)
     stored = Resolution.objects.filter(pk=body.id)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(stored)
             entry = ResolutionEntry(id=body.id, organization=place.organization, **read_body(ResolutionEntry, body))
             add_resolution(meeting=meeting, entry=entry, by=request.by)
     [answer] = _list_decisions(request.today, stored)
-    return answer if before else Created(answer)
+    return answer if is_repeated else Created(answer)
 
 
 def _list_meetings(on: date, rows: Iterable[Any]) -> list[CommitteeMeeting]:

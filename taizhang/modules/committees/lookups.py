@@ -27,6 +27,7 @@ from taizhang.modules.committees.queries import (
 )
 from taizhang.web.registers.lookups import find_visible_entries, hide_sealed
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, WRITE = Permission.REGISTERS_VIEW, Permission.REGISTERS_WRITE
 
@@ -59,17 +60,13 @@ def find_visible_resolutions(request: PageRequest, permission: Permission = VIEW
 def find_meeting(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Any:
     """Find a meeting within reach, also a removed one; else 404."""
     entries = hide_sealed(request, within(request, Entry.objects.of(REGISTER).filter(pk=key), permission))
-    meeting = annotate_meetings(entries, request.on).select_related("register", "organization", "meeting_sheet").first()
-    if meeting is None:
-        raise _unknown()
-    return meeting
+    meetings = annotate_meetings(entries, request.on).select_related("register", "organization", "meeting_sheet")
+    return first_or_refuse(meetings, _unknown())
 
 
-def find_resolution(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Any:
+def find_resolution(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Resolution:
     """Find a decision that an organisation within reach carries out, with its duty; else 404."""
-    resolution = find_visible_resolutions(request, permission).filter(pk=key).first()
-    if resolution is None:
-        raise _unknown()
+    resolution: Resolution = first_or_refuse(find_visible_resolutions(request, permission).filter(pk=key), _unknown())
     attach_duties([resolution], request.on)
     return resolution
 

@@ -21,7 +21,6 @@ from taizhang.domain.records.models import Closing
 from taizhang.domain.registers.models import Register
 from taizhang.domain.reports.typesetting.document import Document
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.committees import actions, documents, lists
 from taizhang.modules.committees.entries import SheetEntry
@@ -43,10 +42,10 @@ from taizhang.web.duties.labels import describe_duty
 from taizhang.web.orgs.context import day_context
 from taizhang.web.registers.lookups import find_keepers, require_keepers
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import download_response, see_other, show_message
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(VIEW)
@@ -89,7 +88,7 @@ def new_meeting(request: PageRequest) -> HttpResponse:
     if _save(form, lambda: actions.plan_meeting(register=register, entry=form.entry, by=request.by)):
         show_message(request, gettext("Saved."))
         return _back_to(form.cleaned_data["id"])
-    return render_page(request, "committees/form.html", {"form": form, "detail": None}, status=_status(form))
+    return render_form(request, "committees/form.html", form, {"detail": None})
 
 
 @page(VIEW)
@@ -118,7 +117,7 @@ def sheet_change(request: PageRequest, key: UUID) -> HttpResponse:
     if _save(form, save):
         show_message(request, gettext("Saved."))
         return _back_to(key)
-    return render_page(request, "committees/form.html", {"form": form, "detail": detail}, status=_status(form))
+    return render_form(request, "committees/form.html", form, {"detail": detail})
 
 
 @page(WRITE, methods=("POST",))
@@ -230,14 +229,11 @@ def _build_next_form(request: PageRequest, meeting: Any) -> forms.Form:
 
 def _save(form: forms.Form, act: Callable[[], object]) -> bool:
     """Act if a form was sent and is valid; a refusal is shown with the form."""
-    if not form.is_valid():
-        return False
-    try:
-        act()
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return False
-    return True
+    if form.is_valid():
+        with catch_refusal(form):
+            act()
+            return True
+    return False
 
 
 def _list_series(register: Register | None) -> list[tuple[str, str]]:
@@ -246,10 +242,6 @@ def _list_series(register: Register | None) -> list[tuple[str, str]]:
 
 def _load_with(listing: Listing, load: Callable[[Any], None]) -> Listing:
     return replace(listing, table=replace(listing.table, load=load))
-
-
-def _status(form: forms.Form) -> int:
-    return 422 if form.errors else 200
 
 
 def _back_to(key: UUID) -> HttpResponse:
