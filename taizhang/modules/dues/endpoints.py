@@ -26,7 +26,7 @@ from taizhang.modules.dues.lookups import (
 from taizhang.modules.dues.members import Member, load_branch, load_member
 from taizhang.modules.dues.models import Relief, Remittance, State
 from taizhang.web.api.endpoint import get, post
-from taizhang.web.api.idempotency import run_once
+from taizhang.web.api.idempotency import act_once, run_once
 from taizhang.web.api.responses import Created, Items, Page, paginate
 from taizhang.web.api.schemas import Body, Day, Limit, Sent, Word, Yuan
 from taizhang.web.ui.pages import PageRequest, find_organization
@@ -166,11 +166,10 @@ def assessment(request: PageRequest, key: UUID, body: DuesAssessmentSent) -> Due
         changed_on=body.changed_on,
         is_correction=body.is_correction,
     )
-    with run_once(request, body.model_copy(update={"income": None})) as before:  # not even its digest is kept
-        if not before:
-            assessments.assess_dues(entries=[entry], by=request.by)
+    body_without_income = body.model_copy(update={"income": None})  # Not even a hash of the income is stored.
+    is_new = act_once(request, body_without_income, lambda: assessments.assess_dues(entries=[entry], by=request.by))
     answer = _describe_member(load_member(key), request.today)
-    return answer if before else Created(answer)
+    return Created(answer) if is_new else answer
 
 
 @post("dues/accounts/{code}/collections", "dues_collection", COLLECT, DuesAccount)
@@ -180,54 +179,58 @@ def collection(request: PageRequest, code: str, body: DuesRollSent) -> DuesAccou
     paid = tuple(
         PaymentEntry(row.person, row.through, Decimal(row.amount) if row.amount else None) for row in body.payments
     )
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             entry = RollEntry(id=body.id, organization_id=key, paid_on=body.paid_on, payments=paid)
             payments.collect_dues(entry=entry, by=request.by)
-    return account(request, code) if before else Created(account(request, code))
+    return account(request, code) if is_repeated else Created(account(request, code))
 
 
 @post("dues/members/{uuid:key}/relief", "dues_relief", COLLECT, DuesDecidable)
 def relief(request: PageRequest, key: UUID, body: DuesReliefSent) -> DuesDecidable | Created:
     """Ask the committee above for relief."""
     values = body.model_dump() | {"amount": Decimal(body.amount), "person_id": find_member(request, key).id}
-    with run_once(request, body) as before:
-        if not before:
-            reliefs.request_relief(entry=ReliefEntry(**values), by=request.by)
-    answer = DuesDecidable(**_describe(Relief.objects.get(pk=body.id)))
-    return answer if before else Created(answer)
+    is_new = act_once(request, body, lambda: reliefs.request_relief(entry=ReliefEntry(**values), by=request.by))
+    description = DuesDecidable(**_describe(Relief.objects.get(pk=body.id)))
+    return Created(description) if is_new else description
 
 
 @post("dues/relief/{uuid:key}/decision", "dues_relief_decision", APPROVE, DuesDecidable)
 def relief_decision(request: PageRequest, key: UUID, body: DuesDecisionSent) -> DuesDecidable:
     """Approve a request for relief, or decline it."""
-    row = find_relief(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            reliefs.decide_relief(relief=row, accept=body.accept, answer=body.answer, by=request.by)
-    return DuesDecidable(**_describe(row))
+    requested_relief = find_relief(request, key)
+    act_once(
+        request,
+        body,
+        lambda: reliefs.decide_relief(relief=requested_relief, accept=body.accept, answer=body.answer, by=request.by),
+    )
+    return DuesDecidable(**_describe(requested_relief))
 
 
 @post("dues/accounts/{code}/remittances", "dues_remittance", REMIT, DuesDecidable)
 def remittance(request: PageRequest, code: str, body: DuesRemittanceSent) -> DuesDecidable | Created:
     """Record money passed up."""
-    key = find_organization(request, code).organization_id
-    entry = RemittanceEntry(id=body.id, organization_id=key, amount=Decimal(body.amount), sent_on=body.sent_on)
-    with run_once(request, body) as before:
-        if not before:
-            remittances.remit_dues(entry=entry, by=request.by)
-    answer = DuesDecidable(**_describe(Remittance.objects.get(pk=body.id)))
-    return answer if before else Created(answer)
+    organization_id = find_organization(request, code).organization_id
+    entry = RemittanceEntry(
+        id=body.id, organization_id=organization_id, amount=Decimal(body.amount), sent_on=body.sent_on
+    )
+    is_new = act_once(request, body, lambda: remittances.remit_dues(entry=entry, by=request.by))
+    description = DuesDecidable(**_describe(Remittance.objects.get(pk=body.id)))
+    return Created(description) if is_new else description
 
 
 @post("dues/remittances/{uuid:key}/decision", "dues_remittance_decision", REMIT, DuesDecidable)
 def remittance_decision(request: PageRequest, key: UUID, body: DuesDecisionSent) -> DuesDecidable:
     """Confirm that money has arrived, or say that it has not."""
-    row = find_incoming(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            remittances.decide_remittance(remittance=row, accept=body.accept, answer=body.answer, by=request.by)
-    return DuesDecidable(**_describe(row))
+    incoming = find_incoming(request, key)
+    act_once(
+        request,
+        body,
+        lambda: remittances.decide_remittance(
+            remittance=incoming, accept=body.accept, answer=body.answer, by=request.by
+        ),
+    )
+    return DuesDecidable(**_describe(incoming))
 
 
 def _describe_member(member: Member, on: date) -> DuesMember:

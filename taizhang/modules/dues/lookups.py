@@ -13,6 +13,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.dues.members import Member, load_member
 from taizhang.modules.dues.models import Assessment, Relief, Remittance, Withdrawable
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, COLLECT = Permission.DUES_VIEW, Permission.DUES_COLLECT
 REMIT, APPROVE = Permission.DUES_REMIT, Permission.DUES_APPROVE
@@ -33,10 +34,7 @@ def find_member(request: PageRequest, key: UUID) -> Member:
 
 def find_entry(request: PageRequest, rows: QuerySet[Row], key: UUID, permission: Permission) -> Row:
     """Find a row of an organisation over which the reader holds a permission; else 404."""
-    row = within(request, rows.filter(pk=key), permission).first()
-    if row is None:
-        raise refuse_unknown()
-    return row
+    return first_or_refuse(within(request, rows.filter(pk=key), permission), refuse_unknown())
 
 
 def find_assessment(request: PageRequest, key: UUID) -> Assessment:
@@ -49,18 +47,14 @@ def find_assessment(request: PageRequest, key: UUID) -> Assessment:
 def find_relief(request: PageRequest, key: UUID) -> Relief:
     """Find relief that the reader may decide on: the committee that was asked still may if the branch has moved."""
     reach = policy.reached(request.account, APPROVE, on=request.today)
-    relief: Relief | None = Relief.objects.filter(Q(organization__in=reach) | Q(office__in=reach), pk=key).first()
-    if relief is None:
-        raise refuse_unknown()
-    return relief
+    reliefs = Relief.objects.filter(Q(organization__in=reach) | Q(office__in=reach), pk=key)
+    return first_or_refuse(reliefs, refuse_unknown())
 
 
 def find_incoming(request: PageRequest, key: UUID) -> Remittance:
     """Find a remittance to an organisation within reach; refuse a reader who stands on the sender's side."""
     reach = policy.reached(request.account, REMIT, on=request.today)
-    remittance: Remittance | None = Remittance.objects.filter(pk=key, receiver__in=reach).first()
-    if remittance is None:
-        raise refuse_unknown()
+    remittance = first_or_refuse(Remittance.objects.filter(pk=key, receiver__in=reach), refuse_unknown())
     if not is_on_receiving_side(request, remittance):
         raise Refused(
             N_("Only the receiver can say whether money has arrived."),

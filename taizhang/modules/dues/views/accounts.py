@@ -46,6 +46,7 @@ from taizhang.web.ui.http import download_response, redirect_back, see_other, sh
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import render_form
 
 MAX_WAITING = 30  # rows of each kind; the others follow when these are answered
 YEARS_OFFERED = 3
@@ -213,8 +214,8 @@ def _remit(request: PageRequest, place: Placement, form: RemittanceForm, title: 
         sentence = gettext("%(amount)s yuan recorded.") % {"amount": format_yuan(remittance.amount)}
         show_message(request, sentence, undo=reverse("dues:remittance_withdrawal", args=[remittance.pk]))
         return see_other(account_url(place))
-    context = {"title": title, "lead": lead, "form": form, "back": (place.short_name, account_url(place))}
-    return render_page(request, "dues/form.html", context, status=422 if form.errors else 200)
+    context = {"title": title, "lead": lead, "back": (place.short_name, account_url(place))}
+    return render_form(request, "dues/form.html", form, context)
 
 
 def _statement_workbook(place: Placement, on: date) -> HttpResponseBase:

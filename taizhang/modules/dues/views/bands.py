@@ -19,6 +19,7 @@ from taizhang.modules.dues.models import BandTable
 from taizhang.modules.dues.views.context import submit
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 PUBLISH = Permission.PACKS_PUBLISH
 
@@ -58,9 +59,7 @@ def new_table(request: PageRequest) -> HttpResponse:
 @page(PUBLISH, methods=("POST",))
 def table_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Withdraw published bands."""
-    table = BandTable.objects.filter(pk=key).first()
-    if table is None:
-        raise refuse_unknown()
+    table = first_or_refuse(BandTable.objects.filter(pk=key), refuse_unknown())
     withdraw_bands(table=table, by=request.by)
     show_message(request, gettext("Withdrawn."))
     return see_other(reverse("dues:bands"))

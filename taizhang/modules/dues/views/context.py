@@ -9,11 +9,10 @@ from django.utils.translation import gettext
 
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel.errors import Refused
 from taizhang.modules.dues import labels
 from taizhang.modules.dues.lookups import COLLECT, REMIT, VIEW, may
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import catch_refusal
 
 Result = TypeVar("Result")
 
@@ -50,10 +49,7 @@ def build_context(request: PageRequest, place: Placement, current: str = "") -> 
 
 def submit(form: forms.BaseForm, act: Callable[[], Result]) -> Result | None:
     """Act on a valid form; a refusal is shown in it, and what was typed stays."""
-    if not form.is_valid():
-        return None
-    try:
-        return act()
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return None
+    if form.is_valid():
+        with catch_refusal(form):
+            return act()
+    return None

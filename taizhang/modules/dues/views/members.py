@@ -7,6 +7,7 @@ from decimal import Decimal
 from typing import Any
 from uuid import UUID
 
+from django.forms import BaseForm
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext_lazy
@@ -39,6 +40,7 @@ from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 MEMBER_TABLE = Table(
     (
@@ -211,10 +213,8 @@ def _read_rows(
             form.add_error("kind", gettext("Choose the kind of payer."))
             continue
         entries.append(AssessmentEntry(person_id=member.id, since=since, **form.cleaned_data))
-        try:
+        with catch_refusal(form, "income"):
             assessments.plan_assessment(entries[-1], member, published, on)
-        except Refused as refusal:
-            form.add_error("income", refusal.sentence(gettext))
     return entries
 
 
@@ -251,12 +251,11 @@ def _show_member(request: PageRequest, member: Member, *, is_own: bool) -> HttpR
         "member": member,
         "is_own": is_own,
         "is_renewal": is_renewal,
-        "form": form,
         "plan": plan,
         "sum": plan[1].describe(gettext) if plan else "",
         "labels": labels,
     }
-    return render_page(request, "dues/member.html", context, status=422 if form.errors else 200)
+    return render_form(request, "dues/member.html", form, context)
 
 
 def _announce(request: PageRequest, assessment: Assessment) -> None:
@@ -284,7 +283,6 @@ def _list_entries(request: PageRequest, member: Member) -> dict[str, Any]:
     }
 
 
-def _render_form(request: PageRequest, member: Member, form: Any, title: str, lead: str) -> HttpResponse:
+def _render_form(request: PageRequest, member: Member, form: BaseForm, title: str, lead: str) -> HttpResponse:
     back = (member.name, reverse("dues:member", args=[member.id]))
-    context = {"title": title, "lead": lead, "form": form, "back": back}
-    return render_page(request, "dues/form.html", context, status=422 if form.errors else 200)
+    return render_form(request, "dues/form.html", form, {"title": title, "lead": lead, "back": back})

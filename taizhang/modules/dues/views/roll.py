@@ -28,7 +28,8 @@ from taizhang.modules.dues.models import Collection, Payment
 from taizhang.modules.dues.views.context import account_url, build_context, submit
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import redirect_back, see_other, show_message
-from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.pages import PageRequest, find_organization, page
+from taizhang.web.ui.shortcuts import render_form
 
 
 @dataclass(frozen=True, slots=True)
@@ -108,7 +109,6 @@ def _render_roll(request: PageRequest, place: Placement, form: RollForm, day: da
     ]
     context = {
         **build_context(request, place),
-        "form": form,
         "day": day,
         "lines": lines,
         "total": sum((line.owed for line in lines if line.member.find_organization(day) == key), ZERO),
@@ -116,7 +116,7 @@ def _render_roll(request: PageRequest, place: Placement, form: RollForm, day: da
         "gathering": gathering,
         "has_duty": payments.find_dues_requirement(day) is not None,
     }
-    return render_page(request, "dues/roll.html", context, status=422 if form.errors else 200)
+    return render_form(request, "dues/roll.html", form, context)
 
 
 def _find_unpaid(gathering: Activity | None, day: date) -> set[UUID]:
