@@ -18,7 +18,7 @@ from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, find_electio
 from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.terms import with_terms
 from taizhang.web.api.endpoint import get, post, read_filter
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
+from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Page, paginate
 from taizhang.web.api.schemas import Because, Body, Count, Name, Sent, Word, build_body, read_body
 from taizhang.web.ui.pages import PageRequest, find_organization, within
@@ -113,13 +113,13 @@ def election_whole(request: PageRequest, key: UUID) -> ElectionWhole:
 def opening(request: PageRequest, body: ElectionSent) -> ElectionWhole | Created:
     """Open an election."""
     organization = find_organization(request, body.organization).organization
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Election.objects.filter(pk=body.id))
             entry = ElectionEntry(**read_body(ElectionEntry, body), id=body.id)
             preparation.open_election(organization=organization, entry=entry, by=request.by)
     answer = build_whole(find_proceedings(request, body.id))
-    return answer if before else Created(answer)
+    return answer if is_repeated else Created(answer)
 
 
 @post("elections/{uuid:key}/exclusions", "election_exclusions", WRITE, ElectionWhole)
@@ -183,11 +183,9 @@ def _map_people(lines: Sequence[tuple[UUID, T]]) -> dict[UUID, T]:
 
 
 def _change(
-    request: PageRequest, key: UUID, body: Sent, act: Callable[..., object], **values: Any
+    request: PageRequest, key: UUID, body: Sent, act: Callable[..., object], **values: object
 ) -> ElectionWhole | Created:
     election = find_election(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            act(election=election, **values, by=request.by)
+    is_new = act_once(request, body, lambda: act(election=election, **values, by=request.by))
     answer = build_whole(find_proceedings(request, key))
-    return answer if before else Created(answer)
+    return Created(answer) if is_new else answer

@@ -10,6 +10,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.elections.models import Election, ElectionQuerySet
 from taizhang.modules.elections.proceedings import Proceedings, load_proceedings
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 # An election is a gathering: who may record, read or review the one may do the same with the other.
 VIEW, WRITE, REVIEW = Permission.RECORDS_VIEW, Permission.RECORDS_WRITE, Permission.RECORDS_REVIEW
@@ -22,13 +23,11 @@ def find_elections(request: PageRequest) -> ElectionQuerySet:
 
 
 def find_election(request: PageRequest, key: UUID) -> Election:
-    """Find one of them; else 404."""
-    election: Election | None = find_elections(request).filter(pk=key).first()
-    if election is None:
-        raise Refused(
-            N_("You do not have access to such an election."), N_("Look for it in the list."), code="elections.unknown"
-        )
-    return election
+    """Find an election within the user's scope, or refuse with 404."""
+    refusal = Refused(
+        N_("You do not have access to such an election."), N_("Look for it in the list."), code="elections.unknown"
+    )
+    return first_or_refuse(find_elections(request).filter(pk=key), refusal)
 
 
 def find_proceedings(request: PageRequest, key: UUID) -> Proceedings:

@@ -23,8 +23,9 @@ from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.progress import COMMITTEE_FROM
 from taizhang.modules.elections.views.sheets import get_data, render_sheet, return_to_election, try_saving
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.http import UNPROCESSABLE, see_other
-from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.http import see_other
+from taizhang.web.ui.pages import PageRequest, find_organization, page
+from taizhang.web.ui.shortcuts import render_form
 
 METHODS = ("GET", "POST")
 
@@ -47,8 +48,8 @@ def new_election(request: PageRequest) -> HttpResponse:
         form, lambda: preparation.open_election(organization=place.organization, entry=form.entry, by=request.by)
     ):
         return return_to_election(request, under_way.get().pk, gettext("The election is opened."), "cancellation")
-    context = {"form": form, "place": place, "term": term, "committee": committee, "members": members, "voters": voters}
-    return render_page(request, "elections/new.html", context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"place": place, "term": term, "committee": committee, "members": members, "voters": voters}
+    return render_form(request, "elections/new.html", form, context)
 
 
 def _propose(place: Placement, committee: Collection[Post], voters: int, day: date) -> dict[str, Any]:

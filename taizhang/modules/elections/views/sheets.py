@@ -9,12 +9,11 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.kernel.errors import Refused
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.proceedings import Proceedings
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
-from taizhang.web.ui.pages import PageRequest, render_page
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 def return_to_election(request: PageRequest, key: UUID, message: str = "", undo: str = "") -> HttpResponse:
@@ -25,22 +24,19 @@ def return_to_election(request: PageRequest, key: UUID, message: str = "", undo:
 
 def try_saving(form: forms.Form, save: Callable[[], object]) -> bool:
     """Save a valid form; a refusal is added to it, so that nothing typed is lost."""
-    if not form.is_valid():
-        return False
-    try:
-        save()
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return False
-    return True
+    if form.is_valid():
+        with catch_refusal(form):
+            save()
+            return True
+    return False
 
 
 def render_sheet(
-    request: PageRequest, name: str, proceedings: Proceedings, form: forms.Form, **more: Any
+    request: PageRequest, name: str, proceedings: Proceedings, form: forms.Form, **more: object
 ) -> HttpResponse:
     """Render one of the forms of an election."""
-    context = {"proceedings": proceedings, "form": form, "wording": wording, **more}
-    return render_page(request, f"elections/{name}.html", context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"proceedings": proceedings, "wording": wording, **more}
+    return render_form(request, f"elections/{name}.html", form, context)
 
 
 def get_data(request: PageRequest) -> Any:
