@@ -11,6 +11,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.exams.models.banks import Bank, Paper, Question, QuestionImport
 from taizhang.modules.exams.secrecy import papers_to_sit
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 SET = Permission.EXAMS_SET
 M = TypeVar("M", bound=Model)
@@ -71,10 +72,7 @@ def find_office(request: PageRequest) -> Organization:
 
 
 def _find_one(rows: QuerySet[M], key: UUID) -> M:
-    row = rows.filter(pk=key).first()
-    if row is None:
-        raise _unknown()
-    return row
+    return first_or_refuse(rows.filter(pk=key), _unknown())
 
 
 def _unknown() -> Refused:

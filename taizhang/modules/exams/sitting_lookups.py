@@ -17,6 +17,7 @@ from taizhang.modules.exams.models import Exam, Paper
 from taizhang.modules.exams.models.sittings import ExamQuerySet
 from taizhang.modules.exams.rolls import filter_for_branches
 from taizhang.web.ui.pages import PageRequest, signed_in_account
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, HOLD = Permission.EXAMS_VIEW, Permission.EXAMS_ENTER
 DEVICE_COOKIE = f"{settings.COOKIE_PREFIX}exam"
@@ -36,15 +37,13 @@ def find_visible_exams(request: PageRequest, permission: Permission = VIEW) -> E
     return exams.filter(scope.condition("org_path") | filter_for_branches(branches))
 
 
-def find_exam(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Any:
-    """Find one of them, with its paper and place."""
-    exam = find_visible_exams(request, permission).select_related("paper", "organization").filter(pk=key).first()
-    if exam is None:
-        raise unknown_exam_error()
-    return exam
+def find_exam(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Exam:
+    """Find an exam that the user may see, with its paper and place."""
+    exams = find_visible_exams(request, permission).select_related("paper", "organization")
+    return first_or_refuse(exams.filter(pk=key), unknown_exam_error())
 
 
-def find_own_exam(request: PageRequest, key: UUID, permission: Permission = HOLD) -> Any:
+def find_own_exam(request: PageRequest, key: UUID, permission: Permission = HOLD) -> Exam:
     """Find an exam of an organisation within reach; those set above are not the user's to change or total."""
     exam = find_exam(request, key, permission)
     if not is_own_exam(request, exam, permission):

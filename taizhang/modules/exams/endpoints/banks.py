@@ -27,7 +27,7 @@ from taizhang.modules.exams.drawing import draw_questions
 from taizhang.modules.exams.entries import PaperEntry, QuestionEntry
 from taizhang.modules.exams.models.banks import Bank, Paper, Question
 from taizhang.web.api.endpoint import TEXT, get, post, put, read_filter
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
+from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Page, paginate, require_match
 from taizhang.web.api.schemas import Body, Limit, Sent, Word, build_body, read_body
 from taizhang.web.ui.pages import PageRequest
@@ -134,11 +134,11 @@ def banks(request: PageRequest) -> Page[BankLine]:
 @post("question-banks", "question_bank_creation", SET, BankLine)
 def bank_creation(request: PageRequest, body: BankSent) -> BankLine | Created:
     """Open an empty bank under the identifier that is sent."""
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Bank.objects.filter(pk=body.id))
             create_bank(organization=find_office(request), name=body.name, key=body.id, by=request.by)
-    return _answer(BankLine.from_orm(find_bank(request, body.id)), before=before)
+    return _answer(BankLine.from_orm(find_bank(request, body.id)), is_repeated=is_repeated)
 
 
 @get("question-banks/{uuid:key}/questions", "bank_questions", SET, Page[BankQuestion], asks=QuestionFilter)
@@ -153,11 +153,11 @@ def questions(request: PageRequest, key: UUID) -> Page[BankQuestion]:
 def question_creation(request: PageRequest, key: UUID, body: QuestionSent) -> BankQuestion | Created:
     """Add a question under the identifier that is sent; a double is refused."""
     bank = find_bank(request, key)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Question.objects.filter(pk=body.id))
             add_question(bank=bank, entry=QuestionEntry(**read_body(QuestionEntry, body), id=body.id), by=request.by)
-    return _answer(_build_question(request, body.id), before=before)
+    return _answer(_build_question(request, body.id), is_repeated=is_repeated)
 
 
 @get("bank-questions/{uuid:key}", "bank_question", SET, BankQuestion)
@@ -170,8 +170,8 @@ def question(request: PageRequest, key: UUID) -> BankQuestion:
 def question_change(request: PageRequest, key: UUID, body: QuestionSent) -> BankQuestion:
     """Change a question; papers that were made before keep it as it was."""
     row = find_question(request, key)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             lock_bank(row.bank)
             require_match(request, _build_question(request, key))
             edit_question(question=row, entry=QuestionEntry(**read_body(QuestionEntry, body)), by=request.by)
@@ -181,11 +181,9 @@ def question_change(request: PageRequest, key: UUID, body: QuestionSent) -> Bank
 @post("bank-questions/{uuid:key}/retirement", "bank_question_retirement", SET, BankQuestion)
 def question_retirement(request: PageRequest, key: UUID, body: Sent) -> BankQuestion | Created:
     """Keep a question out of new papers."""
-    row = find_question(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            retire_questions(bank=row.bank, questions=[row], by=request.by)
-    return _answer(_build_question(request, key), before=before)
+    question = find_question(request, key)
+    is_new = act_once(request, body, lambda: retire_questions(bank=question.bank, questions=[question], by=request.by))
+    return _answer(_build_question(request, key), is_repeated=not is_new)
 
 
 @get("exam-papers", "exam_papers", SET, Page[PaperLine], asks=PaperFilter)
@@ -200,11 +198,11 @@ def paper_creation(request: PageRequest, key: UUID, body: PaperSent) -> DrawnPap
     """Make a paper from a bank, under the identifier that is sent."""
     parts = tuple(Part(Kind(part.kind), part.count, Decimal(part.marks), part.chapter) for part in body.blueprint)
     bank, inputs = find_bank(request, key), read_body(PaperEntry, body)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Paper.objects.filter(pk=body.id))
             create_paper(entry=PaperEntry(find_office(request), bank, parts=parts, id=body.id, **inputs), by=request.by)
-    return _answer(_build_paper(request, body.id), before=before)
+    return _answer(_build_paper(request, body.id), is_repeated=is_repeated)
 
 
 @get("exam-papers/{uuid:key}", "exam_paper", SET, DrawnPaper, more={"candidate": TEXT})
@@ -238,6 +236,6 @@ def _describe(row: Paper) -> dict[str, Any]:
     return {name: getattr(row, name) for name in PaperLine.model_fields}
 
 
-def _answer(answer: S, *, before: bool) -> S | Created:
+def _answer(answer: S, *, is_repeated: bool) -> S | Created:
     """Return what was made, as new unless the request was a repetition."""
-    return answer if before else Created(answer)
+    return answer if is_repeated else Created(answer)

@@ -47,6 +47,7 @@ from taizhang.web.api.schemas import (
     read_body,
 )
 from taizhang.web.ui.pages import PageRequest, find_organization, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 MAX_SHEETS, MAX_KEYS = 500, 16
 
@@ -151,17 +152,16 @@ def exams(request: PageRequest) -> Page[ExamLine]:
 def exam_creation(request: PageRequest, body: ExamSent) -> ExamLine | Created:
     """Set an exam."""
     organization = find_organization(request, body.organization).organization
-    paper = find_usable_papers(request).filter(pk=body.paper).first()
-    if paper is None:
-        rule = N_("An exam uses a paper of its own organisation or of one above it.")
-        raise Refused(rule, N_("Choose another paper."), code="exams.paper")
-    with run_once(request, body) as before:
-        if not before:
+    rule = N_("An exam uses a paper of its own organisation or of one above it.")
+    refusal = Refused(rule, N_("Choose another paper."), code="exams.paper")
+    paper = first_or_refuse(find_usable_papers(request).filter(pk=body.paper), refusal)
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Exam.objects.filter(pk=body.id))
             terms = Terms(**read_body(Terms, body))
             set_exam(entry=ExamEntry(organization, paper, terms, body.purpose, body.category, body.id), by=request.by)
     line = _build_line(find_exam(request, body.id, HOLD))
-    return line if before else Created(line)
+    return line if is_repeated else Created(line)
 
 
 @get("exams/{uuid:key}", "exam", VIEW, ExamLine)
@@ -204,8 +204,8 @@ def exam_sheets(request: PageRequest, key: UUID, body: ExamSheetsSent) -> ExamLi
     people, questions = {sheet.person for sheet in body.sheets}, draw_questions(held.paper)
     if within(request, find_audience(held, request.today)).filter(person__in=people).count() < len(people):
         raise audience_error()
-    with run_once(request, body) as before:
-        if before:
+    with run_once(request, body) as is_repeated:
+        if is_repeated:
             return _build_line(held)
         entries = [SheetEntry(sent.person, body.held_on, read_sheet(sent.answers, questions)) for sent in body.sheets]
         enter_sheets(exam=held, entries=entries, by=request.by)
@@ -217,8 +217,8 @@ def exam_correction(request: PageRequest, key: UUID, body: KeyCorrectionSent) ->
     """Correct the key of a question; all sittings are marked again."""
     own = find_own_exam(request, key)
     require_no_candidate(own, request.by)
-    with run_once(request, body) as before:
-        if before:
+    with run_once(request, body) as is_repeated:
+        if is_repeated:
             return _build_line(own)
         correct_key(exam=own, number=body.number, key=Key(tuple(body.accepted)), because=body.because, by=request.by)
     return Created(_build_line(own))

@@ -9,7 +9,6 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.orgs.kinds import Category
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.exams.answer_sheets import Sheet, read_sheet
 from taizhang.kernel.exams.grading import Key
 from taizhang.kernel.questions.drawing import Asked
@@ -17,7 +16,8 @@ from taizhang.kernel.questions.marks import LETTERS
 from taizhang.kernel.questions.question import Kind, Question
 from taizhang.modules.exams.actions.exams import REASON, Terms
 from taizhang.modules.exams.models import Paper, Purpose
-from taizhang.web.ui.forms import DayField, EntryForm, add_refusal, build_input_field
+from taizhang.web.ui.forms import DayField, EntryForm, build_input_field
+from taizhang.web.ui.shortcuts import catch_refusal
 
 MAX_LINE_LENGTH = 2000  # characters of the answers of one sheet
 MAX_KEY_LENGTH = 1000
@@ -67,11 +67,9 @@ class SheetsForm(forms.Form):
     def clean(self) -> None:
         """Read each line, and show beside it what cannot be read."""
         for person_id in self.names:
-            try:
-                if line := self.cleaned_data.get(str(person_id)):
+            if line := self.cleaned_data.get(str(person_id)):
+                with catch_refusal(self, str(person_id)):
                     self.sheets[person_id] = read_sheet(line, self.questions)
-            except Refused as refusal:
-                add_refusal(self, refusal, str(person_id))
 
 
 class CorrectionForm(forms.Form):

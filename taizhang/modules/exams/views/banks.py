@@ -7,7 +7,6 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.kernel.errors import Refused
 from taizhang.modules.exams.actions.banks import create_bank, delete_bank, rename_bank
 from taizhang.modules.exams.actions.imports import add_supplied_questions
 from taizhang.modules.exams.bank_lists import (
@@ -21,12 +20,12 @@ from taizhang.modules.exams.bank_lookups import SET, find_bank, find_office, fin
 from taizhang.modules.exams.forms.banks import BankNameForm, NewBankForm
 from taizhang.modules.exams.views.imports import offer_upload
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import mark_download, workbook_response
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(SET)
@@ -42,13 +41,10 @@ def new_bank(request: PageRequest) -> HttpResponse:
     if form.is_valid():
         file = form.cleaned_data["file"]
         name = form.cleaned_data["name"] or (file.name.rpartition(".")[0] if file else "")
-        try:
-            with transaction.atomic():
-                bank = create_bank(organization=find_office(request), name=name, by=request.by)
-                return offer_upload(request, bank, file) if file else see_other(reverse("exams:bank", args=[bank.pk]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    return render_page(request, "exams/new_bank.html", {"form": form}, status=UNPROCESSABLE if form.errors else 200)
+        with catch_refusal(form), transaction.atomic():
+            bank = create_bank(organization=find_office(request), name=name, by=request.by)
+            return offer_upload(request, bank, file) if file else see_other(reverse("exams:bank", args=[bank.pk]))
+    return render_form(request, "exams/new_bank.html", form)
 
 
 @page(SET, methods=("POST",))
@@ -84,17 +80,15 @@ def bank_page(request: PageRequest, key: UUID) -> HttpResponseBase:
 @edits
 def bank_renaming(request: PageRequest, key: UUID) -> HttpResponse:
     """Give a bank another name."""
-    bank, address = find_bank(request, key), reverse("exams:bank", args=[key])
+    bank = find_bank(request, key)
+    address = reverse("exams:bank", args=[key])
     form = BankNameForm(request.POST or None, initial={"name": bank.name})
     merge_form(request, form, bank)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             rename_bank(bank=bank, name=form.cleaned_data["name"], by=request.by)
             return see_other(address)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    context = {"form": form, "name": bank.name, "back": address}
-    return render_page(request, "exams/renaming.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "exams/renaming.html", form, {"name": bank.name, "back": address})
 
 
 @page(SET, methods=("POST",))

@@ -19,7 +19,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.exams.grading import GROUP
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.exams.actions.exams import (
@@ -55,12 +54,12 @@ from taizhang.modules.exams.sitting_lookups import (
     is_own_exam,
 )
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 BOTH = ("GET", "POST")
 USUAL_DAYS, USUAL_MINUTES = timedelta(days=14), 20
@@ -131,16 +130,13 @@ def new_exam(request: PageRequest) -> HttpResponse:
     papers = find_usable_papers(request)
     form = ExamForm(request.POST or None, initial=initial, papers=papers, organizations=_list_audiences(request))
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             exam = set_exam(entry=_build_entry(request, form), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             sentence = gettext("The exam is set. Members with an account find it on their page; others need a slip.")
             show_message(request, sentence, undo=reverse("exams:withdrawal", args=[exam.pk]))
             return see_other(reverse("exams:exam", args=[exam.pk]))
-    context = {"form": form, "has_papers": papers.exists(), "keeps_banks": _keeps_banks(request)}
-    return render_page(request, "exams/exam_form.html", context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"has_papers": papers.exists(), "keeps_banks": _keeps_banks(request)}
+    return render_form(request, "exams/exam_form.html", form, context)
 
 
 @page(HOLD, methods=BOTH)
@@ -151,15 +147,11 @@ def exam_terms(request: PageRequest, key: UUID) -> HttpResponse:
     form = TermsForm(request.POST or None, initial=read_inputs(Terms, exam))
     merge_form(request, form, exam)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             change_exam(exam=exam, terms=Terms(**form.entry_values), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Saved. Those who are answering now lose no time."))
             return see_other(reverse("exams:exam", args=[key]))
-    context = {"form": form, "exam": exam, "has_papers": True}
-    return render_page(request, "exams/exam_form.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "exams/exam_form.html", form, {"exam": exam, "has_papers": True})
 
 
 @page(HOLD, methods=("POST",))
@@ -201,19 +193,16 @@ def key_correction(request: PageRequest, key: UUID, number: int) -> HttpResponse
     exam = find_own_exam(request, key)
     require_no_candidate(exam, request.by)
     pooled, corrections = find_question(exam, number), list(exam.corrections.filter(number=number))
-    former = find_key(pooled.question, corrections[-1] if corrections else None)
+    former_key = find_key(pooled.question, corrections[-1] if corrections else None)
     form = CorrectionForm(request.POST or None, question=pooled.question)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             because = form.cleaned_data["because"]
-            correct_key(exam=exam, number=number, key=form.build_key(former), because=because, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
+            correct_key(exam=exam, number=number, key=form.build_key(former_key), because=because, by=request.by)
             show_message(request, gettext("All sittings are marked again. The members see what changed, and why."))
             return see_other(reverse("exams:qualities", args=[key]))
-    context = {"exam": exam, "pooled": pooled, "key": former, "corrections": corrections, "form": form}
-    return render_page(request, "exams/correction.html", context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"exam": exam, "pooled": pooled, "key": former_key, "corrections": corrections}
+    return render_form(request, "exams/correction.html", form, context)
 
 
 def _keeps_banks(request: PageRequest) -> bool:

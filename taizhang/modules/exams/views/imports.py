@@ -11,7 +11,6 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.kernel.errors import Refused
 from taizhang.modules.exams.actions.imports import apply_import, list_entries, offer_questions, undo_import
 from taizhang.modules.exams.bank_lookups import SET, find_bank, find_import
 from taizhang.modules.exams.doubles import find_doubles
@@ -19,9 +18,9 @@ from taizhang.modules.exams.files import TEXT, WORD, read_questions
 from taizhang.modules.exams.forms.banks import FileForm
 from taizhang.modules.exams.models.banks import Bank
 from taizhang.modules.exams.question_labels import KIND_LABELS, list_question_words
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 PREVIEWED = 100  # questions on a page
 EARLIER_FILES = 20
@@ -33,12 +32,10 @@ def new_import(request: PageRequest, key: UUID) -> HttpResponse:
     bank = find_bank(request, key)
     form = FileForm(request.POST, request.FILES) if request.method == "POST" else FileForm()
     if form.is_valid():
-        try:
+        with catch_refusal(form, "file"):
             return offer_upload(request, bank, form.cleaned_data["file"])
-        except Refused as refusal:
-            add_refusal(form, refusal, "file")
-    context = {"bank": bank, "form": form, "earlier": list(bank.imports.defer("reading")[:EARLIER_FILES])}
-    return render_page(request, "exams/new_import.html", context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"bank": bank, "earlier": list(bank.imports.defer("reading")[:EARLIER_FILES])}
+    return render_form(request, "exams/new_import.html", form, context)
 
 
 def offer_upload(request: PageRequest, bank: Bank, file: "UploadedFile[bytes]") -> HttpResponse:

@@ -9,7 +9,6 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.questions.drawing import list_ranks
 from taizhang.modules.exams.actions.papers import create_paper, delete_paper, rename_paper
 from taizhang.modules.exams.bank_lists import PAPER_LISTING, PaperFilter
@@ -27,11 +26,11 @@ from taizhang.modules.exams.forms.banks import PaperForm, PaperTitleForm
 from taizhang.modules.exams.models.banks import Bank, Paper
 from taizhang.modules.exams.question_labels import list_question_words
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 CANDIDATE_LENGTH = 36  # of a person's identifier
 
@@ -53,12 +52,9 @@ def new_paper(request: PageRequest) -> HttpResponse:
     form = PaperForm(request.POST or None, available=_count_available(request, bank), initial={"title": bank.name})
     if form.is_valid():
         entry = PaperEntry(find_office(request), bank, parts=form.list_parts(), **form.entry_values)
-        try:
+        with catch_refusal(form):
             return see_other(reverse("exams:paper", args=[create_paper(entry=entry, by=request.by).pk]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    context = {"bank": bank, "form": form} | list_question_words()
-    return render_page(request, "exams/new_paper.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "exams/new_paper.html", form, {"bank": bank} | list_question_words())
 
 
 def _count_available(request: PageRequest, bank: Bank) -> dict[tuple[str, str], int]:
@@ -111,14 +107,14 @@ def _describe(request: PageRequest, paper: Paper) -> dict[str, Any]:
 @edits
 def paper_renaming(request: PageRequest, key: UUID) -> HttpResponse:
     """Give a paper another title."""
-    paper, address = find_paper(request, key), reverse("exams:paper", args=[key])
+    paper = find_paper(request, key)
+    address = reverse("exams:paper", args=[key])
     form = PaperTitleForm(request.POST or None, initial={"title": paper.title})
     merge_form(request, form, paper)
     if form.is_valid():
         rename_paper(paper=paper, title=form.cleaned_data["title"], by=request.by)
         return see_other(address)
-    context = {"form": form, "name": paper.title, "back": address}
-    return render_page(request, "exams/renaming.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "exams/renaming.html", form, {"name": paper.title, "back": address})
 
 
 @page(SET, methods=("POST",))

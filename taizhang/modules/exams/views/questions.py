@@ -9,7 +9,6 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.kernel.errors import Refused
 from taizhang.modules.exams.actions.questions import (
     add_question,
     check_questions,
@@ -24,10 +23,10 @@ from taizhang.modules.exams.forms.banks import QuestionForm
 from taizhang.modules.exams.models.banks import Bank, Question, QuestionImport
 from taizhang.modules.exams.question_labels import STATE_LABELS, find_state, list_question_words
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, redirect_back, see_other, show_message
+from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.filters import Selection, read_identifiers
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 MAX_UNDONE = 20  # questions that the address of an undo can name
 CHECKED = _("Questions marked as checked by you: {count}.")
@@ -55,11 +54,8 @@ def new_question(request: PageRequest, key: UUID) -> HttpResponse:
     offered = bank.imports.filter(pk__in=list(read_identifiers(request.GET.getlist("file")))).first()
     form = QuestionForm(request.POST or None, initial=_find_typed(request, offered))
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             question = add_question(bank=bank, entry=form.build_entry(), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Question {number} was added.").format(number=question.number))
             return see_other(reverse("exams:import" if offered else "exams:question", args=[(offered or question).pk]))
     return _render_form(request, form, bank, None)
@@ -77,23 +73,19 @@ def _find_typed(request: PageRequest, offered: QuestionImport | None) -> dict[st
 def question_change(request: PageRequest, key: UUID) -> HttpResponse:
     """Change a question."""
     question = find_question(request, key)
-    stored = QuestionEntry.of(question.content, valid_until=question.valid_until).plain()
-    form = QuestionForm(request.POST or None, initial=stored | {"options": "\n".join(question.options)})
+    initial = QuestionEntry.of(question.content, valid_until=question.valid_until).plain()
+    form = QuestionForm(request.POST or None, initial=initial | {"options": "\n".join(question.options)})
     merge_form(request, form, question)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             edit_question(question=question, entry=form.build_entry(), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Saved. Papers that were made before keep the question as it was."))
             return see_other(reverse("exams:question", args=[key]))
     return _render_form(request, form, question.bank, question)
 
 
 def _render_form(request: PageRequest, form: QuestionForm, bank: Bank, question: Question | None) -> HttpResponse:
-    context = {"form": form, "bank": bank, "question": question}
-    return render_page(request, "exams/question_form.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "exams/question_form.html", form, {"bank": bank, "question": question})
 
 
 @page(SET, methods=("POST",))

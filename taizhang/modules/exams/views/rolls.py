@@ -15,7 +15,6 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.orgs.queries import distinct_names
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.exams.answer_sheets import CREDITS
 from taizhang.kernel.questions.drawing import Pooled
 from taizhang.modules.exams.actions.sheets import SheetEntry, enter_sheets, issue_slips, judge_answers, remove_sheet
@@ -32,14 +31,14 @@ from taizhang.modules.exams.sitting_lookups import (
     find_own_exam,
     is_own_exam,
 )
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, render_page, within
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 BOTH = ("GET", "POST")
 JUDGED_AT_ONCE = 20  # sittings
@@ -133,17 +132,14 @@ def sheet_entry(request: PageRequest, key: UUID, code: str) -> HttpResponse:
     form = SheetsForm(request.POST or None, initial=initial, names=names, questions=draw_questions(exam.paper))
     if form.is_valid():
         entries = [SheetEntry(person, form.cleaned_data["held_on"], sheet) for person, sheet in form.sheets.items()]
-        try:
+        with catch_refusal(form):
             count = enter_sheets(exam=exam, entries=entries, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             sentence = ngettext("{count} sheet is entered.", "{count} sheets are entered.", count)
             show_message(request, sentence.format(count=count))
             return see_other(request.path)
     sittings = exam.sittings.filter(person__in=names, is_answered=True).only("exam", "person", "started_at")
-    context = {"exam": exam, "place": place, "form": form, "sittings": {sat.person_id: sat for sat in sittings}}
-    return render_page(request, "exams/sheets.html", context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"exam": exam, "place": place, "sittings": {sitting.person_id: sitting for sitting in sittings}}
+    return render_form(request, "exams/sheets.html", form, context)
 
 
 @page(HOLD, methods=("POST",))
