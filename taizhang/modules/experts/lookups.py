@@ -15,6 +15,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.experts.models import Consultation, ConsultationQuerySet, Expert, Stage
 from taizhang.web.duties.labels import institution_choices
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, ASK, LEAD = Permission.EXPERTS_VIEW, Permission.EXPERTS_ASK, Permission.EXPERTS_LEAD
 STAGE_LABELS: Mapping[str, StrPromise] = {
@@ -63,14 +64,12 @@ def _assigned(request: PageRequest) -> Q:
 
 
 def _find_one(rows: ConsultationQuerySet, key: UUID) -> Consultation:
-    consultation = rows.select_related("expert__person", "organization").filter(pk=key).first()
-    if consultation is None:
-        raise Refused(
-            N_("You do not have access to such a consultation."),
-            N_("Look for it in the list."),
-            code="experts.consultation.unknown",
-        )
-    return consultation
+    refusal = Refused(
+        N_("You do not have access to such a consultation."),
+        N_("Look for it in the list."),
+        code="experts.consultation.unknown",
+    )
+    return first_or_refuse(rows.select_related("expert__person", "organization").filter(pk=key), refusal)
 
 
 def list_field_choices(on: date) -> list[tuple[str, str]]:

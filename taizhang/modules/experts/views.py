@@ -62,11 +62,11 @@ from taizhang.modules.experts.models import Conference, Consultation, Diagnosis,
 from taizhang.web.duties.labels import describe_duty as told_duty
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import page_links, slice_rows
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 MAX_RECORDS = 20  # records to choose from
 MAX_CONFERENCES = 40  # meetings shown: ten years of one a quarter
@@ -173,26 +173,22 @@ def list_expert_choices(request: PageRequest, found: Consultation) -> list[tuple
 def new_consultation(request: PageRequest) -> HttpResponse:
     """Ask about a problem of one's own branch, or of one below."""
     place = _find_place(request)
-    rows = Activity.objects.standing().filter(organization=place.organization_id)[:MAX_RECORDS]
-    records = [(str(row.pk), f"{format_day(row.held_on)} {row.title}") for row in rows]
+    activities = Activity.objects.standing().filter(organization=place.organization_id)[:MAX_RECORDS]
+    records = [(str(activity.pk), f"{format_day(activity.held_on)} {activity.title}") for activity in activities]
     choices = {"institutions": list_field_choices(request.today), "records": records}
     form = ConsultationForm(request.POST or None, choices=choices, initial={"id": uuid7()})
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        chosen = tuple(UUID(key) for key in form_data["records"])
+        record_ids = tuple(UUID(key) for key in form_data["records"])
         entry = ConsultationEntry(
-            place.organization, form_data["problem"], tuple(form_data["institutions"]), chosen, form_data["id"]
+            place.organization, form_data["problem"], tuple(form_data["institutions"]), record_ids, form_data["id"]
         )
-        try:
+        with catch_refusal(form):
             consultation = ask_panel(entry=entry, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("experts:withdrawal", args=[consultation.pk])
             show_message(request, gettext("Submitted. This page will show the expert once one is assigned."), undo=undo)
             return see_other(reverse("experts:consultation", args=[consultation.pk]))
-    context: dict[str, Any] = {"form": form, "place": place}
-    return render_page(request, "experts/new.html", context, status=422 if form.errors else 200)
+    return render_form(request, "experts/new.html", form, {"place": place})
 
 
 @page(ASK, methods=("POST",))
@@ -210,12 +206,10 @@ def expert_assignment(request: PageRequest, key: UUID) -> HttpResponse:
     form = EntrustingForm(request.POST, choices={"expert": list_expert_choices(request, consultation)})
     if form.is_valid():
         expert = Expert.objects.select_related("person").get(pk=form.cleaned_data["expert"])
-        try:
+        with catch_refusal(form):
             assign_expert(consultation=consultation, expert=expert, by=request.by)
             show_message(request, gettext("%(name)s has been assigned.") % {"name": expert.person.name})
             return see_other(reverse("experts:consultation", args=[key]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
     return render_consultation(request, key, form)
 
 
@@ -228,23 +222,22 @@ def _find_place(request: PageRequest) -> Placement:
     places = within(request, Placement.objects.filter(organization__in=organization_ids), ASK).select_related(
         "organization"
     )
-    place: Placement | None = places.order_by("path").first()
-    if place is None:
-        raise Refused(
-            N_("The organisation that has the problem is missing."),
-            N_("Open the organisation and ask from there."),
-            code="experts.whose",
-        )
-    return place
+    refusal = Refused(
+        N_("The organisation that has the problem is missing."),
+        N_("Open the organisation and ask from there."),
+        code="experts.whose",
+    )
+    return first_or_refuse(places.order_by("path"), refusal)
 
 
 @page(signed_in=True, methods=("POST",))
 def new_diagnosis(request: PageRequest, key: UUID) -> HttpResponse:
     """Save the expert's findings and prescriptions."""
-    consultation, form = find_assigned_consultation(request, key), DiagnosisForm(request.POST, auto_id="diagnosis_%s")
+    consultation = find_assigned_consultation(request, key)
+    form = DiagnosisForm(request.POST, auto_id="diagnosis_%s")
     if form.is_valid():
-        form_data: dict[str, Any] = form.cleaned_data
-        try:
+        form_data = form.cleaned_data
+        with catch_refusal(form):
             diagnose(
                 consultation=consultation,
                 entry=DiagnosisEntry(form_data["words"], form_data["prescriptions"]),
@@ -252,8 +245,6 @@ def new_diagnosis(request: PageRequest, key: UUID) -> HttpResponse:
             )
             show_message(request, gettext("Answered. What you prescribed has been added to the branch's duties."))
             return see_other(reverse("experts:consultation", args=[key]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
     return render_consultation(request, key, form)
 
 
@@ -270,17 +261,16 @@ def diagnosis_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 @page(ASK, methods=("POST",))
 def new_follow_up(request: PageRequest, key: UUID) -> HttpResponse:
     """Save what became of the problem."""
-    consultation, form = find_own_consultation(request, key, ASK), FollowUpForm(request.POST, auto_id="follow_%s")
+    consultation = find_own_consultation(request, key, ASK)
+    form = FollowUpForm(request.POST, auto_id="follow_%s")
     if form.is_valid():
         form_data = form.cleaned_data
-        try:
+        with catch_refusal(form):
             store_follow_up(
                 consultation=consultation, solved=form_data["solved"], words=form_data["words"], by=request.by
             )
             show_message(request, gettext("Saved. The panel can see it."))
             return see_other(reverse("experts:consultation", args=[key]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
     return render_consultation(request, key, form)
 
 
@@ -295,26 +285,25 @@ def conference_list(request: PageRequest) -> HttpResponse:
 @page(LEAD, methods=("GET", "POST"))
 def new_conference(request: PageRequest) -> HttpResponse:
     """Plan a case meeting about what is not solved."""
-    rows = (
+    consultations = (
         within(request, find_visible_consultations(request), LEAD)
         .filter(stage__in=OPEN_STAGES)
         .order_by("asked_on", "id")
     )
-    choices = {"consultations": [(str(row.pk), row.org_name + gettext(": ") + row.problem[:40]) for row in rows]}
+    choices = {
+        "consultations": [(str(row.pk), row.org_name + gettext(": ") + row.problem[:40]) for row in consultations]
+    }
     form = ConferenceForm(request.POST or None, choices=choices)
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        about = tuple(UUID(key) for key in form_data["consultations"])
-        try:
+        consultation_ids = tuple(UUID(key) for key in form_data["consultations"])
+        with catch_refusal(form):
             conference = plan_conference(
-                entry=ConferenceEntry(form_data["held_on"], form_data["place"], about), by=request.by
+                entry=ConferenceEntry(form_data["held_on"], form_data["place"], consultation_ids), by=request.by
             )
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The case meeting has been planned."))
             return see_other(reverse("experts:conference", args=[conference.pk]))
-    return render_page(request, "experts/convening.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "experts/convening.html", form)
 
 
 @page(VIEW)
@@ -330,12 +319,10 @@ def conference_findings(request: PageRequest, key: UUID) -> HttpResponse:
     conference = _find_conference(key)
     form = _build_findings_form(request, conference, request.POST)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             report_conference(conference=conference, findings=form.cleaned_data["findings"], by=request.by)
             show_message(request, gettext("Saved. Everyone who can view the panel can see it."))
             return see_other(reverse("experts:conference", args=[key]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
     return _render_conference(request, conference, form)
 
 
@@ -360,12 +347,10 @@ def _render_conference(request: PageRequest, found: Conference, submitted: Findi
 
 
 def _find_conference(key: UUID) -> Conference:
-    conference = Conference.objects.filter(pk=key).first()
-    if conference is None:
-        raise Refused(
-            N_("There is no such case meeting."), N_("Look for it in the list."), code="experts.conference.unknown"
-        )
-    return conference
+    refusal = Refused(
+        N_("There is no such case meeting."), N_("Look for it in the list."), code="experts.conference.unknown"
+    )
+    return first_or_refuse(Conference.objects.filter(pk=key), refusal)
 
 
 @page(VIEW)
@@ -395,30 +380,26 @@ def new_expert(request: PageRequest) -> HttpResponse:
     form = ExpertForm(request.POST or None, request, choices=choices)
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        try:
+        with catch_refusal(form):
             expert = add_expert(
                 entry=ExpertEntry(form_data["person"], tuple(form_data["institutions"]), form_data["about"]),
                 by=request.by,
             )
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("experts:ending", args=[expert.pk])
             show_message(
                 request, gettext("%(name)s has been added to the panel.") % {"name": expert.person.name}, undo=undo
             )
             return see_other(reverse("experts:panel"))
-    return render_page(request, "experts/joining.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "experts/joining.html", form)
 
 
 @page(LEAD, methods=("POST",))
 def expert_removal(request: PageRequest, key: UUID) -> HttpResponse:
     """Let a person sit on the panel no more."""
-    expert = Expert.objects.select_related("person").filter(pk=key).first()
-    if expert is None:
-        raise Refused(
-            N_("This person is not on the panel."), N_("Look at the panel again."), code="experts.expert.unknown"
-        )
+    refusal = Refused(
+        N_("This person is not on the panel."), N_("Look at the panel again."), code="experts.expert.unknown"
+    )
+    expert = first_or_refuse(Expert.objects.select_related("person").filter(pk=key), refusal)
     remove_expert(expert=expert, by=request.by)
     show_message(request, gettext("%(name)s is no longer on the panel.") % {"name": expert.person.name})
     return see_other(reverse("experts:panel"))
