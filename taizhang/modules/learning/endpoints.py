@@ -33,7 +33,7 @@ from taizhang.modules.learning.lookups import (
 )
 from taizhang.modules.learning.models import Answer, Course, Invitation, Session
 from taizhang.web.api.endpoint import get, post
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
+from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Page, paginate
 from taizhang.web.api.schemas import Body, Sent, Word, build_body, read_body
 from taizhang.web.ui.pages import PageRequest, find_organization
@@ -163,12 +163,12 @@ def course_offer(request: PageRequest, body: CourseSent) -> CourseLine | Created
     """Offer a course with its first session."""
     organization = find_organization(request, body.organization).organization
     entry, session = CourseEntry(**read_body(CourseEntry, body)), SessionEntry(**read_body(SessionEntry, body.session))
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Course.objects.filter(pk=body.id))
             offer_course(organization=organization, entry=entry, session=session, key=body.id, by=request.by)
     [line] = _build_course_lines(list(Course.objects.filter(pk=body.id).select_related("entry").with_numbers()))
-    return line if before else Created(line)
+    return line if is_repeated else Created(line)
 
 
 @get("courses/{uuid:key}/invitations", "course_invitations", VIEW, Page[CourseInvitationLine])
@@ -182,9 +182,7 @@ def course_inviting(request: PageRequest, key: UUID, body: CoursePeopleSent) -> 
     """Invite members within reach, all or none."""
     course = find_course(request, key, INVITE)
     require_members(request, body.people)
-    with run_once(request, body) as before:
-        if not before:
-            invite_people(course=course, people=body.people, by=request.by)
+    act_once(request, body, lambda: invite_people(course=course, people=body.people, by=request.by))
     return Items(items=_build_invitation_lines(course.invitations.filter(person__in=body.people).order_by("pk")))
 
 
@@ -192,8 +190,8 @@ def course_inviting(request: PageRequest, key: UUID, body: CoursePeopleSent) -> 
 def course_answer(request: PageRequest, key: UUID, body: CourseAnswerSent) -> CourseInvitationLine:
     """Enter a member's answer."""
     invitation = find_invitation(request, key)
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             invitation = answer_invitation(invitation=invitation, answer=Answer(body.answer), by=request.by)
     return _build_invitation_lines([invitation])[0]
 
@@ -202,9 +200,7 @@ def course_answer(request: PageRequest, key: UUID, body: CourseAnswerSent) -> Co
 def course_roll(request: PageRequest, key: UUID, body: CoursePeopleSent) -> CourseSessionLine:
     """Say who attended a session; this replaces an earlier roll."""
     session = find_session(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            take_roll(session=session, present=body.people, by=request.by)
+    act_once(request, body, lambda: take_roll(session=session, present=body.people, by=request.by))
     return _build_session_line(Session.objects.annotate(present=Count("attendances")).get(pk=key))
 
 

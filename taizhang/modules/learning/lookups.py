@@ -28,6 +28,7 @@ from taizhang.modules.learning.models import (
 )
 from taizhang.modules.learning.totals import Totals, count_by_branch
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 TOTALS, MEMBERS = Permission.PEOPLE_VIEW, Permission.RECORDS_WRITE  # only a branch sees the hours of named members
 VIEW, INVITE, OFFER = Permission.REGISTERS_VIEW, Permission.REGISTERS_WRITE, Permission.COURSES_OFFER
@@ -148,11 +149,9 @@ def find_home_lesson(request: PageRequest, key: UUID) -> HomeLesson:
 
 
 def _find_one(rows: QuerySet[M], key: UUID) -> M:
-    row = rows.filter(pk=key).first()
-    if row is None:
-        raise Refused(
-            N_("There is no such course, invitation or lesson, or you do not have access to it."),
-            N_("Look for it in the list."),
-            code="learning.unknown",
-        )
-    return row
+    refusal = Refused(
+        N_("There is no such course, invitation or lesson, or you do not have access to it."),
+        N_("Look for it in the list."),
+        code="learning.unknown",
+    )
+    return first_or_refuse(rows.filter(pk=key), refusal)

@@ -1,6 +1,6 @@
 """Show, offer and change courses, their sessions and shares; take attendance."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from typing import Any
 from uuid import UUID
 
@@ -40,10 +40,10 @@ from taizhang.modules.learning.models import Course, PlacedCourse, Session
 from taizhang.modules.learning.seating import Pool, Seating
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(VIEW)
@@ -81,12 +81,9 @@ def new_course(request: PageRequest) -> HttpResponse:
     session_form = SessionForm(request.POST or None, initial={"starts_at": "09:00", "ends_at": "11:30"})
     if request.method == "POST" and all([form.is_valid(), session_form.is_valid()]):
         entry, session = CourseEntry(**form.entry_values), SessionEntry(**session_form.entry_values)
-        try:
+        with catch_refusal(form):
             key = form.cleaned_data["id"]
             course = offer_course(organization=place.organization, entry=entry, session=session, key=key, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             return back_to(request, course, gettext("The course is offered. Invite members, or share out its places."))
     context = {"title": gettext("Offer a course"), "note": place.name, "form": form, "session_form": session_form}
     return render_page(
@@ -173,20 +170,15 @@ def submit_form(
     course: Course,
     form: forms.Form,
     save: Callable[[], None],
-    context: dict[str, Any],
+    context: Mapping[str, object],
     template: str = "learning/form.html",
 ) -> HttpResponse:
     """Save a valid form and return to the course; else show the form, with the refusal and what was typed."""
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             save()
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             return back_to(request, course, gettext("Saved."))
-    return render_page(
-        request, template, {**context, "course": course, "form": form}, status=422 if form.errors else 200
-    )
+    return render_form(request, template, form, {**context, "course": course})
 
 
 def back_to(request: PageRequest, course: Course, sentence: str) -> HttpResponse:

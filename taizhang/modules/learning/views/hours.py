@@ -11,7 +11,6 @@ from django.utils.translation import gettext
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.spelling import plain_words
-from taizhang.kernel.errors import Refused
 from taizhang.modules.learning.actions.home_lessons import record_home_lesson, remove_home_lesson, restore_home_lesson
 from taizhang.modules.learning.entries import HomeLessonEntry
 from taizhang.modules.learning.forms import HomeLessonForm
@@ -30,11 +29,11 @@ from taizhang.modules.learning.lookups import (
 from taizhang.modules.learning.totals import Totals
 from taizhang.web.duties.labels import institution_choices
 from taizhang.web.people.lookups import find_person
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Table
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 
 @page(TOTALS)
@@ -71,11 +70,8 @@ def member_hours(request: PageRequest, key: UUID) -> HttpResponseBase:
     person = find_person(request, key)
     form = HomeLessonForm(request.POST or None, initial={"held_on": request.today})
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             lesson = record_home_lesson(person=person, entry=HomeLessonEntry(**form.entry_values), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("learning:home_lesson_removal", args=[lesson.pk])
             show_message(request, gettext("The lesson at home is recorded, and its hours count."), undo=undo)
             return see_other(request.path)
