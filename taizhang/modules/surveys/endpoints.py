@@ -15,7 +15,7 @@ from taizhang.modules.surveys.lookups import HOLD, MARK, VIEW, find_survey, find
 from taizhang.modules.surveys.models import Audience, Survey
 from taizhang.modules.surveys.queries import compare_results
 from taizhang.web.api.endpoint import get, post
-from taizhang.web.api.idempotency import refuse_used_identifier, run_once
+from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Page, paginate
 from taizhang.web.api.schemas import Sent, build_body, read_body
 from taizhang.web.ui.pages import PageRequest, find_organization
@@ -82,22 +82,20 @@ def survey_detail(request: PageRequest, key: UUID) -> SurveyDetail:
 def creation(request: PageRequest, body: SurveySent) -> SurveyDetail | Created:
     """Prepare a survey."""
     organization = find_organization(request, body.organization).organization
-    with run_once(request, body) as before:
-        if not before:
+    with run_once(request, body) as is_repeated:
+        if not is_repeated:
             refuse_used_identifier(Survey.objects.filter(pk=body.id))
             values = read_body(actions.SurveyEntry, body)
             entry = actions.SurveyEntry(organization, body.audience, id=body.id, **values)
             actions.create_survey(entry=entry, by=request.by)
-    return _read(request, body.id) if before else Created(_read(request, body.id))
+    return _read(request, body.id) if is_repeated else Created(_read(request, body.id))
 
 
 @post("surveys/{uuid:key}/opening", "survey_opening", HOLD, SurveyDetail)
 def opening(request: PageRequest, key: UUID, body: Sent) -> SurveyDetail:
     """Let people answer; the survey's page has the link and the poster."""
     survey = find_survey(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            actions.open_survey(survey=survey, by=request.by)
+    act_once(request, body, lambda: actions.open_survey(survey=survey, by=request.by))
     return _read(request, key)
 
 
@@ -105,9 +103,7 @@ def opening(request: PageRequest, key: UUID, body: Sent) -> SurveyDetail:
 def closing(request: PageRequest, key: UUID, body: SurveyClosing) -> SurveyDetail:
     """Count the answers."""
     survey = find_survey(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            actions.close_survey(survey=survey, discard_few=body.discard_few, by=request.by)
+    act_once(request, body, lambda: actions.close_survey(survey=survey, discard_few=body.discard_few, by=request.by))
     return _read(request, key)
 
 
@@ -115,9 +111,7 @@ def closing(request: PageRequest, key: UUID, body: SurveyClosing) -> SurveyDetai
 def marking(request: PageRequest, key: UUID, body: Sent) -> SurveyDetail:
     """Let the result count in the assessment of its year."""
     survey = find_survey(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            actions.mark_survey(survey=survey, by=request.by)
+    act_once(request, body, lambda: actions.mark_survey(survey=survey, by=request.by))
     return _read(request, key)
 
 

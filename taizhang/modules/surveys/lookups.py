@@ -7,6 +7,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.surveys.models import Survey
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, HOLD, MARK = Permission.SURVEYS_VIEW, Permission.SURVEYS_HOLD, Permission.SCORES_MARK
 
@@ -17,12 +18,11 @@ def find_surveys(request: PageRequest, permission: Permission | None = None) -> 
 
 
 def find_survey(request: PageRequest, key: UUID) -> Survey:
-    """Find one of them; else 404."""
-    survey: Survey | None = find_surveys(request).filter(pk=key).first()
-    if survey is None:
-        raise Refused(
-            N_("This survey does not exist or you do not have access to it."),
-            N_("Look for it in the list."),
-            code="surveys.unknown",
-        )
+    """Find a survey within the user's scope, or refuse with 404."""
+    refusal = Refused(
+        N_("This survey does not exist or you do not have access to it."),
+        N_("Look for it in the list."),
+        code="surveys.unknown",
+    )
+    survey: Survey = first_or_refuse(find_surveys(request).filter(pk=key), refusal)
     return survey

@@ -29,6 +29,7 @@ from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other
 from taizhang.web.ui.pages import PageRequest, page, signed_in_account
 from taizhang.web.ui.public_address import find_public_address
+from taizhang.web.ui.shortcuts import catch_refusal
 
 DEVICE_COOKIE, DEVICE_AGE = "survey", timedelta(days=366)  # a random mark, by which a browser answers once
 
@@ -80,14 +81,12 @@ def _is_holder(request: PageRequest) -> bool:
 
 def _answer(request: PageRequest, survey: Survey, form: VoteForm, device: str) -> bool:
     """Count the answers of a valid form, or add to it why not."""
-    try:
+    with catch_refusal(form):
         _require_device(device)
         limit_rate(request, "survey", scope=str(survey.pk))
         answer_survey(survey=survey, device=device, choices=form.choices, on=request.today)
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return False
-    return True
+        return True
+    return False
 
 
 def _require_device(device: str) -> None:

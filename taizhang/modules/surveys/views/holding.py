@@ -23,26 +23,24 @@ from taizhang.modules.surveys.questions import NO_OPINION
 from taizhang.web.ballots.forms import PaperCountForm
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(HOLD, methods=("GET", "POST"))
 def new_survey(request: PageRequest) -> HttpResponse:
     """Prepare a survey with the standard questions."""
-    own = find_highest_organization(request)
-    form = SurveyForm(request.POST or None, own.short_name if own else "", request.today)
+    own_organization = find_highest_organization(request)
+    form = SurveyForm(request.POST or None, own_organization.short_name if own_organization else "", request.today)
     if form.is_valid():
-        typed = form.cleaned_data
-        try:
-            organization = find_organization_in_reach(request, typed["organization"], HOLD)
-            entry = actions.SurveyEntry(organization, typed["audience"], id=typed["id"], **form.entry_values)
+        values = form.cleaned_data
+        with catch_refusal(form):
+            organization = find_organization_in_reach(request, values["organization"], HOLD)
+            entry = actions.SurveyEntry(organization, values["audience"], id=values["id"], **form.entry_values)
             return _go_to(actions.create_survey(entry=entry, by=request.by))
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    return render_page(request, "surveys/new.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "surveys/new.html", form)
 
 
 @page(VIEW)
@@ -76,15 +74,11 @@ def revision(request: PageRequest, key: UUID) -> HttpResponse:
     form = RevisionForm(request.POST or None, survey)
     merge_form(request, form, survey)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             actions.revise_survey(survey=survey, revision=form.revision, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The survey has been saved."))
             return _go_to(survey)
-    context = {"survey": survey, "form": form}
-    return render_page(request, "surveys/revision.html", context, status=422 if form.errors else 200)
+    return render_form(request, "surveys/revision.html", form, {"survey": survey})
 
 
 @page(HOLD, methods=("POST",))
@@ -127,15 +121,11 @@ def paper_count(request: PageRequest, key: UUID) -> HttpResponse:
     form = PaperCountForm(items, request.POST or None, count=count, abstention=str(NO_OPINION))
     merge_form(request, form, survey)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             actions.enter_papers(survey=survey, count=form.count, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The paper count has been saved."))
             return _go_to(survey)
-    context = {"survey": survey, "form": form}
-    return render_page(request, "surveys/count.html", context, status=422 if form.errors else 200)
+    return render_form(request, "surveys/count.html", form, {"survey": survey})
 
 
 @page(HOLD, methods=("POST",))
