@@ -1,6 +1,7 @@
 """Find out what the rows of a file mean: whose entries they are, their keys, values and days."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -17,12 +18,12 @@ from taizhang.domain.registers.imports.column_questions import show_cell
 from taizhang.domain.registers.imports.columns import STEP
 from taizhang.domain.registers.imports.days import Days
 from taizhang.domain.registers.imports.keepers import Keepers
-from taizhang.domain.registers.imports.masked_keys import MaskedKeys
 from taizhang.domain.registers.imports.matching import Matter, StoredEntries
 from taizhang.domain.registers.imports.months import MONTH, split_key
 from taizhang.domain.registers.imports.reading import EntryReading, EntryRow
 from taizhang.domain.registers.imports.shares import Shares
 from taizhang.domain.registers.imports.words import Words
+from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.names import Names
 from taizhang.domain.registers.protected import is_masked
 from taizhang.domain.registers.queries import find_known_names
@@ -36,6 +37,8 @@ from taizhang.domain.registers.values import (
     split_names,
 )
 from taizhang.kernel.errors import Refused
+
+Values = Mapping[str, object]
 
 
 class Interpreter:
@@ -101,7 +104,7 @@ class Interpreter:
     def _read_keys(self) -> Iterator[Matter]:
         """Yield the rows that name their entry."""
         field = self._definition.fields[self._definition.key]
-        masked = MaskedKeys(self._definition, {place.organization.pk for place in self.places.values()})
+        masked = _MaskedKeys(self._definition, {place.organization.pk for place in self.places.values()})
         for number, place in self.places.items():
             row = self._reading.rows[number]
             try:
@@ -121,7 +124,7 @@ class Interpreter:
         monthly = {key: logs[log].fields[field] for key in keys for log, field in [split_key(key)]}
         return {**self._definition.typed_fields, **monthly}
 
-    def _find_earlier(self, row: EntryRow, key: str) -> Sequence[Any]:
+    def _find_earlier(self, row: EntryRow, key: str) -> Sequence[object]:
         """Return the stored values of the entries that a row may mean."""
         matter = self._by_row.get((id(row.table), row.number))
         return [entry.values.get(key) for entry in self.stored.found.get(matter.identity, ())] if matter else ()
@@ -148,7 +151,7 @@ class Interpreter:
             matter.values = {} if others else read_values(self._optional, clear, place)
         return len(self._reading.faults) == before
 
-    def _prepare(self, row: EntryRow) -> Iterator[tuple[str, Any]]:
+    def _prepare(self, row: EntryRow) -> Iterator[tuple[str, object]]:
         """Yield the cells of fields, with days and amounts as the file means them."""
         for code, cell in row.cells.items():
             field = self._optional.get(code)
@@ -157,6 +160,29 @@ class Interpreter:
                 yield code, day and date.fromordinal(day.toordinal())
             elif field is not None:
                 yield code, self.words.read(field, self.shares.read(row, code, self.units.read(row, code, cell)))
+
+
+class _MaskedKeys:
+    """Finds the entries of rows whose key is a masked identity number, as it is in exported workbooks."""
+
+    def __init__(self, definition: RegisterDefinition, organizations: Iterable[UUID]) -> None:
+        self._key = definition.key
+        self._stored = defaultdict[tuple[UUID, str], list[Values]](list)
+        if definition.fields[self._key].type is FieldType.IDENTITY:
+            entries = Entry.objects.of(definition.code).standing().filter(organization__in=organizations)
+            for organization, name, values in entries.values_list("organization_id", "name", "values"):
+                self._stored[organization, name].append(values)
+
+    def find(self, row: EntryRow, organization: UUID) -> list[Values]:
+        """Return the entries that a row may mean; of numbers that look alike, those that agree in most other cells."""
+        cell = row.cells.get(self._key)
+        alike = self._stored.get((organization, str(cell).strip().upper()), []) if is_masked(cell) else []
+        best = max((_count_equal(row, values) for values in alike), default=0)
+        return [values for values in alike if _count_equal(row, values) == best]
+
+
+def _count_equal(row: EntryRow, values: Values) -> int:
+    return sum(str(values.get(code)) == show_cell(cell).strip() for code, cell in row.cells.items())
 
 
 def _is_hidden(cell: Any) -> bool:

@@ -5,7 +5,6 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from hashlib import sha256
 from pathlib import Path
-from typing import Any
 
 from django.utils.translation import gettext
 
@@ -24,7 +23,6 @@ from taizhang.domain.registers.imports.columns import (
     no_entry_table,
     number_headings,
 )
-from taizhang.domain.registers.imports.doubtful_rows import settle_doubtful_rows
 from taizhang.domain.registers.imports.month_years import settle_months
 from taizhang.domain.registers.imports.months import (
     MONTH,
@@ -33,11 +31,11 @@ from taizhang.domain.registers.imports.months import (
     list_month_columns,
 )
 from taizhang.domain.registers.imports.own_rows import OwnRows
-from taizhang.domain.registers.models import Layout, Register
+from taizhang.domain.registers.models import Entry, Layout, Register
 from taizhang.domain.registers.queries import find_register
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.origins import read_origin
-from taizhang.kernel.tables.cells import Sheet
+from taizhang.kernel.tables.cells import Sheet, readable_text
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.kernel.tables.heads import find_head_by_shape
 from taizhang.kernel.tables.rows import Entry as TableEntry
@@ -45,6 +43,8 @@ from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.vocabulary import Headings
 
 COUNTED = (FieldType.MONEY, FieldType.WHOLE)
+TOTAL = "total"  # The two answers to the question whether a row is a total.
+ENTRY = "entry"
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +55,7 @@ class EntryRow:
     table: Table
     organization: str  # as a column names it
     sections: tuple[str, ...]  # the lines above it, from the top down
-    cells: Mapping[str, Any]  # by the keys of their columns
+    cells: Mapping[str, object]  # by the keys of their columns
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,7 +146,7 @@ def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) ->
             raise no_entry_table(sheets, definition)
         return reading
     for table in reading.tables:
-        reading.ask(settle_doubtful_rows(table, definition, answers))
+        reading.ask(_settle_doubtful_rows(table, definition, answers))
     _settle_months(reading, today)
     reading.notes, reading.look = describe_reading(reading.tables, sheets), Look.of(reading.tables[0])
     for table in reading.tables:
@@ -188,6 +188,29 @@ def _list_titles(tables: Iterable[Table], answers: Answers) -> list[str]:
     return [*dict.fromkeys(texts), answers.get("file", "")]
 
 
+def _settle_doubtful_rows(table: Table, definition: RegisterDefinition, answers: Answers) -> list[Question]:
+    """Decide about rows that equal the sum of the others while nothing else marks them as totals.
+
+    Leave out those that the user has called totals, and ask about those that the register has no entry for.
+    """
+    questions = []
+    for row in [entry for entry in table.entries if entry.number in table.doubtful]:
+        name = readable_text(row.cells.get(definition.key))
+        answer = answers.get(f"{TOTAL}:{name}")
+        if answer == TOTAL:
+            table.entries.remove(row)
+            table.left_out = sorted([*table.left_out, row.number])
+        elif answer != ENTRY and not Entry.objects.of(definition.code).standing().filter(name=name).exists():
+            questions.append(_ask_whether_total(name, row.number))
+    return questions
+
+
+def _ask_whether_total(name: str, row: int) -> Question:
+    text = gettext("The numbers of “%(name)s” in row %(row)s are the sums of other rows. What is this row?")
+    options = ((TOTAL, gettext("A total: leave it out")), (ENTRY, gettext("An entry of its own")))
+    return Question(f"{TOTAL}:{name}", text % {"name": name, "row": row}, 1, options)
+
+
 def _settle_months(reading: EntryReading, today: date) -> None:
     """Find the months that each table with monthly columns is about; its own titles count before the first table's."""
     for table in reading.tables:
@@ -215,7 +238,7 @@ def _read_rows(reading: EntryReading, table: Table, definition: RegisterDefiniti
             reading.rows.append(row)
 
 
-def _count_once(table: Table, entry: TableEntry, definition: RegisterDefinition) -> Mapping[str, Any]:
+def _count_once(table: Table, entry: TableEntry, definition: RegisterDefinition) -> Mapping[str, object]:
     """Return the cells of a row without amounts that it shares with the row above, even if they were typed as text."""
     if not entry.merged:
         return entry.cells
