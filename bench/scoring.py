@@ -8,6 +8,7 @@ import json
 import os
 import subprocess
 import sys
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -79,46 +80,27 @@ def larger(name: str, organizations: int, folder: Path | None = None) -> list[Fi
     duties = scoring_nationwide.make(folder, organizations)
     command = [sys.executable, "-m", "bench.scoring_nationwide", str(folder)]
     done = subprocess.run(command, capture_output=True, text=True, check=True, cwd=Path(__file__).parents[1])
-    found = json.loads(done.stdout)
-    limits = {"whole": 15, "again": 3, "peak": 4} if name == "nation" else {}
-    scale = name.capitalize()
     note = f"{organizations:,} organisations, {duties:,} duties"
-    each, beside = 1e9 * found["again"] / organizations, 1e9 * found["district"] / scoring_nationwide.DISTRICT
-    by_spark = (
-        [Figure(f"{scale}: time to score with Spark, without its start-up", found["spark"], "s")]
-        if "spark" in found
-        else []
-    )
-    return [
-        *by_spark,
-        Figure(
-            f"{scale}: time to read the Parquet file, score and rank",
-            found["whole"],
-            "s",
-            at_most=limits.get("whole"),
-            note=note,
-        ),
-        Figure(
-            f"{scale}: time to score data in memory with a second scheme",
-            found["again"],
-            "s",
-            at_most=limits.get("again"),
-        ),
-        Figure(f"{scale}: scoring time per organisation", each, "ns", note=f"of a district alone {beside:.0f} ns"),
-        Figure(
-            f"{scale}: scoring time per organisation, relative to a district of 1,600", each / beside, "×", at_most=1.5
-        ),
-        Figure(
-            f"{scale}: time of the baseline, a DuckDB sum over one row per duty",
-            found["bare"],
-            "s",
-            note=f"{found['threads']} threads",
-        ),
-        Figure(
-            f"{scale}: speed-up of scoring in memory over a DuckDB sum of one column",
-            found["bare"] / found["again"],
-            "×",
-            at_least=2,
-        ),
-        Figure(f"{scale}: peak memory", found["peak"], "GiB", at_most=limits.get("peak")),
+    return _label_results(name, organizations, json.loads(done.stdout), note)
+
+
+def _label_results(name: str, organizations: int, found: dict[str, float], note: str) -> list[Figure]:
+    """Give labels and targets to the numbers that `bench.scoring_nationwide` has measured."""
+    limits = {"whole": 15, "again": 3, "peak": 4} if name == "nation" else {}
+    nanoseconds = 1e9 * found["again"] / organizations
+    in_district = 1e9 * found["district"] / scoring_nationwide.DISTRICT
+    growth = nanoseconds / in_district
+    speed_up = found["bare"] / found["again"]
+    threads = f"{found['threads']} threads"
+    figures = [
+        Figure("time to read the Parquet file, score and rank", found["whole"], "s", limits.get("whole"), note=note),
+        Figure("time to score data in memory with a second scheme", found["again"], "s", at_most=limits.get("again")),
+        Figure("scoring time per organisation", nanoseconds, "ns", note=f"of a district alone {in_district:.0f} ns"),
+        Figure("scoring time per organisation, relative to a district of 1,600", growth, "×", at_most=1.5),
+        Figure("time of the baseline, a DuckDB sum over one row per duty", found["bare"], "s", note=threads),
+        Figure("speed-up of scoring in memory over a DuckDB sum of one column", speed_up, "×", at_least=2),
+        Figure("peak memory", found["peak"], "GiB", at_most=limits.get("peak")),
     ]
+    if "spark" in found:
+        figures.insert(0, Figure("time to score with Spark, without its start-up", found["spark"], "s"))
+    return [replace(figure, what=f"{name.capitalize()}: {figure.what}") for figure in figures]
