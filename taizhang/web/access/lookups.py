@@ -17,6 +17,7 @@ from taizhang.domain.orgs.secrets import blind_index
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.names import normal_name
 from taizhang.web.ui import clock
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 FULL, LAST = 18, 4  # digits of an identity number
 SEVERAL_PEOPLE = N_("There are {count} people called {name}. Choose one.")
@@ -78,14 +79,14 @@ def build_new_person(name: str, digits: str) -> PersonEntry:
 
 def find_person_by_username(username: str) -> Person:
     """Find the person with a username."""
-    account = Account.objects.select_related("person").filter(username__iexact=username.strip()).first()
-    if account is None:
-        raise Refused(
-            N_("There is no account with the username {username}."),
-            N_("Ask the system administrator for the username."),
-            code="access.no-account",
-            username=username,
-        )
+    accounts = Account.objects.select_related("person").filter(username__iexact=username.strip())
+    refusal = Refused(
+        N_("There is no account with the username {username}."),
+        N_("Ask the system administrator for the username."),
+        code="access.no-account",
+        username=username,
+    )
+    account = first_or_refuse(accounts, refusal)
     return account.person
 
 

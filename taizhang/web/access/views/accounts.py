@@ -30,6 +30,7 @@ from taizhang.web.ui import clock
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 
 @page(Permission.ACCOUNTS_MANAGE)
@@ -117,10 +118,8 @@ def _keys(account: UUID) -> list[str]:
 
 
 def _find(key: UUID) -> Account:
-    found = Account.objects.select_related("person").filter(pk=key).first()
-    if found is None:
-        raise Refused(N_("There is no such account."), N_("Look for it in the list."), code="access.account.unknown")
-    return found
+    refusal = Refused(N_("There is no such account."), N_("Look for it in the list."), code="access.account.unknown")
+    return first_or_refuse(Account.objects.select_related("person").filter(pk=key), refusal)
 
 
 def _ask_second_person(request: PageRequest, user_account: Account, loss: Loss) -> HttpResponse:

@@ -18,6 +18,7 @@ from taizhang.web.history.sealed import seal
 from taizhang.web.history.subjects import SUBJECT_KINDS
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 BREAKS = {
     "missing": _("a row is missing"),
@@ -36,14 +37,13 @@ def audit(request: PageRequest) -> HttpResponseBase:
 @page(Permission.AUDIT_VIEW)
 def entry(request: PageRequest, number: int) -> HttpResponse:
     """Show one entry with all its details."""
-    audit_entry = AuditEntry.objects.filter(number=number).first()
-    if audit_entry is None:
-        raise Refused(
-            N_("The audit trail has no entry {number}."),
-            N_("Look for it in the list."),
-            code="access.audit.unknown",
-            number=number,
-        )
+    refusal = Refused(
+        N_("The audit trail has no entry {number}."),
+        N_("Look for it in the list."),
+        code="access.audit.unknown",
+        number=number,
+    )
+    audit_entry = first_or_refuse(AuditEntry.objects.filter(number=number), refusal)
     seal(request, [audit_entry])
     details = [(item_label(name), _format_detail(value)) for name, value in sorted(audit_entry.details.items())]
     has_history = audit_entry.subject_id is not None and audit_entry.subject_kind in SUBJECT_KINDS

@@ -20,10 +20,10 @@ from taizhang.web.access.forms import PasswordForm
 from taizhang.web.outside.pending import find_identity
 from taizhang.web.outside.registry import name_service
 from taizhang.web.ui import clock
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.language import restore_language
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 LOOPBACK = {"127.0.0.1", "::1"}
 PROXY_HEADERS = ("HTTP_X_FORWARDED_", "HTTP_FORWARDED", "HTTP_VIA", "HTTP_X_REAL_IP")
@@ -64,15 +64,13 @@ def demo_sign_in(request: PageRequest) -> HttpResponse:
     """Sign in as one of the demo's people, without a password; in demo mode and from this machine only."""
     if not demo_allowed(request):
         raise Http404
-    account = Account.objects.select_related("person").filter(
-        username=request.POST.get("username", ""), demo=True, is_active=True
-    ).first()  # fmt: skip
-    if account is None:
-        raise Refused(
-            N_("This person is not offered for one-tap sign-in."),
-            N_("Choose one of the people on the sign-in page."),
-            code="access.not-demo",
-        )
+    accounts = Account.objects.filter(username=request.POST.get("username", ""), demo=True, is_active=True)
+    refusal = Refused(
+        N_("This person is not offered for one-tap sign-in."),
+        N_("Choose one of the people on the sign-in page."),
+        code="access.not-demo",
+    )
+    account = first_or_refuse(accounts.select_related("person"), refusal)
     request.sign_in_method = "demo"  # type: ignore[attr-defined]  # read by the receiver that notes the sign-in
     login(request, account)
     response = HttpResponseRedirect(_next(request))
@@ -111,11 +109,8 @@ def first_password(request: PageRequest) -> HttpResponse:
         return HttpResponseRedirect("/")
     form = PasswordForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             account = choose_password(account=request.account, password=form.cleaned_data["password"], by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             update_session_auth_hash(request, account)
             show_message(request, gettext("Your password is set. You no longer need the sign-in slip."))
             return HttpResponseRedirect(reverse("outside_first") if find_identity(request) else "/")
