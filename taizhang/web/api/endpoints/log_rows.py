@@ -16,7 +16,7 @@ from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.protected import mask_values
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.endpoints.registers import Values
-from taizhang.web.api.idempotency import run_once
+from taizhang.web.api.idempotency import act_once
 from taizhang.web.api.responses import Items, Page, api_address, paginate
 from taizhang.web.api.schemas import Because, Day, Limit, Reason, Sent
 from taizhang.web.registers.log_lookups import find_waiting_rows, get_log_row
@@ -119,9 +119,7 @@ def withdrawal(request: PageRequest, key: UUID, body: Because) -> LogRowAnswer:
 
 def _change(request: PageRequest, key: UUID, body: Sent, act: Callable[[LogRow], object]) -> LogRowAnswer:
     row = get_log_row(request, key)
-    with run_once(request, body) as before:
-        if not before:
-            act(row)
+    act_once(request, body, lambda: act(row))
     note_look(request, [row.entry])
     return _build_answer(get_log_row(request, key))
 

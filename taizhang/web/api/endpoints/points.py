@@ -26,6 +26,7 @@ from taizhang.web.api.schemas import Because, Day, Name, OrganizationRef, Word, 
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.points.lists import BalanceCache, BelowFilter, EntryFilter, find_balance_day, with_titles
 from taizhang.web.ui.pages import PageRequest, find_organization, within, within_or_past
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, REVERSE = Permission.POINTS_VIEW, Permission.POINTS_REVERSE
 ORDER = ("-happened_on", "-id")
@@ -102,9 +103,7 @@ def entry(request: PageRequest, key: UUID) -> EntryLine:
 @post("points/entries/{uuid:key}/reversal", "point_reversal", REVERSE, EntryLine, matched=True)
 def reversal(request: PageRequest, key: UUID, body: Because) -> EntryLine | Created:
     """Cancel an entry by an opposite one, with a reason."""
-    point_entry = within(request, PointEntry.objects.all()).filter(pk=key).first()
-    if point_entry is None:
-        raise _unknown()
+    point_entry = first_or_refuse(within(request, PointEntry.objects.all()).filter(pk=key), _unknown())
     with run_once(request, body) as before:
         if before:
             return build_entry(request, key)
@@ -160,9 +159,7 @@ def entries_of_person(request: PageRequest, key: UUID) -> Page[EntryLine]:
 def build_entry(request: PageRequest, key: UUID) -> EntryLine:
     """Build an entry within reach; else 404."""
     rows = with_titles(PointEntry.objects.told().select_related("organization", "reversal").placed(F("happened_on")))
-    point_entry = within_or_past(request, rows).filter(pk=key).first()
-    if point_entry is None:
-        raise _unknown()
+    point_entry = first_or_refuse(within_or_past(request, rows).filter(pk=key), _unknown())
     return next(iter(_lines([point_entry])))
 
 

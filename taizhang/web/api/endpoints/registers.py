@@ -22,7 +22,7 @@ from taizhang.domain.registers.sealing import is_sealed
 from taizhang.domain.registers.values import describe_values
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import get, post, put, read_filter
-from taizhang.web.api.idempotency import run_once
+from taizhang.web.api.idempotency import act_once, run_once
 from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
 from taizhang.web.api.schemas import Day, OrganizationRef, Sent, Wording, organization_ref
 from taizhang.web.registers.lookups import find_visible_entries, get_entry, get_register, note_look, require_reveal
@@ -207,46 +207,40 @@ def _entry(state: EntryState) -> RegisterEntryLine:
 def new_entry(request: PageRequest, code: str, body: EntrySent) -> RegisterEntryLine | Created:
     """Add an entry."""
     organization = find_organization(request, body.organization).organization
-    given = EntryInput(organization, body.values, body.opened_on, id=body.id)
-    found = get_register(request, code)
-    if is_sealed(found.pk):
-        require_reveal(request, found, organization.pk)
-    with run_once(request, body) as before:
-        if not before:
-            add_entry(register=found, entry=given, by=request.by)
+    entry_input = EntryInput(organization, body.values, body.opened_on, id=body.id)
+    register = get_register(request, code)
+    if is_sealed(register.pk):
+        require_reveal(request, register, organization.pk)
+    is_new = act_once(request, body, lambda: add_entry(register=register, entry=entry_input, by=request.by))
     answer = _tell(request, body.id)
-    return answer if before else Created(answer)
+    return Created(answer) if is_new else answer
 
 
 @put("registers/entries/{uuid:key}", "register_entry_change", WRITE, RegisterEntryLine, matched=True)
 def entry_change(request: PageRequest, key: UUID, body: ValuesSent) -> RegisterEntryLine:
     """Correct values of an entry."""
-    found = get_entry(request, key, WRITE)
+    stored_entry = get_entry(request, key, WRITE)
     with run_once(request, body) as before:
         if not before:
             require_match(request, _entry(load_states([get_entry(request, key)], request.on)[0]))
-            change_entry(entry=found, values=body.values, by=request.by)
+            change_entry(entry=stored_entry, values=body.values, by=request.by)
     return _tell(request, key)
 
 
 @post("registers/entries/{uuid:key}/steps", "register_step", WRITE, RegisterEntryLine)
 def new_step(request: PageRequest, key: UUID, body: StepSent) -> RegisterEntryLine:
     """Take the next step of an entry."""
-    found = get_entry(request, key, WRITE)
-    with run_once(request, body) as before:
-        if not before:
-            take_step(entry=found, step=body.step, on=body.on, words=body.note, by=request.by)
+    entry = get_entry(request, key, WRITE)
+    act_once(request, body, lambda: take_step(entry=entry, step=body.step, on=body.on, words=body.note, by=request.by))
     return _tell(request, key)
 
 
 @post("registers/entries/{uuid:key}/log-rows", "register_log_rows", WRITE, RegisterEntryLine)
 def new_log_rows(request: PageRequest, key: UUID, body: LogRowsSent) -> RegisterEntryLine:
     """Add rows to a log of an entry."""
-    found = get_entry(request, key, WRITE)
-    if body.log not in found.register.definition.logs:
+    stored_entry = get_entry(request, key, WRITE)
+    if body.log not in stored_entry.register.definition.logs:
         raise Refused(N_("This register has no such log."), N_("Open the entry again."), code="registers.log")
     rows = [LogInput(row.on, row.values) for row in body.rows]
-    with run_once(request, body) as before:
-        if not before:
-            add_log_rows(entry=found, log=body.log, rows=rows, by=request.by)
+    act_once(request, body, lambda: add_log_rows(entry=stored_entry, log=body.log, rows=rows, by=request.by))
     return _tell(request, key)

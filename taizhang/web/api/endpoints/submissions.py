@@ -17,6 +17,7 @@ from taizhang.web.api.schemas import Because, OrganizationRef, Sent, organizatio
 from taizhang.web.records.lookups import record_not_found
 from taizhang.web.reviews.lists import REVIEW, QueueFilter, find_waiting, find_within_reach
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 ORDER = ("submission__submitted_at", "id")
 
@@ -99,9 +100,8 @@ def _change(request: PageRequest, key: UUID, body: Sent, act: Any) -> Submission
 
 def build_submission(request: PageRequest, key: UUID) -> Submission:
     """Build a submission within reach, with its history; else 404."""
-    activity = find_within_reach(request).select_related("submission__reviewer").filter(submission_id=key).first()
-    if activity is None:
-        raise record_not_found()
+    activities = find_within_reach(request).select_related("submission__reviewer").filter(submission_id=key)
+    activity = first_or_refuse(activities, record_not_found())
     handed = activity.submission
     return Submission(
         **_fields(activity),
