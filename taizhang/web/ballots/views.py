@@ -11,9 +11,9 @@ from taizhang.domain.ballots.queries import find_entitlement, list_asked_items
 from taizhang.kernel.errors import Refused
 from taizhang.web.ballots.forms import VoteForm
 from taizhang.web.cases.rate_limit import limit_rate
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 
 @page(public=True, methods=("GET", "POST"))
@@ -52,11 +52,8 @@ def _answer(request: PageRequest, *, is_cast: bool) -> HttpResponse:
         return render_unstored(request, "ballots/code.html", {"wrong": refusal_sentence(refusal), "code": code}, 422)
     form = VoteForm(list_asked_items(entitlement), request.POST if is_cast else None)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             vote_by_code(code=code, choices=form.choices)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             return see_other(reverse("ballots:thanks"))
     context = {"code": code, "ballot": entitlement.ballot, "form": form}
     return render_unstored(request, "ballots/ballot.html", context, 422 if is_cast else 200)
