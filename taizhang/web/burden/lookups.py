@@ -11,6 +11,7 @@ from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.burden.rules import find_issuer_kinds
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, ISSUE, FILL = Permission.FORMS_VIEW, Permission.FORMS_ISSUE, Permission.FORMS_FILL
 
@@ -24,9 +25,8 @@ def find_readable_forms(request: PageRequest) -> QuerySet[Any]:
 
 def find_form(request: PageRequest, key: UUID) -> CollectionForm:
     """Find a form that the reader may read; else 404."""
-    form = find_readable_forms(request).prefetch_related("questions").filter(pk=key).first()
-    if not isinstance(form, CollectionForm):
-        raise unknown_form()
+    rows = find_readable_forms(request).prefetch_related("questions").filter(pk=key)
+    form: CollectionForm = first_or_refuse(rows, unknown_form())
     return form
 
 
@@ -62,19 +62,14 @@ def has_answers(request: PageRequest) -> Exists:
 def find_sending(request: PageRequest, key: UUID) -> Sending:
     """Find a sending of which the reader may read at least one answer; else 404."""
     rows = Sending.objects.select_related("form__organization").filter(has_answers(request), pk=key)
-    sending = rows.first()
-    if sending is None:
-        raise unknown_form()
-    return sending
+    return first_or_refuse(rows, unknown_form())
 
 
 def find_own_answer(request: PageRequest, key: UUID) -> Answer:
     """Find an answer that the reader may give; else 404."""
     rows = within(request, Answer.objects.all(), FILL)
-    answer = rows.filter(pk=key).select_related("organization", "sending__form__organization").first()
-    if not isinstance(answer, Answer):
-        raise unknown_form()
-    return answer
+    answers = rows.filter(pk=key).select_related("organization", "sending__form__organization")
+    return first_or_refuse(answers, unknown_form())
 
 
 def unknown_form() -> Refused:

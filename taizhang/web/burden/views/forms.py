@@ -31,7 +31,6 @@ from taizhang.domain.burden.models import Answer, CollectionForm, Frequency, Que
 from taizhang.domain.burden.rules import ISSUERS, below_county
 from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.burden import labels
 from taizhang.web.burden.forms import FormBuilder, list_design_inputs
@@ -50,13 +49,14 @@ from taizhang.web.burden.lookups import (
 )
 from taizhang.web.burden.views.meter import list_months
 from taizhang.web.ui.editing import Edit, edits
-from taizhang.web.ui.forms import DayField, add_refusal
+from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 MAX_SENDINGS = 24  # shown, the latest first
 MAX_OVER_SHOWN = 20  # organisations over the cap
@@ -220,13 +220,10 @@ def _render_design(
 ) -> HttpResponse:
     owners, owner = _find_owners(request)
     if builder.checked and builder.shaped:
-        try:
+        with catch_refusal(builder.heading):
             entry = builder.entry(form.organization if form else owner.organization)
             by = request.by
             saved_form = redraft_form(form=form, entry=entry, by=by) if form else draft_form(entry=entry, by=by)
-        except Refused as refusal:
-            add_refusal(builder.heading, refusal)
-        else:
             return _redirect_to_form(request, saved_form)
     sources = [("", gettext("entered manually")), *((code, fact.label) for code, fact in KNOWN_FACTS.items())]
     context: dict[str, Any] = {"builder": builder, "form": form, "owner": owner, "owners": owners, "sources": sources}
@@ -263,9 +260,7 @@ def _find_owners(request: PageRequest) -> tuple[list[Placement], Placement]:
     chosen = next((place for place in candidates if place.organization.code == code), None) or next(iter(offered), None)
     if chosen is not None:
         return offered, chosen
-    first = offices.first()
-    if first is None:
-        raise unknown_form()
+    first = first_or_refuse(offices, unknown_form())
     if not request.POST:
         raise below_county(first)
     return offered, first
@@ -291,11 +286,8 @@ def new_sending(request: PageRequest, key: UUID) -> HttpResponse:
     form = find_own_form(request, key)
     sending_form = SendingForm(request.POST or None)
     if request.method == "POST" and sending_form.is_valid():
-        try:
+        with catch_refusal(sending_form):
             sent = send_form(form=form, by=request.by, **sending_form.cleaned_data)
-        except Refused as refusal:
-            add_refusal(sending_form, refusal)
-        else:
             message = ngettext(
                 "Sent to %(count)s organisation.", "Sent to %(count)s organisations.", sent.organizations
             )

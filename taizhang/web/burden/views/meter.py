@@ -38,12 +38,12 @@ from taizhang.kernel.periods import Period
 from taizhang.web.burden import labels
 from taizhang.web.burden.forms import CapForm
 from taizhang.web.ui.formats import format_period as written
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 BAND_THIRDS = (0, 1, 2, 3)  # nothing, up to a third of the cap, up to two thirds, up to the cap; more is over
 VIEW_PERMISSION = Permission.BURDEN_VIEW
@@ -174,15 +174,12 @@ def cap_list(request: PageRequest) -> HttpResponse:
             district=DistrictWord(),
         )
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             set_cap(by=request.by, **{**form.cleaned_data, "level": Level(form.cleaned_data["level"])})
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The cap has been recorded."))
             return see_other("/burden/caps/")
-    context = {"caps": caps_of(request.on), "history": list(Cap.objects.all()[:50]), "form": form, "may_set": may_set}
-    return render_page(request, "burden/caps.html", context, status=422 if form.errors else 200)
+    context = {"caps": caps_of(request.on), "history": list(Cap.objects.all()[:50]), "may_set": may_set}
+    return render_form(request, "burden/caps.html", form, context)
 
 
 def _find_third(minutes: int, cap: int) -> int | None:
