@@ -22,6 +22,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.records.forms import parse_identifiers
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, within_or_past
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 OFFERED_FOR = timedelta(days=14)  # after its day; a plan is no duty, so it is then left alone
 
@@ -75,14 +76,12 @@ class PlanSummary:
 def find_plan(request: PageRequest, key: UUID, permission: Permission | None = None) -> Any:
     """Find a plan within reach, with its place and its `record_id`; else 404, whether it exists or not."""
     plans = GatheringPlan.objects.with_record().select_related("organization")
-    plan = within_or_past(request, plans, permission).filter(pk=key).first()
-    if plan is None:
-        raise Refused(
-            N_("This plan does not exist or you do not have access to it."),
-            N_("Find it in the calendar of its organisation."),
-            code="plans.unknown",
-        )
-    return plan
+    refusal = Refused(
+        N_("This plan does not exist or you do not have access to it."),
+        N_("Find it in the calendar of its organisation."),
+        code="plans.unknown",
+    )
+    return first_or_refuse(within_or_past(request, plans, permission).filter(pk=key), refusal)
 
 
 def find_plans_to_record(organization_id: UUID, today: date) -> GatheringPlanQuerySet:

@@ -22,8 +22,9 @@ from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.feeds.views.reading import find_site
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
+from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import render_form
 
 WRITE = Permission.RECORDS_WRITE
 FIELDS_OF_REFUSALS = {"plans.day": "day"}
@@ -100,8 +101,7 @@ def _save(form: PlanForm, act: Callable[[], GatheringPlan]) -> GatheringPlan | N
 
 
 def _render_form(request: PageRequest, form: PlanForm, place: Placement, plan: Any) -> HttpResponse:
-    context = {"form": form, "place": place, "plan": plan}
-    return render_page(request, "calendar/planning.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "calendar/planning.html", form, {"place": place, "plan": plan})
 
 
 def _back_to(key: UUID) -> HttpResponse:

@@ -37,9 +37,9 @@ from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.calendar.forms import LONGEST, ChangeForm
 from taizhang.web.duties.labels import institution_choices
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 SET = Permission.CALENDAR_SET
 LATEST = 20  # changes shown
@@ -112,32 +112,24 @@ def workday_change(request: PageRequest) -> HttpResponse:
     form = ChangeForm(data, request.FILES or None, initial={"lines": request.GET.get("lines", "")})
     preview: ChangePreview | None = None
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             read = _read_days(form)
             if "preview" in request.POST or form.cleaned_data["file"]:
                 preview = _preview_change(request, form, read)
             else:
                 return _changed(request, form, read.entries)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    return render_page(
-        request,
-        "calendar/changing.html",
-        {"form": form, "foretold": preview},
-        status=422 if form.errors else 200,
-    )
+    return render_form(request, "calendar/changing.html", form, {"foretold": preview})
 
 
 @page(SET, methods=("POST",))
 def workday_change_undo(request: PageRequest, key: UUID) -> HttpResponse:
     """Undo a change: the days are as before it."""
-    change = CalendarChange.objects.filter(pk=key).first()
-    if change is None:
-        raise Refused(
-            N_("This calendar change does not exist."),
-            N_("Find it in the list of changes."),
-            code="workdays.change.unknown",
-        )
+    refusal = Refused(
+        N_("This calendar change does not exist."),
+        N_("Find it in the list of changes."),
+        code="workdays.change.unknown",
+    )
+    change = first_or_refuse(CalendarChange.objects.filter(pk=key), refusal)
     undone, moves = undo_workdays(change=change, by=request.by)
     show_message(
         request,
