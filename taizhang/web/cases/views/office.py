@@ -36,6 +36,7 @@ from taizhang.web.ui.lists.names import find_distinct_names
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.templating import organization_options
 
 KIND_CHOICES = [(kind.value, term.name) for kind, term in TERMS.items()]
@@ -121,13 +122,12 @@ def find_visible_cases(request: PageRequest) -> Any:
 
 def find_case(request: PageRequest, key: UUID) -> Case:
     """Find a case within reach; else 404."""
-    case: Case | None = find_visible_cases(request).filter(pk=key).first()
-    if case is None:
-        raise Refused(
-            N_("This case does not exist or you do not have access to it."),
-            N_("Find it in the list of cases. It may have been passed to another office."),
-            code="cases.unknown",
-        )
+    refusal = Refused(
+        N_("This case does not exist or you do not have access to it."),
+        N_("Find it in the list of cases. It may have been passed to another office."),
+        code="cases.unknown",
+    )
+    case: Case = first_or_refuse(find_visible_cases(request).filter(pk=key), refusal)
     return case
 
 

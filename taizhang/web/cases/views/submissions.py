@@ -27,12 +27,12 @@ from taizhang.web.cases.labels import build_filer_detail, describe_page, describ
 from taizhang.web.cases.rate_limit import limit_rate
 from taizhang.web.cases.views.office import build_state_label
 from taizhang.web.ui import clock
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, signed_in_account
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 
 @page(public=True, methods=("GET", "POST"))
@@ -43,19 +43,16 @@ def new_case(request: PageRequest) -> HttpResponse:
         form = CaseForm(signed_in=signed_in, place=describe_page(request.GET.get("page", "")))
         return _render_case_form(request, form)
     form = CaseForm(request.POST, signed_in=signed_in)
-    if not form.is_valid():
-        return _render_case_form(request, form)
-    try:
-        limit_rate(request, "filing")
-        return _file_anonymous(request, form) if form.unnamed else _file_named(request, form)
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return _render_case_form(request, form)
+    if form.is_valid():
+        with catch_refusal(form):
+            limit_rate(request, "filing")
+            return _file_anonymous(request, form) if form.unnamed else _file_named(request, form)
+    return _render_case_form(request, form)
 
 
 def _render_case_form(request: PageRequest, form: CaseForm) -> HttpResponse:
     terms = [TERMS[kind] for kind in OFFERED_KINDS]
-    return render_page(request, "cases/box.html", {"form": form, "terms": terms}, status=422 if form.errors else 200)
+    return render_form(request, "cases/box.html", form, {"terms": terms})
 
 
 def _file_named(request: PageRequest, form: CaseForm) -> HttpResponse:
@@ -201,10 +198,8 @@ def my_rating(request: PageRequest, key: UUID) -> HttpResponse:
 
 def _find_own_case(request: PageRequest, key: UUID) -> Case:
     """Find a case of the reader's own; those of others are not found."""
-    case: Case | None = Case.objects.filed_by(request.account.person_id).standing().filter(pk=key).first()
-    if case is None:
-        raise Refused(N_("You have no such case."), N_("Find it under My cases."), code="cases.unknown")
-    return case
+    refusal = Refused(N_("You have no such case."), N_("Find it under My cases."), code="cases.unknown")
+    return first_or_refuse(Case.objects.filed_by(request.account.person_id).standing().filter(pk=key), refusal)
 
 
 def _redirect_to_case(case: Case) -> HttpResponse:

@@ -22,6 +22,7 @@ from taizhang.web.cases.labels import (
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 RECORD_PERMISSION = Permission.RECORDS_WRITE
 MAX_OFFERS = 12
@@ -85,13 +86,12 @@ def _find_own_offers(request: PageRequest) -> Any:
 
 
 def _find_offer(request: PageRequest, key: UUID) -> Case:
-    case: Case | None = _find_own_offers(request).filter(pk=key).first()
-    if case is None:
-        raise Refused(
-            N_("Your organisation has no such offer of help."),
-            N_("Find it under Help offered."),
-            code="cases.unknown",
-        )
+    refusal = Refused(
+        N_("Your organisation has no such offer of help."),
+        N_("Find it under Help offered."),
+        code="cases.unknown",
+    )
+    case: Case = first_or_refuse(_find_own_offers(request).filter(pk=key), refusal)
     return case
 
 
