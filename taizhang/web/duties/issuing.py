@@ -11,14 +11,13 @@ from taizhang.domain.duties.measures import completion
 from taizhang.domain.duties.months import find_first_month, find_unissued_months
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.records.actions.issuing import issue_due_months, issue_period
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, add_months
 from taizhang.web.duties.forms import IssueForm
 from taizhang.web.ui.formats import format_number
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 AHEAD = 12  # months to choose from after the current one
 LATE_ENTRY = 3  # months of a year in which the books of the last one are still open
@@ -34,15 +33,13 @@ def issuances(request: PageRequest) -> HttpResponse:
     chosen = _propose_month(request.today)
     if request.method == "POST" and form.is_valid():
         chosen = Period.parse(form.cleaned_data["period"])
-        try:
+        with catch_refusal(form, "period"):
             issued = issue_period(period=chosen, on=request.today, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal, "period")
     form.fields["period"].initial = str(chosen)
     owed = completion("/", chosen, on=chosen.last, by="institution") if issued else {}
     rules, unissued = find_pack(chosen.first), find_unissued_months(request.today)
-    context = {"form": form, "issued": issued, "period": chosen, "owed": owed, "rules": rules, "unissued": unissued}
-    return render_page(request, "duties/issuances.html", context, status=422 if form.errors else 200)
+    context = {"issued": issued, "period": chosen, "owed": owed, "rules": rules, "unissued": unissued}
+    return render_form(request, "duties/issuances.html", form, context)
 
 
 def _issue_missed(request: PageRequest) -> HttpResponse:

@@ -12,19 +12,18 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.models import Deadline
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest, find_organization, within_or_past
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 
 def find_duty(request: PageRequest, key: UUID, permission: Permission | None = None) -> Duty:
     """Find a duty within reach, with its place and state; else 404, whether it exists or not."""
     rows = Duty.objects.known(request.on).select_related("organization")
-    duty = within_or_past(request, rows, permission).filter(pk=key).first()
-    if not isinstance(duty, Duty):
-        raise Refused(
-            N_("This duty does not exist or you do not have access to it."),
-            N_("Find it in the calendar of its organisation."),
-            code="duties.unknown",
-        )
-    return duty
+    refusal = Refused(
+        N_("This duty does not exist or you do not have access to it."),
+        N_("Find it in the calendar of its organisation."),
+        code="duties.unknown",
+    )
+    return first_or_refuse(within_or_past(request, rows, permission).filter(pk=key), refusal)
 
 
 def find_chosen_organization(request: PageRequest, permission: Permission) -> Placement:

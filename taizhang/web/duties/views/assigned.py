@@ -13,9 +13,9 @@ from taizhang.domain.records.models import Closing
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.labels import describe_duty
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.http import UNPROCESSABLE, see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 
 @page(signed_in=True, methods=("GET", "POST"))
@@ -24,19 +24,16 @@ def assigned(request: PageRequest, key: UUID) -> HttpResponse:
     duty = _find_assigned(request, key)
     form = ClosingForm(request.POST or None, request.FILES or None, initial={"done_on": request.today})
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             close_decision(duty=duty, **form.cleaned_data, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("duties:assigned_reopening", args=[key])
             show_message(request, gettext("The decision has been closed."), undo=undo)
             return see_other(request.path)
     fulfilment = getattr(duty, "fulfilment", None)
     closing = Closing.objects.filter(pk=fulfilment.source_id).first() if fulfilment else None
-    context = {"duty": duty, "detail": describe_duty(duty, None, request.today), "form": form, "closing": closing}
+    context = {"duty": duty, "detail": describe_duty(duty, None, request.today), "closing": closing}
     context["may_reopen"] = _has_closed(request, duty)
-    return render_page(request, "duties/assigned.html", context, status=UNPROCESSABLE if form.errors else 200)
+    return render_form(request, "duties/assigned.html", form, context)
 
 
 @page(signed_in=True, methods=("POST",))
@@ -57,14 +54,12 @@ def assigned_reopening(request: PageRequest, key: UUID) -> HttpResponse:
 
 def _find_assigned(request: PageRequest, key: UUID) -> Any:
     duties = Duty.objects.filter(assignee=request.account.person_id, source_id__isnull=False)
-    duty = duties.known(request.today).select_related("organization").filter(pk=key).first()
-    if duty is None:
-        raise Refused(
-            N_("This decision does not exist or was not given to you."),
-            N_("Your own page lists what you are responsible for."),
-            code="duties.unknown",
-        )
-    return duty
+    refusal = Refused(
+        N_("This decision does not exist or was not given to you."),
+        N_("Your own page lists what you are responsible for."),
+        code="duties.unknown",
+    )
+    return first_or_refuse(duties.known(request.today).select_related("organization").filter(pk=key), refusal)
 
 
 def _has_closed(request: PageRequest, duty: Duty) -> bool:
