@@ -25,9 +25,9 @@ from taizhang.web.feeds.forms import FeedForm
 from taizhang.web.feeds.views.reading import find_site
 from taizhang.web.orgs.context import organization_heading
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 VIEW = Permission.DUTIES_VIEW
 EDIT = Permission.ORGS_EDIT
@@ -41,12 +41,12 @@ def feed_list(request: PageRequest) -> HttpResponse:
     secret = _create_from_form(form, request) if request.method == "POST" and form.is_valid() else ""
     if secret:
         form = FeedForm(None, _list_choices(request, ""), "")
-    found = list(Feed.objects.standing().filter(person_id=request.account.person_id))
-    names = office_names({feed.organization_id for feed in found if feed.organization_id}, request.today)
-    context: dict[str, Any] = {"form": form, "feeds": found, "names": names, "today": request.today}
+    feeds = list(Feed.objects.standing().filter(person_id=request.account.person_id))
+    names = office_names({feed.organization_id for feed in feeds if feed.organization_id}, request.today)
+    context: dict[str, Any] = {"feeds": feeds, "names": names, "today": request.today}
     if secret:
         context |= {"address": f"{find_site(request)}/feeds/{secret}.ics"}
-    response = render_page(request, "feeds/feeds.html", context, status=422 if form.errors else 200)
+    response = render_form(request, "feeds/feeds.html", form, context)
     response.headers["Cache-Control"] = "private, no-store"
     return response
 
@@ -83,13 +83,12 @@ def organization_feeds(request: PageRequest, code: str) -> HttpResponse:
 def organization_revocation(request: PageRequest, code: str, key: UUID) -> HttpResponse:
     """Revoke a calendar of an organisation that the reader edits, even if created by another."""
     place = find_organization(request, code)
-    feed = Feed.objects.filter(pk=key, organization=place.organization_id).first()
-    if feed is None:
-        raise Refused(
-            N_("There is no such calendar of this organisation."),
-            N_("Look for it in the list of its calendars."),
-            code="feeds.feed.unknown",
-        )
+    refusal = Refused(
+        N_("There is no such calendar of this organisation."),
+        N_("Look for it in the list of its calendars."),
+        code="feeds.feed.unknown",
+    )
+    feed = first_or_refuse(Feed.objects.filter(pk=key, organization=place.organization_id), refusal)
     revoke_feed(feed=feed, by=request.by)
     show_message(request, gettext("The calendar has been revoked. Its address no longer works."))
     return see_other(reverse("feeds:organization_feeds", args=[code]))
@@ -99,14 +98,12 @@ def _create_from_form(form: FeedForm, request: PageRequest) -> str:
     """Create a calendar and return its secret; empty if it was refused, which the form then shows."""
     form_data = form.cleaned_data
     code = form_data["organization"]
-    try:
+    with catch_refusal(form):
         place = find_organization(request, code, VIEW) if code else None
         organization = place.organization if place else None
         entry = FeedEntry(organization, form_data["name"], active_language(), form_data["id"])
         return create_feed(person=request.account.person, entry=entry, by=request.by)[1]
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return ""
+    return ""
 
 
 def _list_choices(request: PageRequest, organization_code: str) -> list[tuple[str, str]]:
@@ -130,14 +127,12 @@ def _list_choices(request: PageRequest, organization_code: str) -> list[tuple[st
 
 
 def _find_own_feed(request: PageRequest, key: UUID) -> Feed:
-    feed = Feed.objects.filter(pk=key, person_id=request.account.person_id).first()
-    if feed is None:
-        raise Refused(
-            N_("There is no such calendar of yours."),
-            N_("Look for it on the page “My calendars”."),
-            code="feeds.feed.unknown",
-        )
-    return feed
+    refusal = Refused(
+        N_("There is no such calendar of yours."),
+        N_("Look for it on the page “My calendars”."),
+        code="feeds.feed.unknown",
+    )
+    return first_or_refuse(Feed.objects.filter(pk=key, person_id=request.account.person_id), refusal)
 
 
 def _redirect_to_feeds() -> HttpResponse:
