@@ -14,6 +14,7 @@ from taizhang.web.ui.http import see_other
 from taizhang.web.ui.lists.views import read_conditions
 from taizhang.web.ui.navigation import MENU, find_current_item
 from taizhang.web.ui.pages import PAGES, PageRequest
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 MAX_ADDRESS_LENGTH = 200
 OTHER_LISTS = {
@@ -25,10 +26,8 @@ OTHER_LISTS = {
 
 def find_own_filter(request: PageRequest, key: UUID) -> SavedFilter:
     """Find one of the reader's filters, removed ones too; else 404, even if another person has it."""
-    saved_filter = SavedFilter.objects.of(request.account).select_related("account__person").filter(pk=key).first()
-    if saved_filter is None:
-        raise unknown_filter()
-    return saved_filter
+    saved_filters = SavedFilter.objects.of(request.account).select_related("account__person").filter(pk=key)
+    return first_or_refuse(saved_filters, unknown_filter())
 
 
 def check_list_address(address: str) -> str:

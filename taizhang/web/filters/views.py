@@ -34,6 +34,7 @@ from taizhang.web.ui.editing import Edit, edits, render_conflicts
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.merging import Value, build_data
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 
 @page(signed_in=True, methods=("POST",))
@@ -68,9 +69,7 @@ def filter_link(request: PageRequest, key: UUID) -> HttpResponse:
 @page(signed_in=True)
 def shared_filter(request: PageRequest, token: str) -> HttpResponse:
     """Open a shared filter: its list, with its conditions, within the reader's own reach."""
-    saved = SavedFilter.objects.kept().filter(token=token, account__is_active=True).first()
-    if saved is None:
-        raise unknown_filter()
+    saved = first_or_refuse(SavedFilter.objects.kept().filter(token=token, account__is_active=True), unknown_filter())
     return HttpResponseRedirect(f"{saved.address}?{saved.query or 'show=all'}")
 
 
