@@ -16,6 +16,7 @@ from taizhang.domain.inspections.models import Finding, FindingQuerySet, Finding
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.findings import labels
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, RAISE, RECTIFY = Permission.FINDINGS_VIEW, Permission.FINDINGS_RAISE, Permission.FINDINGS_RECTIFY
 MAX_OPEN_FINDINGS = 3
@@ -50,10 +51,7 @@ def may_rectify(request: PageRequest, finding: Finding) -> bool:
 
 def find_finding(request: PageRequest, key: UUID) -> Finding:
     """Find a finding that the reader may see; else 404."""
-    finding = find_visible_findings(request).filter(pk=key).first()
-    if finding is None:
-        raise _unknown_finding()
-    return finding
+    return first_or_refuse(find_visible_findings(request).filter(pk=key), _unknown_finding())
 
 
 def find_office_finding(request: PageRequest, key: UUID) -> Finding:
@@ -74,10 +72,7 @@ def find_rectifiable_finding(request: PageRequest, key: UUID) -> Finding:
 
 def find_letter(request: PageRequest, key: UUID) -> Letter:
     """Find a letter that the reader may see; else 404."""
-    letter = find_visible_letters(request).filter(pk=key).first()
-    if letter is None:
-        raise _unknown_letter()
-    return letter
+    return first_or_refuse(find_visible_letters(request).filter(pk=key), _unknown_letter())
 
 
 def find_answerable_letter(request: PageRequest, key: UUID) -> Letter:

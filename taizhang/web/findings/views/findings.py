@@ -53,6 +53,7 @@ from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 MAX_REQUESTED = 50
 UNDO_REASON = "taken-back"  # in the address of the undo button
@@ -132,14 +133,14 @@ def finding(request: PageRequest, key: UUID) -> HttpResponse:
 @page(VIEW)
 def progress_file(request: PageRequest, key: UUID, file: UUID) -> HttpResponseBase:
     """Return a file from a progress report."""
-    found = find_finding(request, key)
-    evidence = Evidence.objects.filter(pk=file, progress__rectification__finding=found).first()
-    if evidence is None:
-        raise Refused(
-            N_("There is no such file with this finding."),
-            N_("Open it from the page of the finding."),
-            code="findings.file.unknown",
-        )
+    parent_finding = find_finding(request, key)
+    files = Evidence.objects.filter(pk=file, progress__rectification__finding=parent_finding)
+    refusal = Refused(
+        N_("There is no such file with this finding."),
+        N_("Open it from the page of the finding."),
+        code="findings.file.unknown",
+    )
+    evidence = first_or_refuse(files, refusal)
     return file_response(served(evidence), evidence.name, evidence.media_type)
 
 

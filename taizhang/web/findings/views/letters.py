@@ -22,7 +22,6 @@ from taizhang.domain.inspections.models import Finding
 from taizhang.domain.orgs.models import Person, Post
 from taizhang.domain.reports.documents import letter_document, letter_heading
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.cases.forms import clean_form
 from taizhang.web.findings import labels
@@ -39,10 +38,10 @@ from taizhang.web.findings.lookups import (
     may_rectify,
 )
 from taizhang.web.findings.views.findings import UNDO_REASON
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import download_response, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(RAISE, methods=("GET", "POST"))
@@ -56,11 +55,8 @@ def new_letter(request: PageRequest, key: UUID) -> HttpResponse:
     require_help_offered(finding, request.today)
     form = _build_form(request, finding, rung)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             issued = issue_letter(finding=finding, entry=LetterEntry(**form.cleaned_data), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("findings:letter_recall", args=[issued.pk]) + f"?{UNDO_REASON}=1"
             show_message(
                 request,
@@ -69,8 +65,7 @@ def new_letter(request: PageRequest, key: UUID) -> HttpResponse:
                 undo=undo,
             )
             return see_other(reverse("findings:letter", args=[issued.pk]))
-    context = {"form": form, "finding": finding, "rung": rung}
-    return render_page(request, "findings/new_letter.html", context, status=422 if form.errors else 200)
+    return render_form(request, "findings/new_letter.html", form, {"finding": finding, "rung": rung})
 
 
 @page(VIEW)

@@ -38,10 +38,10 @@ from taizhang.web.findings.views.findings import find_own_organizations
 from taizhang.web.inspections.choices import offer_organizations
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 CHOSEN_PREFIX = "raise-"  # before the code of an item
 ENTRY_FIELDS = ("id", "words", "due_on", "institution", "shortfall", "severity")
@@ -90,19 +90,13 @@ def find_raisable_visits(request: PageRequest) -> VisitQuerySet:
 
 def find_raisable_visit(request: PageRequest, key: UUID) -> Visit:
     """Find a visit of an office for which the reader raises findings; else 404."""
-    visit = (
-        find_raisable_visits(request)
-        .filter(pk=key)
-        .select_related("plan__organization", "organization", "round")
-        .first()
+    visits = find_raisable_visits(request).filter(pk=key).select_related("plan__organization", "organization", "round")
+    refusal = Refused(
+        N_("This visit does not exist or you do not have access to it."),
+        N_("Find it in the list of visits."),
+        code="inspections.visit.unknown",
     )
-    if visit is None:
-        raise Refused(
-            N_("This visit does not exist or you do not have access to it."),
-            N_("Find it in the list of visits."),
-            code="inspections.visit.unknown",
-        )
-    return visit
+    return first_or_refuse(visits, refusal)
 
 
 def find_unraised_observations(visit: Visit) -> dict[str, list[Observation]]:
@@ -212,15 +206,11 @@ def _describe_record(request: PageRequest) -> dict[str, Any]:
 
 def _render_form(request: PageRequest, form: Any, case: Case | None) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             finding = _raise_and_store(request, form, case)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Finding %(number)s has been raised.") % {"number": finding.number})
             return see_other(reverse("findings:finding", args=[finding.pk]))
-    context = {"form": form, "case": case, "own": not isinstance(form, AccountForm)}
-    return render_page(request, "findings/new.html", context, status=422 if form.errors else 200)
+    return render_form(request, "findings/new.html", form, {"case": case, "own": not isinstance(form, AccountForm)})
 
 
 def _raise_and_store(request: PageRequest, form: Any, case: Case | None) -> Finding:
