@@ -13,6 +13,7 @@ from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.previews import require_open_register
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 
 def import_scope(request: PageRequest) -> Scope:
@@ -34,13 +35,12 @@ def visible_imports(request: PageRequest) -> QuerySet[Any]:
 
 def get_import(request: PageRequest, key: UUID) -> ImportRun:
     """Find an import that the person may see, with its errors; else 404."""
-    run: ImportRun | None = visible_imports(request).defer(None).filter(pk=key).first()
-    if run is None:
-        raise Refused(
-            N_("This import does not exist or you do not have access to it."),
-            N_("Find it in the list of imports."),
-            code="imports.unknown",
-        )
+    refusal = Refused(
+        N_("This import does not exist or you do not have access to it."),
+        N_("Find it in the list of imports."),
+        code="imports.unknown",
+    )
+    run: ImportRun = first_or_refuse(visible_imports(request).defer(None).filter(pk=key), refusal)
     require_open_register(request, run.answers)
     return run
 
