@@ -13,6 +13,7 @@ from taizhang.domain.inspections.visits.queries import assigned_to, visible_to
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.home.desk import REMEMBERED
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, PLAN = Permission.VISITS_VIEW, Permission.VISITS_PLAN
 
@@ -44,10 +45,7 @@ def _is_permitted_everywhere(request: PageRequest, permission: Permission) -> bo
 
 def find_plan(request: PageRequest, key: UUID) -> Plan:
     """Find a plan that the reader may see; else 404."""
-    plan = find_visible_plans(request).filter(pk=key).first()
-    if plan is None:
-        raise _unknown_plan()
-    return plan
+    return first_or_refuse(find_visible_plans(request).filter(pk=key), _unknown_plan())
 
 
 def find_visible_rounds(request: PageRequest) -> QuerySet[Round]:
@@ -71,10 +69,8 @@ def find_known_rounds(request: PageRequest) -> QuerySet[Round]:
 
 def find_own_plan(request: PageRequest, key: UUID) -> Plan:
     """Find a plan of an office for which the reader plans; else 404."""
-    plan: Any = within(request, Plan.objects.select_related("organization"), PLAN).filter(pk=key).first()
-    if not isinstance(plan, Plan):
-        raise _unknown_plan()
-    return plan
+    plans = within(request, Plan.objects.select_related("organization"), PLAN).filter(pk=key)
+    return first_or_refuse(plans, _unknown_plan())
 
 
 def find_current_plan(request: PageRequest) -> Plan | None:
@@ -92,19 +88,15 @@ def find_visit(request: PageRequest, key: UUID) -> Any:
     """Find a visit that the reader may see, with its state, and whether they plan it or go on it; else 404."""
     is_own = Exists(within(request, Plan.objects.filter(pk=OuterRef("plan")), PLAN))
     visits = find_visible_visits(request).placed(request.on).known().filter(pk=key)
-    visit = visits.annotate(is_own=is_own, is_assigned=assigned_to(request.account.person_id)).first()
-    if visit is None:
-        raise _unknown_visit()
-    return visit
+    visits = visits.annotate(is_own=is_own, is_assigned=assigned_to(request.account.person_id))
+    return first_or_refuse(visits, _unknown_visit())
 
 
 def find_own_visit(request: PageRequest, key: UUID) -> Visit:
     """Find a visit within a plan of an office for which the reader plans; else 404."""
     plans = within(request, Plan.objects.all(), PLAN).values("pk")
-    visit = Visit.objects.filter(plan__in=plans, pk=key).select_related("plan", "organization").first()
-    if visit is None:
-        raise _unknown_visit()
-    return visit
+    visits = Visit.objects.filter(plan__in=plans, pk=key).select_related("plan", "organization")
+    return first_or_refuse(visits, _unknown_visit())
 
 
 def find_reportable_visits(request: PageRequest) -> VisitQuerySet:
@@ -115,18 +107,12 @@ def find_reportable_visits(request: PageRequest) -> VisitQuerySet:
 
 def find_reportable_visit(request: PageRequest, key: UUID) -> Visit:
     """Find a visit that the reader may conclude; else 404."""
-    visit = find_reportable_visits(request).filter(pk=key).first()
-    if visit is None:
-        raise _unknown_visit()
-    return visit
+    return first_or_refuse(find_reportable_visits(request).filter(pk=key), _unknown_visit())
 
 
 def find_assigned_visit(request: PageRequest, key: UUID) -> Visit:
     """Find a visit that the reader makes as an inspector; else 404."""
-    visit = Visit.objects.filter(assigned_to(request.account.person_id), pk=key).first()
-    if visit is None:
-        raise _unknown_visit()
-    return visit
+    return first_or_refuse(Visit.objects.filter(assigned_to(request.account.person_id), pk=key), _unknown_visit())
 
 
 def _unknown_plan() -> Refused:

@@ -21,9 +21,9 @@ from taizhang.web.inspections.lookups import (
     PLAN,
     find_own_plan,
 )
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 MAX_INSPECTORS = 12  # of the office, offered
 
@@ -35,24 +35,16 @@ def inspector_list(request: PageRequest, key: UUID) -> HttpResponse:
     staff = find_staff(plan.organization_id, request.today)
     form = InspectorForm(request.POST or None, request, staff)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             person = form.cleaned_data["person"]
             inspector = add_inspector(office=plan.organization, person=person, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("inspections:release", args=[plan.pk, inspector.pk])
             show_message(request, gettext("%(name)s is now an inspector.") % {"name": person.name}, undo=undo)
             return see_other(request.path)
     office = office_names([plan.organization_id], request.today)[plan.organization_id]
-    context: dict[str, Any] = {
-        "form": form,
-        "plan": plan,
-        "office": office,
-        "inspectors": _find_current_inspectors(request, plan),
-    }
+    context: dict[str, Any] = {"plan": plan, "office": office, "inspectors": _find_current_inspectors(request, plan)}
     context["staff"] = distinct_names(staff).items()
-    return render_page(request, "inspections/inspectors.html", context, status=422 if form.errors else 200)
+    return render_form(request, "inspections/inspectors.html", form, context)
 
 
 @page(PLAN, methods=("POST",))
@@ -84,14 +76,13 @@ def find_staff(office: UUID, on: date) -> list[Person]:
 
 def _find_inspector(plan: Plan, key: UUID) -> Inspector:
     """Find an inspector of the office of a plan; else 404."""
-    inspector = Inspector.objects.filter(organization=plan.organization_id, pk=key).select_related("person").first()
-    if inspector is None:
-        raise Refused(
-            N_("This office has no such inspector."),
-            N_("Check the list of inspectors."),
-            code="inspections.inspector.unknown",
-        )
-    return inspector
+    inspectors = Inspector.objects.filter(organization=plan.organization_id, pk=key).select_related("person")
+    refusal = Refused(
+        N_("This office has no such inspector."),
+        N_("Check the list of inspectors."),
+        code="inspections.inspector.unknown",
+    )
+    return first_or_refuse(inspectors, refusal)
 
 
 def _find_current_inspectors(request: PageRequest, plan: Plan) -> list[Inspector]:

@@ -36,11 +36,11 @@ from taizhang.web.inspections.lookups import (
 )
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 MOST_VISITS = 200  # shown on the page of a plan; the list shows them all
 
@@ -63,7 +63,7 @@ def new_plan(request: PageRequest) -> HttpResponse:
     form = PlanForm(request.POST or None, _find_own_office(request), request.today.year)
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        try:
+        with catch_refusal(form):
             office = find_organization_in_reach(request, form_data["office"], PLAN)
             created = create_plan(
                 office=office,
@@ -72,16 +72,13 @@ def new_plan(request: PageRequest) -> HttpResponse:
                 basis=form_data["basis"],
                 by=request.by,
             )
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(
                 request,
                 gettext("The annual plan has been drawn up."),
                 undo=reverse("inspections:withdrawal", args=[created.pk]),
             )
             return see_other(reverse("inspections:plan", args=[created.pk]))
-    return render_page(request, "inspections/new_plan.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "inspections/new_plan.html", form)
 
 
 @page(VIEW)
@@ -113,31 +110,26 @@ def scope_extension(request: PageRequest, key: UUID) -> HttpResponse:
     form = WideningForm(request.POST or None, initial={"subject": plan.subject, "basis": plan.basis})
     merge_form(request, form, plan, skip=["because"])
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             extension = extend_scope(plan=plan, **form.cleaned_data, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("inspections:undoing", args=[plan.pk, extension.pk])
             show_message(request, gettext("The new subject has been merged into the plan."), undo=undo)
             return see_other(reverse("inspections:plan", args=[plan.pk]))
     office = office_names([plan.organization_id], request.today)[plan.organization_id]
-    context = {"form": form, "plan": plan, "office": office}
-    return render_page(request, "inspections/widening.html", context, status=422 if form.errors else 200)
+    return render_form(request, "inspections/widening.html", form, {"plan": plan, "office": office})
 
 
 @page(PLAN, methods=("POST",))
 def scope_extension_withdrawal(request: PageRequest, key: UUID, widening: UUID) -> HttpResponse:
     """Undo an extension: the earlier text applies again."""
     plan = find_own_plan(request, key)
-    found = Widening.objects.filter(plan=plan, pk=widening).select_related("plan").first()
-    if found is None:
-        raise Refused(
-            N_("This change to the plan has already been undone."),
-            N_("Open the plan again."),
-            code="inspections.widening.unknown",
-        )
-    undo_scope_extension(widening=found, by=request.by)
+    refusal = Refused(
+        N_("This change to the plan has already been undone."),
+        N_("Open the plan again."),
+        code="inspections.widening.unknown",
+    )
+    extension = first_or_refuse(Widening.objects.filter(plan=plan, pk=widening).select_related("plan"), refusal)
+    undo_scope_extension(widening=extension, by=request.by)
     show_message(request, gettext("The plan has been restored to its previous content."))
     return see_other(reverse("inspections:plan", args=[plan.pk]))
 

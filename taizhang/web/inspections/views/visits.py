@@ -60,11 +60,12 @@ from taizhang.web.inspections.lookups import (
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.editing import Edit, edits, render_conflicts
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.forms import add_refusal, parse_day
+from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import file_response, refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import read_identifiers
 from taizhang.web.ui.merging import Members, Value, build_data
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal
 
 UNDO_REASON = "taken-back"  # in the address of the undo button
 FORM_FIELDS = ("round", "organization", "visits_on", "visitors", "purpose")
@@ -260,11 +261,8 @@ def new_visit(request: PageRequest, key: UUID) -> HttpResponse:
     plan = find_own_plan(request, key)
     form = _build_visit_form(request, plan)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             created = _plan_from_form(request, plan, form.cleaned_data)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("inspections:cancellation", args=[created.pk]) + f"?{UNDO_REASON}=1"
             show_message(
                 request,
