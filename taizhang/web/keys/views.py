@@ -15,11 +15,11 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.keys.forms import KeyForm
 from taizhang.web.keys.labels import build_key_row
 from taizhang.web.keys.lists import KEYS, KeyFilter
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 MOST_SHOWN = 50
 MANAGE = Permission.GRANTS_MANAGE
@@ -49,27 +49,22 @@ def new_key(request: PageRequest) -> HttpResponse:
     """Make a key; the password is asked for once more first. The secret is shown this once."""
     form = KeyForm(request.POST or None, request.account, request.today)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             created = _create_from_form(request, form)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             response = render_page(
                 request, "keys/made.html", {"made": created, "key": build_key_row(created.key, request.today)}
             )
             response.headers["Cache-Control"] = "no-store"
             return response
-    return render_page(request, "keys/new.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "keys/new.html", form)
 
 
 @page(signed_in=True, methods=("POST",))
 def own_key_revocation(request: PageRequest, key: UUID) -> HttpResponse:
     """Let one of them open nothing any more."""
-    found = Key.objects.filter(pk=key, account=request.account).first()
-    if found is None:
-        raise unknown_key_error()
-    revoke_key(key=found, by=request.by)
-    show_message(request, gettext("The key “%(name)s” no longer works.") % {"name": found.name})
+    api_key = first_or_refuse(Key.objects.filter(pk=key, account=request.account), unknown_key_error())
+    revoke_key(key=api_key, by=request.by)
+    show_message(request, gettext("The key “%(name)s” no longer works.") % {"name": api_key.name})
     return see_other(reverse("keys:own"))
 
 
@@ -83,11 +78,9 @@ def all_keys(request: PageRequest) -> HttpResponseBase:
 @page(MANAGE, methods=("POST",))
 def key_revocation(request: PageRequest, key: UUID) -> HttpResponse:
     """Let anyone's key open nothing any more."""
-    found = Key.objects.filter(pk=key).first()
-    if found is None:
-        raise unknown_key_error()
-    revoke_and_notify(key=found, by=request.by)
-    show_message(request, gettext("The key “%(name)s” no longer works.") % {"name": found.name})
+    api_key = first_or_refuse(Key.objects.filter(pk=key), unknown_key_error())
+    revoke_and_notify(key=api_key, by=request.by)
+    show_message(request, gettext("The key “%(name)s” no longer works.") % {"name": api_key.name})
     return see_other(reverse("keys:all"))
 
 
