@@ -16,7 +16,6 @@ from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.texts import PERSON_ITEMS
 from taizhang.domain.orgs.actions.people import reveal_protected_field, update_person
 from taizhang.domain.orgs.models import Membership
-from taizhang.kernel.errors import Refused
 from taizhang.web.me.cards import list_module_sheets
 from taizhang.web.me.forms import CorrectionForm, PhoneForm
 from taizhang.web.me.personal_data import (
@@ -28,10 +27,10 @@ from taizhang.web.me.personal_data import (
 )
 from taizhang.web.me.workbook import list_sheets, write_workbook
 from taizhang.web.registers.personal import list_entries_about
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(signed_in=True)
@@ -75,11 +74,9 @@ def correction(request: PageRequest) -> HttpResponse:
     form = CorrectionForm(request.POST or None, initial={"item": request.GET.get("item", "")})
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        try:
+        with catch_refusal(form):
             return _filed(request, form_data["item"], form_data["value"], form_data["text"], form_data["token"])
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    return render_page(request, "me/correction.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "me/correction.html", form)
 
 
 @sensitive_post_parameters("phone")
@@ -89,17 +86,13 @@ def phone(request: PageRequest) -> HttpResponse:
     person, form = request.account.person, PhoneForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
         changes, because = {"phone": form.cleaned_data["phone"]}, gettext("Changed by the member")
-        try:
+        with catch_refusal(form, "phone"):
             saved = update_person(
                 person=person, changes=changes, because=because, by=request.by, allow_fictional=settings.DEMO
             )
-        except Refused as refusal:
-            add_refusal(form, refusal, "phone")
-        else:
             show_message(request, gettext("Your number is now %(phone)s.") % {"phone": saved.phone_masked})
             return see_other(reverse("me:me"))
-    context = {"form": form, "person": person, "changes": find_phone_changes(person)}
-    return render_page(request, "me/phone.html", context, status=422 if form.errors else 200)
+    return render_form(request, "me/phone.html", form, {"person": person, "changes": find_phone_changes(person)})
 
 
 @page(signed_in=True)
