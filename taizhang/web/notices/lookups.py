@@ -12,6 +12,7 @@ from taizhang.domain.notices.models.notice import CircularQuerySet
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 SEND = Permission.NOTICES_SEND
 
@@ -35,18 +36,16 @@ def find_visible_circulars(request: PageRequest) -> CircularQuerySet:
 def find_circular(request: PageRequest, key: UUID) -> Circular:
     """Find a circular that the person may read."""
     rows = find_visible_circulars(request).filter(pk=key).placed(request.today).select_related("organization", "recall")
-    circular: Circular | None = rows.first()
-    return circular or _refuse_unknown_circular()
+    return first_or_refuse(rows, _unknown_circular())
 
 
 def find_own_circular(request: PageRequest, key: UUID) -> Circular:
     """Find a circular of an office the person may issue for; one that covers a document is withdrawn with that."""
-    circular: Circular | None = within(request, Circular.objects.filter(pk=key, covers=False), SEND).first()
-    return circular or _refuse_unknown_circular()
+    return first_or_refuse(within(request, Circular.objects.filter(pk=key, covers=False), SEND), _unknown_circular())
 
 
-def _refuse_unknown_circular() -> Circular:
-    raise Refused(
+def _unknown_circular() -> Refused:
+    return Refused(
         N_("This circular does not exist or you do not have access to it."),
         N_("It may have been withdrawn. Find it in the list."),
         code="circulars.unknown",

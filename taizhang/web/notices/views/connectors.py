@@ -19,10 +19,10 @@ from taizhang.domain.registers.models import Register
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.notices.forms import ConnectorForm
 from taizhang.web.ui.editing import Edit, edits
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.merging import Members, build_data
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 SET_PERMISSION = Permission.CONNECTORS_SET
 PERIOD_SHOWN = timedelta(days=7)
@@ -46,11 +46,8 @@ def new_connector(request: PageRequest) -> HttpResponse:
     form = ConnectorForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        try:
+        with catch_refusal(form):
             connector, secret = add_connector(**{**form_data, "door": Door(form_data["door"])}, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             return _render_secret(request, connector, secret)
     return render_page(request, "notices/connector_new.html", {"form": form})
 
@@ -126,10 +123,8 @@ def _find_connectors(request: PageRequest) -> QuerySet[Connector]:
 
 
 def _find_connector(key: UUID) -> Connector:
-    connector: Connector | None = Connector.objects.filter(pk=key).first()
-    if connector is None:
-        raise Refused(N_("This channel does not exist."), N_("Look for it in the list."), code="connectors.unknown")
-    return connector
+    refusal = Refused(N_("This channel does not exist."), N_("Look for it in the list."), code="connectors.unknown")
+    return first_or_refuse(Connector.objects.filter(pk=key), refusal)
 
 
 def _render_secret(request: PageRequest, connector: Connector, secret: str) -> HttpResponse:

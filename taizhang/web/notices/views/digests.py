@@ -14,14 +14,13 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Connector, Contact, Digest, Notice
 from taizhang.domain.notices.models.delivery import MONDAY
 from taizhang.domain.notices.queries import write_sentence
-from taizhang.kernel.errors import Refused
 from taizhang.web.notices.digests import list_digest_sources
 from taizhang.web.notices.forms import ContactForm
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 MAX_LINES = 30  # notices spelled out
 
@@ -55,11 +54,8 @@ def contact_page(request: PageRequest) -> HttpResponse:
     form = ContactForm(request.POST or None, channels=channels, initial=_find_known_addresses(person.pk))
     edit = merge_form(request, form)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             set_contact(person=person, weekday=form.cleaned_data["weekday"], addresses=form.reaches(), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Saved. You will be notified this way from now on."))
             return HttpResponseRedirect(reverse("notices:contact"))
     return render_page(request, "notices/contact.html", {"form": form}, status=422 if edit.conflicts else 200)
