@@ -17,10 +17,10 @@ from taizhang.web.oddities.forms import ExplanationForm, JudgementForm
 from taizhang.web.oddities.labels import BADGES, AnomalyDetail
 from taizhang.web.oddities.lists import AnomalyFilter, build_anomaly_listing
 from taizhang.web.ui.formats import format_period as written
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 VIEW_RECORDS = Permission.RECORDS_VIEW
 VIEW, WRITE, REVIEW = Permission.RECORDS_VIEW, Permission.RECORDS_WRITE, Permission.RECORDS_REVIEW
@@ -86,11 +86,9 @@ def _store_clarification(
 ) -> HttpResponse:
     """Save the input, or show the form again with its errors."""
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             act(form.cleaned_data)
             return see_other(reverse("oddities:oddity", args=[anomaly.pk]))
-        except Refused as refusal:
-            add_refusal(form, refusal)
     return _render_anomaly(request, anomaly, form)
 
 
@@ -107,11 +105,9 @@ def _render_anomaly(request: PageRequest, found: Anomaly, submitted_form: forms.
 
 def _find_anomaly(request: PageRequest, key: UUID, permission: Permission) -> Anomaly:
     rows = Anomaly.objects.looked_at().select_related("activity", "other")
-    anomaly = within(request, rows, permission).filter(pk=key).first()
-    if not isinstance(anomaly, Anomaly):
-        raise Refused(
-            N_("There is no such oddity within your reach."),
-            N_("Look for it in the list."),
-            code="oddities.unknown",
-        )
-    return anomaly
+    refusal = Refused(
+        N_("There is no such oddity within your reach."),
+        N_("Look for it in the list."),
+        code="oddities.unknown",
+    )
+    return first_or_refuse(within(request, rows, permission).filter(pk=key), refusal)
