@@ -27,8 +27,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.names import DOT
 from taizhang.web.orgs.lookups import find_organization_in_reach, find_person_in_reach, suggest_people_in_reach
 from taizhang.web.ui.forms import DayField, EntryForm, add_refusal, build_input_field
-from taizhang.web.ui.http import UNPROCESSABLE, refusal_sentence, see_other, show_message
-from taizhang.web.ui.pages import PageRequest, render_page
+from taizhang.web.ui.http import refusal_sentence, see_other, show_message
+from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import render_form
 
 PREVIEW = "preview"  # the name of the button that only asks what would change
 
@@ -94,14 +95,8 @@ def handle_form(request: PageRequest, form: forms.Form, sheet: FormPage) -> Http
                 return see_other(sheet.then() if sheet.then else sheet.back)
         except Refused as refusal:
             add_refusal(form, refusal, _field_of_error(refusal, form))
-    context = {
-        "form": form,
-        "sheet": sheet,
-        "foretold": preview,
-        "groups": _group_fields(form, sheet),
-        **(sheet.more or {}),
-    }
-    return render_page(request, sheet.template, context, status=UNPROCESSABLE if form.errors else 200)
+    context = {"sheet": sheet, "foretold": preview, "groups": _group_fields(form, sheet), **(sheet.more or {})}
+    return render_form(request, sheet.template, form, context)
 
 
 def clean_with(form: forms.Form, field: str, find: Callable[[str], Any]) -> Any:

@@ -15,6 +15,7 @@ from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.names import DOT, normal_name
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 OFFERED, NAMED = 12, 4  # while one types; in a sentence
 TYPED = ("q", "under", "into", "to", "leader", "person", "organization", "street", "office")
@@ -76,9 +77,7 @@ def get_chosen_member(organization_id: UUID, key: UUID | str | None, request: Pa
 
 
 def _named(rows: QuerySet[Membership], key: UUID | str) -> Person:
-    membership = rows.filter(person_id=key).select_related("person").first()
-    if membership is None:
-        raise _not_one_error(str(key), [])
+    membership = first_or_refuse(rows.filter(person_id=key).select_related("person"), _not_one_error(str(key), []))
     return membership.person
 
 

@@ -22,6 +22,7 @@ from taizhang.web.orgs.lookups import get_chosen_member
 from taizhang.web.orgs.views.changes import build_breadcrumbs, member_choices
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.pages import PageRequest, find_organization, page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 FormData = dict[str, Any]
 BOTH = ("GET", "POST")
@@ -176,10 +177,8 @@ def _answer(
 
 def get_row_of_organization(rows: Any) -> Any:
     """Return the row in a URL; it must belong to the organisation."""
-    found = rows.first()
-    if found is None:
-        raise Refused(N_("This item does not exist here."), N_("Look for it in the list."), code="orgs.unknown")
-    return found
+    refusal = Refused(N_("This item does not exist here."), N_("Look for it in the list."), code="orgs.unknown")
+    return first_or_refuse(rows, refusal)
 
 
 def _refuse_without_members(place: Placement) -> None:
