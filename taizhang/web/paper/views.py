@@ -42,6 +42,7 @@ from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 MOST_INSTITUTIONS = 19
 ENTER = Permission.PAPER_ENTER
@@ -257,14 +258,12 @@ def _measure(submitted: PaperUpload, request: PageRequest) -> None:
 
 def _find(request: PageRequest, key: UUID) -> PaperUpload:
     """Find an upload of the user's own; no other user sees its content."""
-    sent: PaperUpload | None = PaperUpload.objects.filter(pk=key, offered_by_id=request.account.person_id).first()
-    if sent is None:
-        raise Refused(
-            N_("You have not uploaded any such sheets."),
-            N_("Find them in the list of your uploads, or upload the workbook yourself."),
-            code="paper.unknown",
-        )
-    return sent
+    refusal = Refused(
+        N_("You have not uploaded any such sheets."),
+        N_("Find them in the list of your uploads, or upload the workbook yourself."),
+        code="paper.unknown",
+    )
+    return first_or_refuse(PaperUpload.objects.filter(pk=key, offered_by_id=request.account.person_id), refusal)
 
 
 def _reach(request: PageRequest) -> Scope:
