@@ -45,6 +45,7 @@ from taizhang.web.people.lookups import find_person
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 FormData = dict[str, Any]
 EDIT = Permission.PEOPLE_EDIT
@@ -182,15 +183,14 @@ def exemptions(request: PageRequest, key: UUID) -> HttpResponse:
 def exemption_lifting(request: PageRequest, key: UUID, exemption: UUID) -> HttpResponse:
     """Let an exemption hold no longer."""
     person = find_person(request, key)
-    found = Exemption.objects.filter(person=person, pk=exemption).first()
-    if found is None:
-        raise Refused(N_("This exemption does not exist."), N_("Find it on the person's page."), code="people.unknown")
+    refusal = Refused(N_("This exemption does not exist."), N_("Find it on the person's page."), code="people.unknown")
+    stored_exemption = first_or_refuse(Exemption.objects.filter(person=person, pk=exemption), refusal)
 
-    def act(said: FormData) -> str:
-        lift_exemption(exemption=found, on=said["on"], by=request.by)
+    def act(form_data: FormData) -> str:
+        lift_exemption(exemption=stored_exemption, on=form_data["on"], by=request.by)
         return gettext("%(name)s is expected to attend again from %(day)s.") % {
             "name": person.name,
-            "day": format_day(said["on"]),
+            "day": format_day(form_data["on"]),
         }
 
     lead = gettext("The exemption ends the day before the date you choose.")

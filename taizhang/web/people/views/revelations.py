@@ -26,11 +26,11 @@ from taizhang.web.people.forms import (
 )
 from taizhang.web.people.lists import PersonFilter, build_person_table, find_filter_path, rows
 from taizhang.web.people.lookups import find_person
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import is_htmx, see_other
 from taizhang.web.ui.lists.exports import XLSX_TYPE, write_workbook
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 REVEAL = Permission.PEOPLE_REVEAL
 
@@ -40,18 +40,15 @@ def revelation(request: PageRequest, key: UUID) -> HttpResponse:
     """Show one protected item of a person once; who looked and why is logged, and the person sees it."""
     person = find_person(request, key, REVEAL)
     form = RevealForm(request.POST or None, initial={"what": request.GET.get("what", "id_number")})
-    context: dict[str, Any] = {"person": person, "form": form}
+    context: dict[str, Any] = {"person": person}
     if request.method == "POST" and form.is_valid():
         what = form.cleaned_data["what"]
-        try:
+        with catch_refusal(form):
             value = reveal_protected_field(
                 person=person, what=what, because=form.cleaned_data["because"], by=request.by
             )
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             context |= {"value": value or "—", "what": dict(PROTECTED_CHOICES)[what]}
-    response = render_page(request, "people/reveal.html", context, status=422 if form.errors else 200)
+    response = render_form(request, "people/reveal.html", form, context)
     response.headers["Cache-Control"] = "no-store"
     return response
 
@@ -85,15 +82,13 @@ def disclosure(request: PageRequest) -> HttpResponseBase:
     request.on = request.today  # numbers are shown only for today's members, whatever day the list showed
     filters = PersonFilter.from_query(request.GET)
     chosen = filters.apply(rows(request, filters, find_filter_path(request, filters)))
-    found = _revealable(request, chosen).order_by("person__sort_key", "person_id")
+    memberships = _revealable(request, chosen).order_by("person__sort_key", "person_id")
     form = DisclosureForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
-        try:
-            return _workbook(request, list(found[: MOST_REVEALED + 1]), form.cleaned_data["because"])
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    context = {"form": form, "count": found.count(), "most": MOST_REVEALED, "back": "/people/" + filters.query_string()}
-    return render_page(request, "people/disclosure.html", context, status=422 if form.errors else 200)
+        with catch_refusal(form):
+            return _workbook(request, list(memberships[: MOST_REVEALED + 1]), form.cleaned_data["because"])
+    context = {"count": memberships.count(), "most": MOST_REVEALED, "back": "/people/" + filters.query_string()}
+    return render_form(request, "people/disclosure.html", form, context)
 
 
 def _revealable(request: PageRequest, found: Any) -> Any:
