@@ -27,9 +27,9 @@ from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.points import labels
 from taizhang.web.points.forms import ManualEntryForm
 from taizhang.web.points.lists import Account, EntryFilter, answer_account, find_balance_day, with_titles
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within, within_or_past
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 VIEW = Permission.POINTS_VIEW
 VIEW_ENTRY, REVERSE_ENTRY = Permission.POINTS_VIEW, Permission.POINTS_REVERSE
@@ -103,9 +103,7 @@ def entry(request: PageRequest, key: UUID) -> HttpResponse:
 @page(REVERSE_ENTRY, methods=("POST",))
 def entry_reversal(request: PageRequest, key: UUID) -> HttpResponse:
     """Cancel an entry by an opposite one, with a reason."""
-    point_entry = within(request, PointEntry.objects.all()).filter(pk=key).first()
-    if point_entry is None:
-        raise _unknown()
+    point_entry = first_or_refuse(within(request, PointEntry.objects.all()).filter(pk=key), _unknown())
     reverse_entry(entry=point_entry, because=request.POST.get("because", ""), by=request.by)
     show_message(request, gettext("The entry has been corrected and no longer counts towards the balance."))
     return see_other(f"/points/{key}/")
@@ -120,25 +118,22 @@ def entry_new(request: PageRequest) -> HttpResponse:
     first = {"id": uuid7(), "happened_on": request.today, "rule": rules[0].code if len(rules) == 1 else None}
     form = ManualEntryForm(request.POST or None, rules, initial=first)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             return _entered(request, place, person, form.cleaned_data)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-    context = {"form": form, "place": place, "person": person, "rules": rules, "back": _back(place, person)}
-    return render_page(request, "points/new.html", context, status=422 if form.errors else 200)
+    context = {"place": place, "person": person, "rules": rules, "back": _back(place, person)}
+    return render_form(request, "points/new.html", form, context)
 
 
 @page(ENTER_POINTS, methods=("POST",))
 def entry_undo(request: PageRequest, key: UUID) -> HttpResponse:
     """Undo an entry that the user has just made: by an opposite entry, as for every correction."""
     own_entries = PointEntry.objects.filter(pk=key, source_kind=MANUAL_SOURCE, posted_by_id=request.account.person_id)
-    point_entry = within(request, own_entries).first()
-    if point_entry is None:
-        raise Refused(
-            N_("You do not have access to such a points entry."),
-            N_("Open it from the points page of its organisation."),
-            code="points.unknown",
-        )
+    refusal = Refused(
+        N_("You do not have access to such a points entry."),
+        N_("Open it from the points page of its organisation."),
+        code="points.unknown",
+    )
+    point_entry = first_or_refuse(within(request, own_entries), refusal)
     reverse_entry(entry=point_entry, because=gettext("Withdrawn by the person who entered it."), by=request.by)
     show_message(request, gettext("The entry has been corrected and no longer counts towards the balance."))
     return see_other(f"/points/{key}/")
@@ -221,13 +216,12 @@ def _member(request: PageRequest, place: Placement) -> Person | None:
         )
     except ValueError:
         members = Membership.objects.none()
-    membership = members.select_related("person").first()
-    if membership is None:
-        raise Refused(
-            N_("You do not have access to such a member."),
-            N_("Look for the name in your organisation's list."),
-            code="points.unknown",
-        )
+    refusal = Refused(
+        N_("You do not have access to such a member."),
+        N_("Look for the name in your organisation's list."),
+        code="points.unknown",
+    )
+    membership = first_or_refuse(members.select_related("person"), refusal)
     return membership.person
 
 
