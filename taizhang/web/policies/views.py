@@ -16,9 +16,9 @@ from taizhang.domain.policies.queries import find_bases
 from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.policies.forms import LegalBasisForm
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 VIEW, SET = Permission.POLICIES_VIEW, Permission.POLICIES_SET
 
@@ -43,11 +43,8 @@ def switch_page(request: PageRequest, code: str) -> HttpResponse:
         raise _not_permitted()
     form = LegalBasisForm(request.POST or None, initial={"starts_on": request.today})
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             created = turn_on_and_notify(switch=chosen, basis=form.entry, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = f"/policies/warrants/{created.pk}/ending/"
             show_message(
                 request,
@@ -55,20 +52,18 @@ def switch_page(request: PageRequest, code: str) -> HttpResponse:
                 undo=undo,
             )
             return see_other(f"/policies/{chosen.value}/")
-    status = 422 if form.errors else 200
-    return render_page(request, "policies/switch.html", _build_context(request, chosen, form, may_set), status=status)
+    return render_form(request, "policies/switch.html", form, _build_context(request, chosen, may_set))
 
 
 @page(SET, methods=("POST",))
 def switch_ending(request: PageRequest, key: UUID) -> HttpResponse:
     """Switch off from today on; without a reason it is the undo of what was just recorded."""
-    basis = LegalBasis.objects.filter(pk=key).first()
-    if basis is None:
-        raise Refused(
-            N_("This basis does not exist or has been withdrawn."),
-            N_("Open the policy page again."),
-            code="policies.unknown",
-        )
+    refusal = Refused(
+        N_("This basis does not exist or has been withdrawn."),
+        N_("Open the policy page again."),
+        code="policies.unknown",
+    )
+    basis = first_or_refuse(LegalBasis.objects.filter(pk=key), refusal)
     if not _may_set(request):
         raise _not_permitted()
     because = request.POST.get("because", "") or (gettext("undone") if "because" not in request.POST else "")
@@ -77,7 +72,7 @@ def switch_ending(request: PageRequest, key: UUID) -> HttpResponse:
     return see_other(f"/policies/{basis.switch}/")
 
 
-def _build_context(request: PageRequest, chosen: Switch, form: LegalBasisForm, may_set: bool) -> dict[str, Any]:
+def _build_context(request: PageRequest, chosen: Switch, may_set: bool) -> dict[str, Any]:
     history = list(LegalBasis.objects.for_switch(chosen))
     now = next((basis for basis in history if basis.holds(request.today)), None)
     upcoming = [basis for basis in history if basis.starts_on > request.today]
@@ -87,7 +82,6 @@ def _build_context(request: PageRequest, chosen: Switch, form: LegalBasisForm, m
         "now": now,
         "coming": upcoming,
         "history": history,
-        "form": form,
         "may_set": may_set,
     }
 
