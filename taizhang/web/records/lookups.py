@@ -19,6 +19,7 @@ from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.pages import PageRequest, cached_for_user, render_page, within, within_or_past
+from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.templating import change_query
 
 RELATED = ("submission", "submission__reviewer", "chair", "organization")
@@ -28,9 +29,7 @@ MOST = 50
 def find_record(request: PageRequest, key: UUID, permission: Permission | None = None) -> Activity:
     """Find the record of an organisation in scope; else 404, whether it exists or not."""
     rows = Activity.objects.select_related(*RELATED).with_parts()
-    activity = within_or_past(request, rows, permission).filter(pk=key).first()
-    if activity is None:
-        raise record_not_found()
+    activity = first_or_refuse(within_or_past(request, rows, permission).filter(pk=key), record_not_found())
     return _one(activity)
 
 
@@ -43,10 +42,7 @@ def find_record_to_revise(request: PageRequest, key: UUID) -> Any:
         has_draft=Exists(Draft.objects.filter(pk=OuterRef("pk"))),
         has_draft_files=Exists(Evidence.objects.filter(draft_id=OuterRef("pk"))),
     )
-    activity = within_or_past(request, rows).filter(pk=key).first()
-    if activity is None:
-        raise record_not_found()
-    return activity
+    return first_or_refuse(within_or_past(request, rows).filter(pk=key), record_not_found())
 
 
 def find_readable_record(request: PageRequest, key: UUID) -> Activity:

@@ -38,6 +38,7 @@ from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 WRITE = Permission.RECORDS_WRITE
 SKIPPED = {"csrfmiddlewaretoken", "roll_key", DRAFT_BASELINE}
@@ -104,9 +105,7 @@ def check_in_code(request: PageRequest, key: UUID) -> HttpResponse:
     if request.method == "POST":
         sheet, edit = _save_typed(request, key)
         return _render_draft_conflicts(sheet, edit) if edit.conflicts else see_other(request.path)
-    draft = find_drafts(request.account.person).filter(pk=key).first()
-    if draft is None:
-        raise record_not_found()
+    draft = first_or_refuse(find_drafts(request.account.person).filter(pk=key), record_not_found())
     address = find_public_address(request, f"/check-in/{SIGNER.sign(str(draft.pk))}/")
     drawn = address and draw_qr_code(address)
     context = {"draft": draft, "drawn": drawn, "minutes": MINUTES, "said": len(find_checked_in(key))}
@@ -160,10 +159,7 @@ def _build_draft_url(sheet: FormPage) -> str:
 
 
 def _find_own_draft(request: PageRequest, key: UUID) -> Draft:
-    found = find_drafts(request.account.person).filter(pk=key).first()
-    if found is None:
-        raise record_not_found()
-    return found
+    return first_or_refuse(find_drafts(request.account.person).filter(pk=key), record_not_found())
 
 
 def _find_draft(token: str) -> Draft:

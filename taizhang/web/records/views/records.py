@@ -48,6 +48,7 @@ from taizhang.web.reports.labels import list_printouts
 from taizhang.web.ui.editing import BASELINE, edits
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.templating import change_query
 
 WRITE = Permission.RECORDS_WRITE
@@ -136,9 +137,7 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 def evidence_file(request: PageRequest, key: UUID, file_key: UUID) -> HttpResponseBase:
     """Return a file of a record: the copy without camera metadata, never run by the browser."""
     activity = find_readable_record(request, key)
-    evidence = activity.evidence.filter(pk=file_key).first()
-    if evidence is None:
-        raise record_not_found()
+    evidence = first_or_refuse(activity.evidence.filter(pk=file_key), record_not_found())
     return file_response(served(evidence), evidence.name, evidence.media_type)
 
 
