@@ -31,6 +31,7 @@ from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW = Permission.VISITS_VIEW
 MAX_OFFERED = 200  # records to choose from; a branch holds a hundred a year
@@ -63,14 +64,12 @@ def recount_list(request: PageRequest) -> HttpResponseBase:
 
 def find_recount(visit: Visit, key: UUID) -> Recount:
     """Find the last recount of a record on a visit, by its identifier."""
-    recount: Recount | None = visit.recounts.filter(pk=key, replaced_by__isnull=True).first()
-    if recount is None:
-        raise Refused(
-            N_("This recount has since been corrected or withdrawn."),
-            N_("Open the visit again."),
-            code="recounts.recount.unknown",
-        )
-    return recount
+    refusal = Refused(
+        N_("This recount has since been corrected or withdrawn."),
+        N_("Open the visit again."),
+        code="recounts.recount.unknown",
+    )
+    return first_or_refuse(visit.recounts.filter(pk=key, replaced_by__isnull=True), refusal)
 
 
 @page(signed_in=True)
