@@ -5,7 +5,6 @@ from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal, InvalidOperation
-from typing import Any
 
 from django.utils import timezone
 from django.utils.translation import gettext, pgettext
@@ -94,7 +93,7 @@ class LogCard:
 
 
 def list_logs(
-    request: PageRequest, state: EntryState, forms: Mapping[str, Any], rights: Rights | None = None
+    request: PageRequest, state: EntryState, forms: Mapping[str, LogForm], rights: Rights | None = None
 ) -> list[LogCard]:
     """Return a card for each log; `forms` are those that were refused."""
     logs, organization_id = state.definition.logs, state.entry.organization_id

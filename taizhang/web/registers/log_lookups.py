@@ -11,15 +11,15 @@ from taizhang.domain.registers.rights import Rights
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.lookups import WRITE, find_readable_entries, get_entry
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 MOST_WAITING = 200
 
 
 def get_log_row(request: PageRequest, key: UUID, permission: Permission = WRITE) -> LogRow:
     """Find a row of an entry that a person may change; else 404."""
-    row: LogRow | None = LogRow.objects.filter(pk=key).first()
-    if row is None:
-        raise Refused(N_("This row does not exist."), N_("Open the entry again."), code="registers.row.unknown")
+    refusal = Refused(N_("This row does not exist."), N_("Open the entry again."), code="registers.row.unknown")
+    row: LogRow = first_or_refuse(LogRow.objects.filter(pk=key), refusal)
     row.entry = get_entry(request, row.entry_id, permission)
     return row
 

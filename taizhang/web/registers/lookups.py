@@ -19,6 +19,7 @@ from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import READING_METHODS, PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, WRITE, PUBLISH = Permission.REGISTERS_VIEW, Permission.REGISTERS_WRITE, Permission.REGISTERS_PUBLISH
 REVIEW, REVEAL, IMPORT = Permission.RECORDS_REVIEW, Permission.PEOPLE_REVEAL, Permission.IMPORTS_RUN
@@ -91,14 +92,13 @@ def note_look_at_all(request: PageRequest, code: str, rows: EntryQuerySet) -> No
 
 def get_entry(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Entry:
     """Find an entry that a person may see; else 404. A request that reads a sealed one is noted as a look."""
-    found = within(request, Entry.objects.filter(pk=key), permission).select_related("register", "organization").first()
-    if found is None:
-        raise Refused(
-            N_("This entry does not exist or you do not have access to it."),
-            N_("Find it in its register."),
-            code="registers.entry.unknown",
-        )
-    entry: Entry = found
+    entries = within(request, Entry.objects.filter(pk=key), permission).select_related("register", "organization")
+    refusal = Refused(
+        N_("This entry does not exist or you do not have access to it."),
+        N_("Find it in its register."),
+        code="registers.entry.unknown",
+    )
+    entry = first_or_refuse(entries, refusal)
     register = find_register(entry.register_code, request.on, ended=True)
     if is_sealed(entry.register_id):
         require_reveal(request, register, entry.organization_id)
@@ -118,9 +118,8 @@ def get_entry(request: PageRequest, key: UUID, permission: Permission = VIEW) ->
 
 def get_step(request: PageRequest, key: UUID, permission: Permission) -> StepTaken:
     """Find a step of an entry that a person may change; else 404."""
-    step = StepTaken.objects.select_related("entry").filter(pk=key).first()
-    if step is None:
-        raise Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
+    refusal = Refused(N_("This step was undone."), N_("Open the entry again."), code="registers.undone")
+    step = first_or_refuse(StepTaken.objects.select_related("entry").filter(pk=key), refusal)
     get_entry(request, step.entry_id, permission)
     return step
 

@@ -14,13 +14,12 @@ from taizhang.domain.registers.actions.steps import confirm_step, return_step, u
 from taizhang.domain.registers.calculation import EntryState, find_end, load_states
 from taizhang.domain.registers.closures import find_receiver
 from taizhang.domain.registers.models import StepTaken
-from taizhang.kernel.errors import Refused
 from taizhang.web.registers.arrivals import RECEIVE, find_arrivals, get_arrival
 from taizhang.web.registers.forms import ReceivingForm
 from taizhang.web.registers.lookups import note_look
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 
 @dataclass(frozen=True, slots=True)
@@ -46,11 +45,8 @@ def receiving(request: PageRequest, key: UUID) -> HttpResponse:
     """Receive a member."""
     step, form = get_arrival(request, key), ReceivingForm(request.POST, auto_id=f"{key}-%s")
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             confirm_step(step=step, on=form.cleaned_data["on"], by=request.by)
-        except Refused as refused:
-            add_refusal(form, refused)
-        else:
             show_message(request, gettext("The member has been received."))
             return see_other(reverse("registers:arrivals"))
     return _render(request, {key: form})

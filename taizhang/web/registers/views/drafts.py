@@ -1,7 +1,7 @@
 """Show the register that a workbook would become, and make it."""
 
+from collections.abc import Mapping, Sequence
 from datetime import date
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -23,7 +23,8 @@ from taizhang.web.registers.draft_forms import DraftForm
 from taizhang.web.registers.lookups import PUBLISH, find_keepers
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import render_form
 
 
 @page(PUBLISH, methods=("GET", "POST"))
@@ -34,7 +35,7 @@ def draft(request: PageRequest, key: UUID) -> HttpResponse:
         return see_other(reverse("imports_one", args=[run.pk]))
     drafted = draft_register(storage.stored(run), run.file_name, request.today)
     form = DraftForm(drafted, request.today, request.POST or None)
-    faults: tuple[Any, ...] = ()
+    faults: Sequence[Mapping[str, object]] = ()
     if request.method == "POST" and form.is_valid():
         try:
             return _convert(request, run, form)
@@ -43,9 +44,9 @@ def draft(request: PageRequest, key: UUID) -> HttpResponse:
             add_refusal(form, refused)
         except Refused as refused:
             add_refusal(form, refused)
-    context = {"form": form, "draft": drafted, "run": run, "faults": faults}
+    context = {"draft": drafted, "run": run, "faults": faults}
     context |= {"text": write_definition(drafted, "", request.today), "hints": _list_hints(drafted, request.today)}
-    return render_page(request, "registers/draft.html", context, status=422 if form.errors else 200)
+    return render_form(request, "registers/draft.html", form, context)
 
 
 def _list_hints(drafted: Draft, today: date) -> list[str]:

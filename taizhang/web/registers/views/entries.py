@@ -1,7 +1,7 @@
 """One entry: its values, its steps and its logs."""
 
+from collections.abc import Mapping
 from functools import partial
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpResponse
@@ -28,7 +28,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web import additions
 from taizhang.web.registers.editing import find_sealed, hold_entries
-from taizhang.web.registers.forms import EntryForm, ValuesForm
+from taizhang.web.registers.forms import EntryForm, LogForm, StepForm, ValuesForm
 from taizhang.web.registers.locks import lock_fields, lock_new_fields
 from taizhang.web.registers.log_cards import list_logs
 from taizhang.web.registers.lookups import (
@@ -54,6 +54,7 @@ from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import render_form
 
 
 @page(VIEW)
@@ -62,15 +63,20 @@ def entry_page(request: PageRequest, key: UUID) -> HttpResponse:
     return render_entry(request, get_entry(request, key))
 
 
-def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpResponse:
-    """Render the page of an entry; `forms` are those that were refused."""
+def render_entry(
+    request: PageRequest,
+    entry: Entry,
+    step_form: StepForm | None = None,
+    log_forms: Mapping[str, LogForm] | None = None,
+) -> HttpResponse:
+    """Render the page of an entry, with the refused form of a step or the refused forms of logs by their codes."""
     state = load_states([entry], request.on)[0]
     definition, account, today = state.definition, request.account, request.today
     note_look(request, [entry])
     may_write = entry.removed_at is None and policy.may(account, WRITE, entry.organization_id, on=today)
     may_write = may_write and request.on == today
     show = partial(show_masked if definition.sensitive else show_value, names=find_entry_names(state))
-    steps = StepCard(request, state, may_write=may_write, refused=forms.get("step"))
+    steps = StepCard(request, state, may_write=may_write, refused=step_form)
     context = {
         "entry": entry,
         "state": state,
@@ -84,9 +90,9 @@ def render_entry(request: PageRequest, entry: Entry, **forms: Any) -> HttpRespon
         "may_review": state.waiting is not None and _may_review(request, entry),
         "steps": steps,
         "added": additions.read_lines(additions.entry_page.collect(request, entry)),
-        "logs": list_logs(request, state, forms, steps.rights),
+        "logs": list_logs(request, state, log_forms or {}, steps.rights),
     }
-    return render_page(request, "registers/entry.html", context, status=422 if forms else 200)
+    return render_page(request, "registers/entry.html", context, status=422 if step_form or log_forms else 200)
 
 
 def _may_review(request: PageRequest, entry: Entry) -> bool:
@@ -115,8 +121,7 @@ def new_entry(request: PageRequest, code: str) -> HttpResponse:
         else:
             show_message(request, gettext("“%(name)s” has been added.") % {"name": entry.name})
             return see_other(reverse("registers:entry", args=[entry.pk]))
-    context = {"form": form, "definition": register.definition, "entry": None}
-    return render_page(request, "registers/form.html", context, status=422 if form.errors else 200)
+    return render_form(request, "registers/form.html", form, {"definition": register.definition, "entry": None})
 
 
 @page(WRITE, methods=("GET", "POST"))
@@ -140,8 +145,7 @@ def entry_change(request: PageRequest, key: UUID) -> HttpResponse:
         else:
             show_message(request, gettext("Saved."))
             return see_other(reverse("registers:entry", args=[key]))
-    context = {"form": form, "definition": definition, "entry": entry}
-    return render_page(request, "registers/form.html", context, status=422 if form.errors else 200)
+    return render_form(request, "registers/form.html", form, {"definition": definition, "entry": entry})
 
 
 @page(WRITE, methods=("POST",))

@@ -53,7 +53,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
         else:
             show_message(request, f"{describe_saved(made)} {_describe_row(entry, definition, made)}".strip())
             return see_other(reverse("registers:entry", args=[key]))
-    return render_entry(request, entry, **{log: form})
+    return render_entry(request, entry, log_forms={log: form})
 
 
 def _read_rows(form: LogForm, definition: LogDefinition, today: date) -> list[LogInput]:

@@ -1,6 +1,5 @@
 """Show identity and telephone numbers whole, of one entry or in a workbook; who looked and why is logged."""
 
-from typing import Any
 from uuid import UUID
 
 from django.http import HttpResponse, HttpResponseBase
@@ -11,7 +10,6 @@ from taizhang.domain.registers.actions.revealing import reveal_numbers
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
-from taizhang.kernel.errors import Refused
 from taizhang.web.people.forms import DisclosureForm
 from taizhang.web.registers.forms import RevealForm
 from taizhang.web.registers.lookups import REVEAL, find_visible_entries, get_entry, get_register, note_look_at_all
@@ -20,8 +18,8 @@ from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.registers.views.workbook_download import find_layout
 from taizhang.web.registers.workbook_columns import build_columns
 from taizhang.web.registers.workbooks import RegisterWorkbook
-from taizhang.web.ui.forms import add_refusal
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(REVEAL, methods=("GET", "POST"))
@@ -30,16 +28,14 @@ def revelation(request: PageRequest, key: UUID) -> HttpResponse:
     entry, request.no_store = get_entry(request, key, REVEAL), True
     items = list_masked_items(load_states([entry], request.today)[0])
     form = RevealForm(items, request.POST or None)
-    context: dict[str, Any] = {"entry": entry, "form": form, "back": reverse("registers:entry", args=[key])}
+    back = reverse("registers:entry", args=[key])
+    context: dict[str, object] = {"entry": entry, "definition": entry.register.definition, "back": back}
     if form.is_valid():
         item, because = items[form.cleaned_data["what"]], form.cleaned_data["because"]
-        try:
+        with catch_refusal(form):
             whole = reveal_numbers(numbers={entry: [(item.field, item.stored)]}, because=because, by=request.by)
-        except Refused as refused:
-            add_refusal(form, refused)
-        else:
             context["revealed"] = [(item.label(), whole[item.stored])]
-    return _render(request, entry.register.definition, context)
+    return render_form(request, "registers/reveal.html", form, context)
 
 
 @page(REVEAL, methods=("GET", "POST"))
@@ -49,12 +45,11 @@ def disclosure(request: PageRequest, code: str) -> HttpResponseBase:
     rows = find_listed_entries(request, definition, find_visible_entries(request, code, REVEAL))
     form = DisclosureForm(request.POST or None)
     if form.is_valid():
-        try:
+        with catch_refusal(form):
             return _write_workbook(request, definition, rows, form.cleaned_data["because"])
-        except Refused as refused:
-            add_refusal(form, refused)
     back = reverse("registers:entries", args=[code], query=request.GET)
-    return _render(request, definition, {"entry": None, "form": form, "count": rows.count(), "back": back})
+    context = {"entry": None, "definition": definition, "count": rows.count(), "back": back}
+    return render_form(request, "registers/reveal.html", form, context)
 
 
 def _write_workbook(
@@ -68,8 +63,3 @@ def _write_workbook(
     whole = reveal_numbers(numbers=numbers, because=because, by=request.by)
     note_look_at_all(request, definition.code, rows)
     return RegisterWorkbook(definition, layout, request.on, whole).respond(rows)
-
-
-def _render(request: PageRequest, definition: RegisterDefinition, context: dict[str, Any]) -> HttpResponse:
-    context |= {"definition": definition}
-    return render_page(request, "registers/reveal.html", context, status=422 if context["form"].errors else 200)

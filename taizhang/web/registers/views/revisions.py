@@ -9,13 +9,12 @@ from django.utils.translation import gettext
 from taizhang.domain.registers.actions.revising import revise_register, undo_revision
 from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.models import Register
-from taizhang.kernel.errors import Refused
 from taizhang.web.registers.lookups import PUBLISH, get_register
 from taizhang.web.registers.revision_forms import RevisionForm
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 VERSION = re.compile(r"^version:\s*\d+", re.MULTILINE)
 
@@ -28,13 +27,11 @@ def revision(request: PageRequest, code: str) -> HttpResponse:
     form = RevisionForm(Revision(register.definition), request.today, request.POST or None)
     merge_form(request, form, register, skip=form.new_names)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             return _report(request, register, revise_register(revision=form.revise(), by=request.by))
-        except Refused as refused:
-            add_refusal(form, refused)
     text = VERSION.sub(f"version: {register.version + 1}", register.text, count=1)
-    context = {"form": form, "register": register, "definition": register.definition, "text": text}
-    return render_page(request, "registers/settings.html", context, status=422 if form.errors else 200)
+    context = {"register": register, "definition": register.definition, "text": text}
+    return render_form(request, "registers/settings.html", form, context)
 
 
 def _report(request: PageRequest, earlier: Register, register: Register) -> HttpResponse:

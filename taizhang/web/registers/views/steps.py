@@ -26,9 +26,9 @@ from taizhang.web.registers.lookups import (
 )
 from taizhang.web.registers.step_card import build_step_form
 from taizhang.web.registers.views.entries import render_entry
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 MOST_WAITING = 200
 
@@ -61,27 +61,28 @@ def new_step(request: PageRequest, key: UUID) -> HttpResponse:
     expected = [step for step in load_states([entry], request.today)[0].next_steps if step.expected]
     form = build_step_form(expected if definition in expected else [definition], request.POST, files=request.FILES)
     if form.is_valid():
-        given = form.cleaned_data
-        files = [each for each in given["papers"] if each]
-        try:
+        form_data = form.cleaned_data
+        files = [file for file in form_data["papers"] if file]
+        with catch_refusal(form):
             taken = take_step(
-                entry=entry, step=definition.code, on=given["on"], words=given["words"], files=files, by=request.by
+                entry=entry,
+                step=definition.code,
+                on=form_data["on"],
+                words=form_data["words"],
+                files=files,
+                by=request.by,
             )
-        except Refused as refused:
-            add_refusal(form, refused)
-        else:
             show_message(request, _describe_outcome(taken) % {"step": in_words(definition.label)})
             return see_other(reverse("registers:entry", args=[key]))
-    return render_entry(request, entry, step=form)
+    return render_entry(request, entry, step_form=form)
 
 
 @page(VIEW)
 def step_file(request: PageRequest, key: UUID, file_key: UUID) -> HttpResponseBase:
     """Return a paper that was filed with a step."""
     step = get_step(request, key, VIEW)
-    file = step.files.filter(pk=file_key).first()
-    if file is None:
-        raise Refused(N_("This file does not exist."), N_("Open the entry again."), code="registers.file")
+    refusal = Refused(N_("This file does not exist."), N_("Open the entry again."), code="registers.file")
+    file = first_or_refuse(step.files.filter(pk=file_key), refusal)
     return file_response(served(file), file.name, file.media_type)
 
 

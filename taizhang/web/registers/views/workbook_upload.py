@@ -1,7 +1,5 @@
 """Read a workbook, or pasted rows, into a register."""
 
-from typing import Any
-
 from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.http import HttpResponse
 from django.urls import reverse
@@ -11,13 +9,12 @@ from django.utils.translation import gettext
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.registers.supplied import find_example
-from taizhang.kernel.errors import Refused
 from taizhang.web.imports.lookups import import_rights
 from taizhang.web.registers.forms import FileForm
 from taizhang.web.registers.lookups import get_register, require_keepers
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 def _read_files(request: PageRequest) -> MultiValueDict[str, UploadedFile[bytes]]:
@@ -39,13 +36,10 @@ def upload(request: PageRequest, code: str) -> HttpResponse:
         file = form.cleaned_data["file"]
         given = import_rights(request)
         answers = {"register": code, "organization": request.POST.get("organization", "")}
-        try:
+        with catch_refusal(form):
             run = import_runs.preview(kind="register", file=file, name=file.name, **given).run
             import_runs.answer(run=run, answers=answers, **given)
-        except Refused as refused:
-            add_refusal(form, refused)
-        else:
             return see_other(reverse("imports_one", args=[run.pk]))
-    context: dict[str, Any] = {"form": form, "definition": definition, "keepers": keepers}
+    context: dict[str, object] = {"definition": definition, "keepers": keepers}
     context["has_example"] = find_example(definition) is not None
-    return render_page(request, "registers/upload.html", context, status=422 if form.errors else 200)
+    return render_form(request, "registers/upload.html", form, context)
