@@ -11,7 +11,6 @@ from taizhang.domain.orgs.names import children, placement
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.domain.reports.models import KeyItem, Report
 from taizhang.domain.reports.wording import parse_wording
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports.editor import build_texts, find_report_tables
@@ -20,9 +19,9 @@ from taizhang.web.reports.forms import KeyItemForm, ReportForm, WordingForm
 from taizhang.web.reports.lookups import WRITE, find_office, find_own_report
 from taizhang.web.reports.views.reports import build_editing, build_sheet
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 
 @page(WRITE, methods=("GET", "POST"))
@@ -32,11 +31,8 @@ def report_create(request: PageRequest) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
         what = {name: form_data[name] for name in ("kind", "period", "subject")}
-        try:
+        with catch_refusal(form):
             report = actions.draft_report(office=find_office(request, form_data["organization"]), by=request.by, **what)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             return _to_draft(
                 request, report, gettext("A draft of “%(title)s” has been created.") % {"title": report.title}
             )
@@ -51,13 +47,10 @@ def report_edit(request: PageRequest, key: UUID) -> HttpResponse:
     form = WordingForm(request.POST or None, initial=build_texts(report))
     edit = merge_form(request, form, report)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             title, text = (read_field_names(form.cleaned_data[name]) for name in ("title", "text"))
             changed = parse_wording(title, text, find_report_tables(report))
             actions.change_wording(report=report, wording=changed, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The text has been changed and the numbers have been recalculated."))
             return see_other(_redirect_to("report", key))
     context = build_sheet(report)
@@ -110,11 +103,8 @@ def key_item_list(request: PageRequest, key: UUID) -> HttpResponse:
     if request.method == "POST" and form.is_valid():
         form_data = dict(form.cleaned_data)
         form_data["organization"] = Organization.objects.get(code=form_data["organization"])
-        try:
+        with catch_refusal(form):
             actions.add_key_item(report=report, entry=actions.KeyItemEntry(**form_data), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Entered. It becomes a duty of the lead office when the list is issued."))
             return see_other(reverse("reports:items", args=[key]))
     rows = [(row, dict(units).get(row.organization.code, row.organization.code)) for row in _key_item_rows(report)]

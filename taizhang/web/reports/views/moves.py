@@ -17,9 +17,9 @@ from taizhang.web.cases.forms import clean_form
 from taizhang.web.reports.forms import HandoverForm, IssueForm
 from taizhang.web.reports.lookups import SIGN, WRITE, find_own_report
 from taizhang.web.reports.views.reports import build_version
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 
 @page(WRITE, methods=("POST",))
@@ -87,11 +87,8 @@ def report_issue(request: PageRequest, key: UUID) -> HttpResponse:
     report = find_own_report(request, key)
     form = IssueForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             _show_issued(request, actions.issue_report(report=report, audience=form.audience(), by=request.by))
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             return see_other(report.get_absolute_url())
     return render_page(request, "reports/issue.html", {"report": report, "form": form})
 

@@ -25,6 +25,7 @@ from taizhang.web.reports.labels import list_printouts
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import download_response
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 PEOPLE_PERMISSION = Permission.PEOPLE_VIEW
 YEARS_BACK = 5  # years back that are offered
@@ -91,14 +92,14 @@ def gathering_printout(request: PageRequest, key: UUID, kind: str, ending: str) 
 def member_printout(request: PageRequest, key: UUID, kind: str, ending: str) -> HttpResponse:
     """Return a member's points, for the member and those who may see them."""
     person = find_person(request, key, None if policy.is_self(request.account, key) else Permission.POINTS_VIEW)
-    last = Membership.objects.filter(person=person, starts_on__lte=request.on).order_by("-starts_on").first()
-    if last is None:
-        raise Refused(
-            N_("{name} did not belong to an organisation at that time."),
-            N_("Choose another year."),
-            code="reports.no-membership",
-            name=person.name,
-        )
+    memberships = Membership.objects.filter(person=person, starts_on__lte=request.on).order_by("-starts_on")
+    refusal = Refused(
+        N_("{name} did not belong to an organisation at that time."),
+        N_("Choose another year."),
+        code="reports.no-membership",
+        name=person.name,
+    )
+    last = first_or_refuse(memberships, refusal)
     year = Period.of_year(requested_year(request))
     return _file_response(
         compose_printout(_find_printout_kind(Subject.MEMBER, kind), last.organization, year, request.on, person.pk),

@@ -30,9 +30,9 @@ from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports.forms import TemplateFileForm
 from taizhang.web.reports.labels import list_fields
 from taizhang.web.reports.lookups import WRITE
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import download_response, refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 
 class TemplateInUse(NamedTuple):
@@ -59,12 +59,9 @@ def template_detail(request: PageRequest, kind: str) -> HttpResponse:
     office, form = _chosen_office(request), find_kind(kind)
     sent = TemplateFileForm(request.POST or None, request.FILES or None)
     if request.method == "POST" and sent.is_valid():
-        try:
+        with catch_refusal(sent):
             wording = read_template_file(sent.cleaned_data["file"].read())
             template = upload_template(kind=form, office=office.organization, wording=wording, by=request.by)
-        except Refused as refusal:
-            add_refusal(sent, refusal)
-        else:
             return see_other(reverse("reports:template_version", args=[template.pk]))
     versions = Template.objects.filter(organization=office.organization, kind=kind)
     context = {
@@ -134,14 +131,12 @@ def compose_trial(request: PageRequest, found: Template) -> Document:
 
 def find_own_template(request: PageRequest, key: UUID) -> Template:
     """Find a version of an office for which the user writes."""
-    template: Template | None = within(request, Template.objects.filter(pk=key), WRITE).first()
-    if template is None:
-        raise Refused(
-            N_("This version does not exist or you do not have access to it."),
-            N_("Find it on the page of its document type."),
-            code="templates.unknown",
-        )
-    return template
+    refusal = Refused(
+        N_("This version does not exist or you do not have access to it."),
+        N_("Find it on the page of its document type."),
+        code="templates.unknown",
+    )
+    return first_or_refuse(within(request, Template.objects.filter(pk=key), WRITE), refusal)
 
 
 def _chosen_office(request: PageRequest) -> Placement:

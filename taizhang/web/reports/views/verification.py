@@ -32,11 +32,11 @@ from taizhang.web.reports import labels
 from taizhang.web.reports.forms import FileForm
 from taizhang.web.reports.lookups import find_report
 from taizhang.web.scores import labels as scores
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 _module_sources: dict[str, "RowSource"] = {}
 
@@ -67,23 +67,20 @@ def file_verification(request: PageRequest) -> HttpResponse:
     """Find out whether a file is a report as it was signed."""
     form, context = FileForm(request.POST or None, request.FILES or None), dict[str, Any]()
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             context["verdict"] = verify_file(form.cleaned_data["file"].read())
-        except Refused as refusal:
-            add_refusal(form, refusal)
     return render_page(request, "reports/verification.html", {"form": form, "words": labels, **context})
 
 
 @page(public=True)
 def code_detail(request: PageRequest, code: str) -> HttpResponse:
     """Show anyone which report the code on a sheet belongs to, and the fingerprints of its files."""
-    report = Report.objects.filter(code=code).exclude(code="").placed(request.today).first()
-    if report is None:
-        raise Refused(
-            N_("No report signed in this system has this code."),
-            N_("Compare the code with the one on the last sheet."),
-            code="reports.unknown-code",
-        )
+    refusal = Refused(
+        N_("No report signed in this system has this code."),
+        N_("Compare the code with the one on the last sheet."),
+        code="reports.unknown-code",
+    )
+    report = first_or_refuse(Report.objects.filter(code=code).exclude(code="").placed(request.today), refusal)
     context = {
         "report": report,
         "number": labels.report_number(report),
@@ -133,13 +130,12 @@ def row_sources() -> Mapping[str, RowSource]:
 @page(signed_in=True)
 def number_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
     """Show what a number counted; records outside the user's scope are counted, not shown."""
-    cited = Citation.objects.filter(pk=key).first()
-    if cited is None:
-        raise Refused(
-            N_("This number is no longer in its report."),
-            N_("The draft has been recalculated. Open the report again."),
-            code="reports.number-gone",
-        )
+    refusal = Refused(
+        N_("This number is no longer in its report."),
+        N_("The draft has been recalculated. Open the report again."),
+        code="reports.number-gone",
+    )
+    cited = first_or_refuse(Citation.objects.filter(pk=key), refusal)
     report, source, subject_kind = (
         find_report(request, cited.report_id),
         row_sources()[cited.noun],
