@@ -1,6 +1,6 @@
 """Finding meetings, reports and seats: those of offices within reach, and those at which one within reach reports."""
 
-from typing import Any, TypeVar
+from typing import Any
 from uuid import UUID
 
 from django.db.models import Q
@@ -11,11 +11,10 @@ from taizhang.domain.assessments.models import PanelSeat, ReviewMeeting, ReviewM
 from taizhang.domain.assessments.review_meetings import with_votes
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 # Users who give marks hold the meetings of their office; users who may object for an organisation write its report.
 VIEW, HOLD, WRITE = Permission.SCORES_VIEW, Permission.SCORES_MARK, Permission.SCORES_OBJECT
-
-Row = TypeVar("Row")
 
 
 def find_visible_meetings(request: PageRequest) -> ReviewMeetingQuerySet:
@@ -33,13 +32,13 @@ def find_visible_reports(request: PageRequest) -> Any:
 
 def find_meeting(request: PageRequest, key: UUID) -> ReviewMeeting:
     """Find a meeting that the user may see; else 404."""
-    return _there(find_visible_meetings(request).filter(pk=key).first())
+    return first_or_refuse(find_visible_meetings(request).filter(pk=key), _unknown_meeting())
 
 
 def find_held_meeting(request: PageRequest, key: UUID) -> ReviewMeeting:
     """Find a meeting of an office for which the user holds meetings; else 404."""
     rows = within(request, ReviewMeeting.objects.select_related("organization"), HOLD)
-    return _there(rows.filter(pk=key).first())
+    return first_or_refuse(rows.filter(pk=key), _unknown_meeting())
 
 
 def may_hold(request: PageRequest, meeting: ReviewMeeting) -> bool:
@@ -50,20 +49,21 @@ def may_hold(request: PageRequest, meeting: ReviewMeeting) -> bool:
 
 def find_report(request: PageRequest, key: UUID) -> Any:
     """Find a report that the user may see, with its votes; else 404."""
-    return _there(with_votes(find_visible_reports(request)).filter(pk=key).first())
+    return first_or_refuse(with_votes(find_visible_reports(request)).filter(pk=key), _unknown_meeting())
 
 
 def find_held_report(request: PageRequest, key: UUID) -> ReviewReport:
     """Find a report at a meeting that the user holds; else 404."""
     meetings = within(request, ReviewMeeting.objects.all(), HOLD).values("pk")
     rows = ReviewReport.objects.filter(meeting__in=meetings).select_related("meeting", "organization")
-    return _there(rows.filter(pk=key).first())
+    return first_or_refuse(rows.filter(pk=key), _unknown_meeting())
 
 
 def find_held_seat(request: PageRequest, key: UUID) -> PanelSeat:
     """Find a seat at a meeting that the user holds; else 404."""
     meetings = within(request, ReviewMeeting.objects.all(), HOLD).values("pk")
-    return _there(PanelSeat.objects.select_related("meeting").filter(meeting__in=meetings, pk=key).first())
+    seats = PanelSeat.objects.select_related("meeting").filter(meeting__in=meetings, pk=key)
+    return first_or_refuse(seats, _unknown_meeting())
 
 
 def find_own_reports(request: PageRequest) -> Any:
@@ -75,14 +75,12 @@ def find_own_reports(request: PageRequest) -> Any:
 
 def find_own_report(request: PageRequest, key: UUID) -> Any:
     """Find a report that the user writes; else 404."""
-    return _there(find_own_reports(request).filter(pk=key).first())
+    return first_or_refuse(find_own_reports(request).filter(pk=key), _unknown_meeting())
 
 
-def _there(found: Row | None) -> Row:
-    if found is None:
-        raise Refused(
-            N_("This review meeting does not exist or you do not have access to it."),
-            N_("Find it in the list of review meetings."),
-            code="reviewing.unknown",
-        )
-    return found
+def _unknown_meeting() -> Refused:
+    return Refused(
+        N_("This review meeting does not exist or you do not have access to it."),
+        N_("Find it in the list of review meetings."),
+        code="reviewing.unknown",
+    )

@@ -26,7 +26,6 @@ from taizhang.domain.assessments.review_meetings import (
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
-from taizhang.kernel.errors import Refused
 from taizhang.web.ballots.slips import draw_slip_code
 from taizhang.web.ballots.views import render_unstored
 from taizhang.web.orgs.lookups import find_organization_in_reach
@@ -42,10 +41,10 @@ from taizhang.web.review_meetings.lookups import (
     find_visible_reports,
     may_hold,
 )
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import is_htmx, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 from taizhang.web.ui.public_address import draw_qr_code, find_public_address
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 MOST_UNFOLDED = 20  # reports; more are grouped by how far they have come
 
@@ -56,15 +55,12 @@ def new_meeting(request: PageRequest) -> HttpResponse:
     form = MeetingForm(request.POST or None, _own_office(request), request.today.year)
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        try:
+        with catch_refusal(form):
             office = find_organization_in_reach(request, form_data["office"], HOLD)
             entry = ReviewMeetingEntry(
                 office, form_data["year"], form_data["held_on"], form_data["below"], form_data["id"]
             )
             created = create_review_meeting(entry=entry, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(
                 request,
                 gettext(
@@ -73,7 +69,7 @@ def new_meeting(request: PageRequest) -> HttpResponse:
                 ),
             )
             return see_other(reverse("reviewing:meeting", args=[created.pk]))
-    return render_page(request, "reviewing/new_meeting.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "reviewing/new_meeting.html", form)
 
 
 @page(VIEW)
@@ -174,23 +170,26 @@ def seats(request: PageRequest, key: UUID) -> HttpResponse:
     meeting, form = find_held_meeting(request, key), SeatsForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
         form_data = form.cleaned_data
-        try:
-            of = (
+        with catch_refusal(form):
+            organization = (
                 find_organization_in_reach(request, form_data["organization"], VIEW)
                 if form_data["organization"]
                 else None
             )
-            add_seats(meeting=meeting, who=form_data["who"], count=form_data["count"], organization=of, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
-            n = form_data["count"]
+            add_seats(
+                meeting=meeting,
+                who=form_data["who"],
+                count=form_data["count"],
+                organization=organization,
+                by=request.by,
+            )
+            count = form_data["count"]
             show_message(
-                request, ngettext("%(num)s seat has been added.", "%(num)s seats have been added.", n) % {"num": n}
+                request,
+                ngettext("%(num)s seat has been added.", "%(num)s seats have been added.", count) % {"num": count},
             )
             return see_other(reverse("reviewing:meeting", args=[key]))
-    status = 422 if form.errors else 200
-    return render_page(request, "reviewing/seats.html", {"meeting": meeting, "form": form}, status=status)
+    return render_form(request, "reviewing/seats.html", form, {"meeting": meeting})
 
 
 @page(HOLD, methods=("POST",))

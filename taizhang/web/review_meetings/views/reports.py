@@ -28,7 +28,6 @@ from taizhang.domain.assessments.review_meetings import (
     read_self_report,
 )
 from taizhang.domain.inspections.offices import office_names
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.review_meetings.forms import ReportForm
@@ -45,10 +44,10 @@ from taizhang.web.review_meetings.lookups import (
     may_hold,
 )
 from taizhang.web.ui.editing import Edit, edits, merge_form, render_conflicts
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.merging import Value, build_data
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 STATES = {"duties": "owed", "waived": "waived", "left": "unfinished", "nothing_left": "unfinished"}
 LIVE = (ReviewStage.PREPARING, ReviewStage.VOTING)
@@ -137,15 +136,13 @@ def writing(request: PageRequest, key: UUID) -> HttpResponse:
     form = ReportForm(request.POST or None, initial={"text": report.text or self_report.text()})
     merge_form(request, form, report)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form, "text"):
             return _save_report(request, report, form.cleaned_data["text"])
-        except Refused as refusal:
-            add_refusal(form, refusal, "text")
     office = office_names([report.meeting.organization_id], request.today)[report.meeting.organization_id]
     code, year = report.organization.code, report.meeting.year
     lines = [(sentence.words(), source_url(sentence, code, year, request.today)) for sentence in self_report.sentences]
-    context = {"report": report, "meeting": report.meeting, "office": office, "form": form, "lines": lines}
-    return render_page(request, "reviewing/writing.html", context, status=422 if form.errors else 200)
+    context = {"report": report, "meeting": report.meeting, "office": office, "lines": lines}
+    return render_form(request, "reviewing/writing.html", form, context)
 
 
 @page(WRITE, methods=("POST",))
