@@ -42,6 +42,7 @@ from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 LOG_TABLES = watch_tables(*TREE_TABLES, "registers_register", "registers_entry", "registers_logrow")
 
@@ -125,10 +126,7 @@ def reopened(request: PageRequest, key: UUID) -> HttpResponse:
 
 def _find(request: PageRequest, key: UUID) -> Activity:
     rows = find_within_reach(request).select_related("chair", "submission__reviewer").with_parts()
-    activity: Activity | None = rows.filter(submission_id=key).first()
-    if activity is None:
-        raise record_not_found()
-    return activity
+    return first_or_refuse(rows.filter(submission_id=key), record_not_found())
 
 
 def _onward(request: PageRequest, activity: Activity) -> HttpResponse:
