@@ -13,6 +13,7 @@ from taizhang.domain.inspections.offices import office_name
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.inspections.lookups import find_visible_rounds
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, PLAN = Permission.VISITS_VIEW, Permission.VISITS_PLAN
 
@@ -53,10 +54,8 @@ def find_draws(request: PageRequest) -> QuerySet[Draw]:
 
 def find_draw(request: PageRequest, key: UUID) -> Any:
     """Find a draw, which everyone may see; else 404."""
-    draw = find_draws(request).defer(None).filter(pk=key).first()
-    if draw is None:
-        raise Refused(N_("This draw does not exist."), N_("Open the list of draws."), code="draws.draw.unknown")
-    return draw
+    refusal = Refused(N_("This draw does not exist."), N_("Open the list of draws."), code="draws.draw.unknown")
+    return first_or_refuse(find_draws(request).defer(None).filter(pk=key), refusal)
 
 
 def _require_round(found: Round | None) -> Round:

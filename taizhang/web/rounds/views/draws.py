@@ -39,11 +39,11 @@ from taizhang.web.rounds.lookups import (
     may_plan,
 )
 from taizhang.web.ui import clock
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import CappedRows, cap_list
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
 
 MAX_DRAWN_SHOWN = 200  # shown; the files hold all
 DEFAULT_DELAY, MAX_EXCLUDED_SHOWN = timedelta(hours=1), 100
@@ -138,11 +138,8 @@ def new_draw(request: PageRequest, key: UUID) -> HttpResponse:
     again = round.drawn
     form = DrawForm(request.POST or None, _build_initial(request), again)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             published = publish_draw(round=round, entry=form.entry(), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(
                 request,
                 gettext(

@@ -10,7 +10,6 @@ from taizhang.domain.inspections.draws.actions import end_exclusion, exclude_fro
 from taizhang.domain.inspections.models import Plan, Round, RoundKind
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.inspections.visits.actions.plans import RoundEntry, change_round, open_round, withdraw_round
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.inspections.labels import STATES, state_of
 from taizhang.web.inspections.lists import add_names
@@ -28,10 +27,10 @@ from taizhang.web.rounds.lookups import (
 )
 from taizhang.web.ui import clock
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 MOST_VISITS = 200  # the list of visits shows them all
 
@@ -67,11 +66,8 @@ def new_round(request: PageRequest, key: UUID) -> HttpResponse:
     plan = find_own_plan(request, key)
     form = RoundForm(request.POST or None, initial={"id": uuid7(), "kind": RoundKind.RANDOM})
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             created = open_round(plan=plan, entry=_build_entry(form), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(
                 request, gettext("The round has been created."), undo=reverse("rounds:withdrawal", args=[created.pk])
             )
@@ -88,11 +84,8 @@ def round_change(request: PageRequest, key: UUID) -> HttpResponse:
     form = RoundForm(request.POST or None, initial=initial)
     merge_form(request, form, round)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             change_round(round=round, entry=_build_entry(form), by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The round has been changed."))
             return see_other(reverse("rounds:round", args=[round.pk]))
     return _render_round_form(request, form, round.plan, round)
@@ -113,21 +106,17 @@ def exclusion_list(request: PageRequest, key: UUID) -> HttpResponse:
     round = find_own_round(request, key)
     form = OmissionForm(request.POST or None)
     if request.method == "POST" and form.is_valid():
-        try:
-            of = find_organization_in_reach(request, form.cleaned_data["organization"], PLAN)
+        with catch_refusal(form):
+            organization = find_organization_in_reach(request, form.cleaned_data["organization"], PLAN)
             omission = exclude_from_draws(
-                round=round, organization=of, because=form.cleaned_data["because"], by=request.by
+                round=round, organization=organization, because=form.cleaned_data["because"], by=request.by
             )
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("rounds:removal", args=[round.pk, omission.pk])
             show_message(request, gettext("Future draws will not include it."), undo=undo)
             return see_other(reverse("rounds:omissions", args=[round.pk]))
-    out = list(round.omissions.select_related("organization"))
-    names = office_names({each.organization_id for each in out}, request.today)
-    context = {"round": round, "form": form, "out": out, "names": names}
-    return render_page(request, "rounds/omissions.html", context, status=422 if form.errors else 200)
+    omissions = list(round.omissions.select_related("organization"))
+    names = office_names({excluded.organization_id for excluded in omissions}, request.today)
+    return render_form(request, "rounds/omissions.html", form, {"round": round, "out": omissions, "names": names})
 
 
 @page(PLAN, methods=("POST",))
@@ -150,5 +139,4 @@ def _build_entry(form: RoundForm) -> RoundEntry:
 
 def _render_round_form(request: PageRequest, form: RoundForm, plan: Plan, round: Round | None) -> HttpResponse:
     office = office_names([plan.organization_id], request.today)[plan.organization_id]
-    context = {"form": form, "plan": plan, "office": office, "round": round}
-    return render_page(request, "rounds/describing.html", context, status=422 if form.errors else 200)
+    return render_form(request, "rounds/describing.html", form, {"plan": plan, "office": office, "round": round})
