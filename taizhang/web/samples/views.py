@@ -25,10 +25,10 @@ from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import institution_choices
 from taizhang.web.rounds.views.draws import serve_proof
 from taizhang.web.samples.forms import QUESTIONS, ReadingForm
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 
 MONTHS, OWN = 12, 24
 
@@ -94,16 +94,14 @@ def my_sample(request: PageRequest) -> HttpResponse:
 @page(signed_in=True, methods=("POST",))
 def reading(request: PageRequest, key: UUID) -> HttpResponse:
     """Say what was found."""
-    found, form = _find_own_reading(request, key), ReadingForm(request.POST)
-    if not form.is_valid():
-        return _page(request, found, form)
-    try:
-        store_reading(reading=found, entry=ReadingEntry(**form.cleaned_data), by=request.by)
-    except Refused as refusal:
-        add_refusal(form, refusal)
-        return _page(request, found, form)
-    show_message(request, gettext("Thank you. The branch can see your comments, but not your name."))
-    return _back()
+    own_reading = _find_own_reading(request, key)
+    form = ReadingForm(request.POST)
+    if form.is_valid():
+        with catch_refusal(form):
+            store_reading(reading=own_reading, entry=ReadingEntry(**form.cleaned_data), by=request.by)
+            show_message(request, gettext("Thank you. The branch can see your comments, but not your name."))
+            return _back()
+    return _page(request, own_reading, form)
 
 
 @page(signed_in=True, methods=("POST",))
@@ -134,15 +132,13 @@ def _own(request: PageRequest) -> Any:
 
 
 def _find(month: str) -> SampleDraw:
-    draw = SampleDraw.objects.filter(month=month).first()
-    if draw is None:
-        raise Refused(
-            N_("No sample was drawn for {month}."),
-            N_("Find it in the list of samples."),
-            code="samples.draw.unknown",
-            month=month[:20],
-        )
-    return draw
+    refusal = Refused(
+        N_("No sample was drawn for {month}."),
+        N_("Find it in the list of samples."),
+        code="samples.draw.unknown",
+        month=month[:20],
+    )
+    return first_or_refuse(SampleDraw.objects.filter(month=month), refusal)
 
 
 def _waiting(request: PageRequest) -> Any:
@@ -152,23 +148,22 @@ def _waiting(request: PageRequest) -> Any:
 
 def _find_own_reading(request: PageRequest, key: UUID) -> Reading:
     """Find what was drawn for the user; refuse anything else."""
-    found: Reading | None = _waiting(request).filter(pk=key).first()
-    if found is None:
-        raise Refused(
-            N_("No such record was selected for you to review."),
-            N_("The records for you to review are on this page."),
-            code="samples.unknown",
-        )
-    return found
+    refusal = Refused(
+        N_("No such record was selected for you to review."),
+        N_("The records for you to review are on this page."),
+        code="samples.unknown",
+    )
+    own_reading: Reading = first_or_refuse(_waiting(request).filter(pk=key), refusal)
+    return own_reading
 
 
-def _page(request: PageRequest, found: Reading | None, form: ReadingForm) -> HttpResponse:
-    context: dict[str, Any] = {"reading": found, "form": form}
-    if found is not None:
-        record = anonymize_record(found.sample)
-        names = dict(institution_choices(find_pack(found.sample.activity.held_on)))
+def _page(request: PageRequest, own_reading: Reading | None, form: ReadingForm) -> HttpResponse:
+    context: dict[str, Any] = {"reading": own_reading}
+    if own_reading is not None:
+        record = anonymize_record(own_reading.sample)
+        names = dict(institution_choices(find_pack(own_reading.sample.activity.held_on)))
         context |= {"seen": record, "kinds": [names.get(code, code) for code in record.institutions]}
-    return render_page(request, "samples/mine.html", context, status=422 if form.errors else 200)
+    return render_form(request, "samples/mine.html", form, context)
 
 
 def _back() -> HttpResponse:
