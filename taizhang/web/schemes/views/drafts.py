@@ -46,6 +46,7 @@ from taizhang.web.ui.editing import edits
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 PUBLISH = Permission.SCHEMES_PUBLISH
 LARGEST_FILE = 1_000_000  # bytes of a scheme file
@@ -111,10 +112,7 @@ def remember_draft(request: PageRequest, draft: SchemeDraft) -> None:
 
 def find_own_draft(request: PageRequest, key: UUID) -> SchemeDraft:
     """Find the user's draft; else 404."""
-    draft = find_drafts(request.account.person).filter(pk=key).first()
-    if draft is None:
-        raise _unknown_draft()
-    return draft
+    return first_or_refuse(find_drafts(request.account.person).filter(pk=key), _unknown_draft())
 
 
 def find_base_version(draft: SchemeDraft, today: date) -> SchemeVersion | None:

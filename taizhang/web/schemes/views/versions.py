@@ -36,6 +36,7 @@ from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, PUBLISH = Permission.SCORES_VIEW, Permission.SCHEMES_PUBLISH
 MOST_SHOWN = 50
@@ -182,10 +183,8 @@ def version_comparison(request: PageRequest, code: str, version: int) -> HttpRes
 
 def find_version(code: str, version: int) -> SchemeVersion:
     """Find a published version; else 404."""
-    scheme_version: SchemeVersion | None = SchemeVersion.objects.filter(code=code, version=version).first()
-    if scheme_version is None:
-        raise refuse_unknown_scheme(f"{code} v{version}")
-    return scheme_version
+    refusal = refuse_unknown_scheme(f"{code} v{version}")
+    return first_or_refuse(SchemeVersion.objects.filter(code=code, version=version), refusal)
 
 
 def scheme_file_response(content: Content, name: str) -> HttpResponse:
