@@ -12,6 +12,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.ui.pages import PageRequest, within, within_or_past
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW = Permission.SCORES_VIEW
 MARK_PERMISSION = Permission.SCORES_MARK
@@ -29,21 +30,14 @@ def visible_assessments(request: PageRequest) -> Any:
 def find_assessment(request: PageRequest, key: UUID) -> Any:
     """Find an assessment that the user may see; else 404."""
     rows = visible_assessments(request).defer(None).select_related("scheme").placed(request.on)
-    found = rows.filter(pk=key).first()
-    if found is None:
-        raise _no_assessment()
-    return found
+    return first_or_refuse(rows.filter(pk=key), _no_assessment())
 
 
 def find_own_assessment(request: PageRequest, key: UUID, permission: Permission) -> Assessment:
     """Find an assessment of an office over which the user holds a permission; else 404."""
     rows = Assessment.objects.select_related("scheme")
-    assessment: Assessment | None = (
-        policy.within(rows, request.account, permission, on=request.today).filter(pk=key).first()
-    )
-    if assessment is None:
-        raise _no_assessment()
-    return assessment
+    assessments = policy.within(rows, request.account, permission, on=request.today).filter(pk=key)
+    return first_or_refuse(assessments, _no_assessment())
 
 
 def standing_results() -> Any:
@@ -55,39 +49,34 @@ def standing_results() -> Any:
 def find_result(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Result:
     """Find a result of an organisation in scope; else 404."""
     rows = Result.objects.select_related("assessment__scheme", "organization")
-    result: Result | None = within_or_past(request, rows, permission).filter(pk=key).first()
-    if result is None:
-        raise Refused(
-            N_("This result does not exist or you do not have access to it."),
-            N_("Find it in the register of results."),
-            code="scores.result.unknown",
-        )
-    return result
+    refusal = Refused(
+        N_("This result does not exist or you do not have access to it."),
+        N_("Find it in the register of results."),
+        code="scores.result.unknown",
+    )
+    return first_or_refuse(within_or_past(request, rows, permission).filter(pk=key), refusal)
 
 
 def find_objection(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Any:
     """Find an objection of an organisation in scope; else 404."""
     rows = Objection.objects.select_related("assessment__scheme", "organization")
-    objection = within(request, rows, permission).filter(pk=key).first()
-    if objection is None:
-        raise Refused(
-            N_("This objection does not exist or you do not have access to it."),
-            N_("Find it in the list of objections."),
-            code="scores.objection.unknown",
-        )
-    return objection
+    refusal = Refused(
+        N_("This objection does not exist or you do not have access to it."),
+        N_("Find it in the list of objections."),
+        code="scores.objection.unknown",
+    )
+    return first_or_refuse(within(request, rows, permission).filter(pk=key), refusal)
 
 
 def find_mark(request: PageRequest, key: UUID, permission: Permission = VIEW) -> Any:
     """Find a mark of an organisation in scope; else 404."""
-    mark = within(request, Mark.objects.select_related("organization"), permission).filter(pk=key).first()
-    if mark is None:
-        raise Refused(
-            N_("This mark does not exist or you do not have access to it."),
-            N_("Find it in the list of marks."),
-            code="scores.mark.unknown",
-        )
-    return mark
+    marks = within(request, Mark.objects.select_related("organization"), permission).filter(pk=key)
+    refusal = Refused(
+        N_("This mark does not exist or you do not have access to it."),
+        N_("Find it in the list of marks."),
+        code="scores.mark.unknown",
+    )
+    return first_or_refuse(marks, refusal)
 
 
 def find_markable_periods(request: PageRequest) -> list[Period]:

@@ -16,7 +16,6 @@ from taizhang.domain.assessments.scores import (
     list_marked_measures,
     load_scheme,
 )
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.scores import form_actions
@@ -25,10 +24,10 @@ from taizhang.web.scores.lists import MarkFilter, build_mark_table
 from taizhang.web.scores.lookups import MARK_PERMISSION, VIEW, find_mark, find_markable_periods
 from taizhang.web.scores.navigation import score_url
 from taizhang.web.ui.formats import format_period as written
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 PREFILLED = ("organization", "measure", "period")
 
@@ -78,22 +77,18 @@ def mark_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
 def mark_create(request: PageRequest) -> HttpResponse:
     """Give a mark; ?organization=, ?measure= and ?period= prefill the form."""
     measures = list_marked_measures(request.today)
-    first = {"denominator": 100, **{name: request.GET[name] for name in PREFILLED if request.GET.get(name)}}
-    form = MarkForm(request.POST or None, measures, periods=find_markable_periods(request), initial=first)
+    initial = {"denominator": 100, **{name: request.GET[name] for name in PREFILLED if request.GET.get(name)}}
+    form = MarkForm(request.POST or None, measures, periods=find_markable_periods(request), initial=initial)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             form_data = form.cleaned_data
-            of = find_organization_in_reach(request, form_data["organization"], MARK_PERMISSION)
-            created = form_actions.give_marks([(of, form_data["numerator"])], form_data, request.by)[0]
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
-            undo = reverse("scores:mark_withdrawal", args=[created.pk])
+            organization = find_organization_in_reach(request, form_data["organization"], MARK_PERMISSION)
+            mark = form_actions.give_marks([(organization, form_data["numerator"])], form_data, request.by)[0]
+            undo = reverse("scores:mark_withdrawal", args=[mark.pk])
             show_message(
                 request,
                 gettext("The mark has been given. The organisation can see the mark and the reason."),
                 undo=undo,
             )
-            return see_other(reverse("scores:mark", args=[created.pk]))
-    context = {"form": form, "measures": measures}
-    return render_page(request, "scores/marking.html", context, status=422 if form.errors else 200)
+            return see_other(reverse("scores:mark", args=[mark.pk]))
+    return render_form(request, "scores/marking.html", form, {"measures": measures})

@@ -10,17 +10,16 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Objection
 from taizhang.domain.assessments.scores import find_part_name, find_result_of_revision, list_part_names
-from taizhang.kernel.errors import Refused
 from taizhang.web.scores import form_actions, labels
 from taizhang.web.scores.forms import ObjectionForm
 from taizhang.web.scores.lists import OBJECTION_LISTING, ObjectionFilter
 from taizhang.web.scores.lookups import VIEW, find_assessment, find_objection
 from taizhang.web.scores.navigation import score_url
 from taizhang.web.ui.formats import format_period as written
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 FIRST = 1  # the revision to which objections are raised
 OBJECT, ANSWER = Permission.SCORES_OBJECT, Permission.SCORES_ANSWER
@@ -65,18 +64,16 @@ def objection_create(request: PageRequest, key: UUID) -> HttpResponse:
     form = ObjectionForm(request.POST or None, parts, request.GET.get("node", ""))
     back = score_url(place.organization.code, assessment.period, assessment.scheme)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             objection = form_actions.raise_objection(assessment, place.organization, form.cleaned_data, request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
-            show_message(request, gettext("The objection has been raised. It will be answered by someone who did not "
-                                    "give any of these marks."),
-                undo=reverse("scores:withdrawal", args=[objection.pk]))  # fmt: skip
+            message = gettext(
+                "The objection has been raised. It will be answered by someone who did not give any of these marks."
+            )
+            show_message(request, message, undo=reverse("scores:withdrawal", args=[objection.pk]))
             return see_other(reverse("scores:objection", args=[objection.pk]))
     result = find_result_of_revision(assessment, place.organization_id)
-    context = {"form": form, "assessment": assessment, "place": place, "result": result, "back": back}
-    return render_page(request, "scores/objecting.html", context, status=422 if form.errors else 200)
+    context = {"assessment": assessment, "place": place, "result": result, "back": back}
+    return render_form(request, "scores/objecting.html", form, context)
 
 
 @page(OBJECT, methods=("POST",))

@@ -19,6 +19,7 @@ from taizhang.web.scores import form_actions
 from taizhang.web.scores.lookups import find_own_assessment
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 DECIDE = Permission.SCORES_DECIDE
 
@@ -61,14 +62,12 @@ def override_rejection(request: PageRequest, key: UUID) -> HttpResponse:
 def _find_override(request: PageRequest, key: UUID) -> Override:
     reach = policy.within(Assessment.objects.all(), request.account, DECIDE, on=request.today)
     rows = Override.objects.filter(pk=key, assessment__in=reach.values("pk")).select_related("assessment__scheme")
-    override: Override | None = rows.first()
-    if override is None:
-        raise Refused(
-            N_("This proposal does not exist or you do not have access to it."),
-            N_("Open it from its assessment."),
-            code="scores.deviation.unknown",
-        )
-    return override
+    refusal = Refused(
+        N_("This proposal does not exist or you do not have access to it."),
+        N_("Open it from its assessment."),
+        code="scores.deviation.unknown",
+    )
+    return first_or_refuse(rows, refusal)
 
 
 def _parse_mark(text: str, most: int) -> int | None:

@@ -32,6 +32,7 @@ from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 CLOSE = Permission.SCORES_CLOSE
 PUBLISHED_STAGES = (Stage.PUBLISHED, Stage.LOCKED)
@@ -200,16 +201,15 @@ def use_create(request: PageRequest, key: UUID) -> HttpResponse:
 @page(CLOSE, methods=("POST",))
 def use_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Take an entry of use back."""
-    found: Any = within(request, Use.objects.all(), CLOSE).filter(pk=key).first()
-    if found is None:
-        raise Refused(
-            N_("This use of a result does not exist or you do not have access to it."),
-            N_("Open it from the result."),
-            code="scores.use.unknown",
-        )
-    form_actions.take_back_use(found, request.by)
+    refusal = Refused(
+        N_("This use of a result does not exist or you do not have access to it."),
+        N_("Open it from the result."),
+        code="scores.use.unknown",
+    )
+    use = first_or_refuse(within(request, Use.objects.all(), CLOSE).filter(pk=key), refusal)
+    form_actions.take_back_use(use, request.by)
     show_message(request, gettext("The entry has been withdrawn. It is still shown in the history."))
-    return see_other(reverse("scores:result", args=[found.result_id]))
+    return see_other(reverse("scores:result", args=[use.result_id]))
 
 
 def _parse_key(text: str) -> UUID:
