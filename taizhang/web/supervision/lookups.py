@@ -9,6 +9,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Coverage, SupervisionGroup
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW_PERMISSION, SET_PERMISSION = Permission.VISITS_VIEW, Permission.SUPERVISION_SET
 
@@ -26,24 +27,20 @@ def find_visible_versions(request: PageRequest) -> "QuerySet[Coverage]":
 
 def find_version(request: PageRequest, key: UUID) -> Coverage:
     """Find a version that the user may see; else 404."""
-    coverage = find_visible_versions(request).filter(pk=key).first()
-    if coverage is None:
-        raise Refused(
-            N_("This version does not exist or you do not have access to it."),
-            N_("Find it in the list of versions."),
-            code="supervision.version.unknown",
-        )
-    return coverage
+    refusal = Refused(
+        N_("This version does not exist or you do not have access to it."),
+        N_("Find it in the list of versions."),
+        code="supervision.version.unknown",
+    )
+    return first_or_refuse(find_visible_versions(request).filter(pk=key), refusal)
 
 
 def find_group(key: UUID) -> SupervisionGroup:
     """Find a group, whether it still exists or not; else 404."""
-    group: SupervisionGroup | None = SupervisionGroup.objects.filter(pk=key).first()
-    if group is None:
-        raise Refused(
-            N_("This group does not exist."), N_("Find it in the list of groups."), code="supervision.group.unknown"
-        )
-    return group
+    refusal = Refused(
+        N_("This group does not exist."), N_("Find it in the list of groups."), code="supervision.group.unknown"
+    )
+    return first_or_refuse(SupervisionGroup.objects.filter(pk=key), refusal)
 
 
 def parse_identifier(text: str) -> UUID:

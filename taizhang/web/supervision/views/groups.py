@@ -17,16 +17,16 @@ from taizhang.domain.inspections.supervision.actions import (
     reinstate_group,
     withdraw_group,
 )
-from taizhang.kernel.errors import Refused
 from taizhang.web.supervision.forms import GroupForm, NewGroupForm
 from taizhang.web.supervision.lists import GROUP_LISTING, GroupFilter
 from taizhang.web.supervision.lookups import SET_PERMISSION, VIEW_PERMISSION, find_group, may_set_supervision
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal, parse_day
+from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 MAX_ENDED_SHOWN = 50  # shown below those that exist
 
@@ -48,35 +48,28 @@ def new_group(request: PageRequest) -> HttpResponse:
     """Form a group."""
     form = NewGroupForm(request.POST or None, initial={"starts_on": request.today})
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             created = create_group(**form.cleaned_data, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             undo = reverse("supervision:group_withdrawal", args=[created.pk])
             show_message(request, gettext("%(name)s has been set up.") % {"name": created.name}, undo=undo)
             return _redirect_to_groups()
-    return render_page(request, "supervision/group.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "supervision/group.html", form)
 
 
 @page(SET_PERMISSION, methods=("GET", "POST"))
 @edits
 def group(request: PageRequest, key: UUID) -> HttpResponse:
     """Correct how a group is called and reached, or let it end."""
-    found = find_group(key)
-    form = GroupForm(request.POST or None, initial={"name": found.name, "phone": found.phone})
-    merge_form(request, form, found)
+    supervision_group = find_group(key)
+    form = GroupForm(request.POST or None, initial={"name": supervision_group.name, "phone": supervision_group.phone})
+    merge_form(request, form, supervision_group)
     if request.method == "POST" and form.is_valid():
-        try:
-            amend_group(group=found, **form.cleaned_data, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
+        with catch_refusal(form):
+            amend_group(group=supervision_group, **form.cleaned_data, by=request.by)
             show_message(request, gettext("Corrected."))
             return _redirect_to_groups()
-    count = Charge.objects.on(request.today).filter(group=found).count()
-    context = {"form": form, "group": found, "count": count}
-    return render_page(request, "supervision/group.html", context, status=422 if form.errors else 200)
+    count = Charge.objects.on(request.today).filter(group=supervision_group).count()
+    return render_form(request, "supervision/group.html", form, {"group": supervision_group, "count": count})
 
 
 @page(SET_PERMISSION, methods=("POST",))

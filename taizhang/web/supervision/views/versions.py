@@ -44,11 +44,11 @@ from taizhang.web.supervision.lookups import (
     parse_identifier,
 )
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import Listing, render_list
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 
 @page(VIEW_PERMISSION)
@@ -68,14 +68,11 @@ def new_version(request: PageRequest) -> HttpResponse:
     """Begin the next version with what holds now."""
     form = VersionForm(request.POST or None, initial={"starts_on": request.today})
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             draft = create_coverage(**form.cleaned_data, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("The draft has been started."), undo=_find_address("abandonment", draft))
             return see_other(_find_address("version", draft))
-    return render_page(request, "supervision/describing.html", {"form": form}, status=422 if form.errors else 200)
+    return render_form(request, "supervision/describing.html", form)
 
 
 @page(SET_PERMISSION, methods=("GET", "POST"))
@@ -86,15 +83,11 @@ def version_description(request: PageRequest, key: UUID) -> HttpResponse:
     form = VersionForm(request.POST or None, initial={"starts_on": draft.starts_on, "basis": draft.basis})
     merge_form(request, form, draft)
     if request.method == "POST" and form.is_valid():
-        try:
+        with catch_refusal(form):
             amend_coverage(draft=draft, **form.cleaned_data, by=request.by)
-        except Refused as refusal:
-            add_refusal(form, refusal)
-        else:
             show_message(request, gettext("Corrected."))
             return see_other(_find_address("version", draft))
-    context = {"form": form, "version": draft}
-    return render_page(request, "supervision/describing.html", context, status=422 if form.errors else 200)
+    return render_form(request, "supervision/describing.html", form, {"version": draft})
 
 
 @page(SET_PERMISSION, methods=("POST",))
