@@ -1,17 +1,26 @@
-"""Hand out a register as a workbook: in one's own layout, or complete."""
+"""Hand out a register as a workbook: in one's own layout, complete, or as an example."""
 
-from django.http import HttpResponseBase
+from decimal import Decimal
+from io import BytesIO
 
+from django.http import FileResponse, HttpResponseBase
+
+from taizhang.core.workbooks import CellWriter, create_workbook, to_cell_text
 from taizhang.domain.access import policy
+from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Layout
 from taizhang.domain.registers.supplied import Example, find_example
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.registers.examples import example_response
+from taizhang.kernel.files import file_name, sheet_name
 from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look_at_all
+from taizhang.web.registers.numbers import list_added
 from taizhang.web.registers.views.registers import find_listed_entries
 from taizhang.web.registers.workbooks import RegisterWorkbook, build_default_layout
+from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, find_organization, page
+
+HEAD = 2  # rows above the headings of an example
 
 
 @page(VIEW)
@@ -19,13 +28,24 @@ def workbook(request: PageRequest, code: str) -> HttpResponseBase:
     """Download the filtered entries as the workbook that an office keeps; ?empty to fill in, ?example as a model."""
     definition = get_register(request, code).definition
     if "example" in request.GET:
-        return example_response(definition, _get_example(definition))
+        return _example_response(definition, _get_example(definition))
     written = RegisterWorkbook(definition, find_layout(request, definition), request.on)
     if "empty" in request.GET:
         return written.respond(None)
     rows = find_listed_entries(request, definition, find_visible_entries(request, code))
     note_look_at_all(request, code, rows)
     return written.respond(rows)
+
+
+def find_layout(request: PageRequest, definition: RegisterDefinition) -> Layout:
+    """Return the layout of the office whose list is asked for, else of the user's own; without one the complete one."""
+    asked = request.GET.get("organization", "")
+    if asked:
+        offices = {find_organization(request, asked, VIEW).organization_id}
+    else:
+        offices = {held.organization_id for held in policy.held(request.account, request.today)}
+    kept = Layout.objects.filter(register_code=definition.code, organization__in=offices).order_by("-kept_at").first()
+    return kept or build_default_layout(definition, request.on)
 
 
 def _get_example(definition: RegisterDefinition) -> Example:
@@ -39,12 +59,34 @@ def _get_example(definition: RegisterDefinition) -> Example:
     return example
 
 
-def find_layout(request: PageRequest, definition: RegisterDefinition) -> Layout:
-    """Return the layout of the office whose list is asked for, else of the user's own; without one the complete one."""
-    asked = request.GET.get("organization", "")
-    if asked:
-        offices = {find_organization(request, asked, VIEW).organization_id}
-    else:
-        offices = {held.organization_id for held in policy.held(request.account, request.today)}
-    kept = Layout.objects.filter(register_code=definition.code, organization__in=offices).order_by("-kept_at").first()
-    return kept or build_default_layout(definition, request.on)
+def _example_response(definition: RegisterDefinition, example: Example) -> FileResponse:
+    """Write the example of a supplied register as an office would keep it: title, unit, rows and total."""
+    words = example.words
+    file, title = BytesIO(), words["title"].format(definition.title.zh)
+    book = create_workbook(file, constant_memory=False, in_memory=True)
+    sheet, cells, last = book.add_worksheet(sheet_name(definition.title.zh)), CellWriter(book), len(example.keys)
+    large = book.add_format({"bold": True, "font_size": 16, "align": "center"})
+    sheet.merge_range(0, 0, 0, last, to_cell_text(title), large)
+    sheet.write_string(1, 0, words["sender"])
+    if any(field.type is FieldType.MONEY and code in example.keys for code, field in definition.fields.items()):
+        sheet.write_string(1, last, words["unit"])
+    headings = [words["number"], *(to_cell_text(heading.removesuffix(words["yuan"])) for heading in example.headings)]
+    sheet.write_row(HEAD, 0, headings, book.add_format({"bold": True, "border": 1, "align": "center"}))
+    sheet.set_column(1, last, 24)
+    rows = [[number, *row] for number, row in enumerate(example.rows, start=1)]
+    for number, row in enumerate([*rows, _add_up(definition, example)], start=HEAD + 1):
+        for place, value in enumerate(row):
+            cells.write(sheet, (number, place), value)
+    book.close()
+    file.seek(0)
+    return FileResponse(
+        file, as_attachment=True, filename=file_name(words["file"].format(title)), content_type=XLSX_TYPE
+    )
+
+
+def _add_up(definition: RegisterDefinition, example: Example) -> list[object]:
+    """Return the row of totals."""
+    added = {field.code for field in list_added(definition)}
+    columns = zip(example.keys, zip(*example.rows, strict=True), strict=True)
+    sums = (sum(Decimal(str(cell)) for cell in cells) if key in added else None for key, cells in columns)
+    return [example.words["total"], *sums]
