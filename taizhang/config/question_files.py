@@ -54,7 +54,7 @@ def _find_organization(code: str, on: date) -> Organization:
     place = (places.filter(organization__code=code) if code else places).first()
     if place is None:
         raise Refused(
-            N_("There is no organisation “{organization}” to keep the bank."),
+            N_("There is no organisation “{organization}” to own the bank."),
             N_("Set up the district first, or check the code behind --organization."),
             code="orgs.unknown",
             organization=code,

@@ -21,8 +21,8 @@ def accept_rows(*, discrepancies: Sequence[Discrepancy], because: str, by: Actor
     """Take the tracked rows and the end of the trail as they are; the entry is about the rows that differed."""
     if not because.strip():
         raise Refused(
-            N_("Changes past the program can only be accepted with a reason."),
-            N_("Say who made them and why. The audit trail keeps the reason."),
+            N_("Changes made directly in the database can only be accepted with a reason."),
+            N_("Say who made them and why. The audit trail records the reason."),
             code="audit.no-reason",
         )
     restart_digests()

@@ -17,11 +17,11 @@ from taizhang.kernel.errors import N_
 CHUNK_SIZE = 1000  # rows that are named at a time
 ADDED, CHANGED, DELETED, DIGESTS = "added", "content", "deleted", "digests"
 SENTENCES = {
-    ADDED: N_("{what} “{name}” ({key}) was added past the program."),
-    CHANGED: N_("{what} “{name}” ({key}) was changed past the program, after audit entry {number}."),
-    DELETED: N_("{what} “{name}” ({key}) was deleted past the program, after audit entry {number}."),
+    ADDED: N_("{what} “{name}” ({key}) was added directly in the database."),
+    CHANGED: N_("{what} “{name}” ({key}) was changed directly in the database, after audit entry {number}."),
+    DELETED: N_("{what} “{name}” ({key}) was deleted directly in the database, after audit entry {number}."),
     DIGESTS: N_(
-        "The digests of stored rows from audit entry {number} on are incomplete, were changed, or were made with "
+        "The hashes of stored rows from audit entry {number} on are incomplete, were changed, or were made with "
         "other keys."
     ),
 }

@@ -74,7 +74,7 @@ class FormulaText:
 
     def not_allowed(self, node: ast.expr) -> Refused:
         """Build the error for what is no part of the language."""
-        return self.refused(node, N_("A formula cannot contain what stands at column {column}."), ALLOWED)
+        return self.refused(node, N_("A formula cannot contain what is written at column {column}."), ALLOWED)
 
     def refused(self, node: ast.expr, rule: str, remedy: str, **values: object) -> Refused:
         """Build an error with the column, counted in characters from 1."""

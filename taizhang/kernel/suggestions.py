@@ -18,4 +18,4 @@ def choose_remedy(near: str, known: Collection[str]) -> str:
     """Return the remedy of a refusal with the values `near` and `known`."""
     if near:
         return N_("Did you mean “{near}”?")
-    return N_("Available: {known}.") if known else N_("Nothing that could stand here has been defined.")
+    return N_("Available: {known}.") if known else N_("Nothing has been defined that could be used here.")

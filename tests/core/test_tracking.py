@@ -114,9 +114,9 @@ def test_added_changed_and_deleted_rows_are_named_until_they_are_put_back(db):
     added = DAYS.create(day=date(2031, 1, 3), is_workday=False, name="假")
     with translation.override("en"):
         assert [str(each).split("” ")[1] for each in compare_rows()] == [
-            "(2031-01-01) was changed past the program, after audit entry 1.",
-            "(2031-01-02) was deleted past the program, after audit entry 2.",
-            "(2031-01-03) was added past the program.",
+            "(2031-01-01) was changed directly in the database, after audit entry 1.",
+            "(2031-01-02) was deleted directly in the database, after audit entry 2.",
+            "(2031-01-03) was added directly in the database.",
         ]
     first.save()
     second.save()

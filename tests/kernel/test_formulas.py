@@ -85,7 +85,7 @@ def test_conditions(text, holds):
         ("late(weeks=3)", "“weeks”"),
         ("late(days=cost)", "A whole number is needed at column 11."),
         ("1 < cost < 3", "more than two values"),
-        ("cost.__class__", "cannot contain what stands at column 1"),
+        ("cost.__class__", "cannot contain what is written at column 1"),
         ("open('x')", "“open” at column 1 is not known here."),
         ("[cost]", "cannot contain"),
         ("cost", "gives a number, but yes or no is needed here"),
@@ -103,7 +103,7 @@ def test_conditions(text, holds):
         ('opened > "June"', "A day is needed at column 10."),
         ("opened * 2 > 1", "Column 1 gives a day, but a number"),
         ('cost == ""', "Ask with empty(…) instead."),
-        ("ratio(grade, x=1) > 1", "Nothing that could stand here has been defined."),
+        ("ratio(grade, x=1) > 1", "Nothing has been defined that could be used here."),
         ("cost > 0 and " * 40 + "open", "can have up to 500 characters"),
     ],
 )

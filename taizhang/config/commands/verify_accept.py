@@ -1,4 +1,4 @@
-"""Accept the rows that were changed past the program, with a reason for the audit trail: `taizhang verify accept`."""
+"""Accept rows changed directly in the database, with a reason for the audit trail: `taizhang verify accept`."""
 
 from argparse import ArgumentParser, Namespace
 
@@ -23,4 +23,6 @@ def run(options: Namespace) -> None:
     accept_rows(discrepancies=discrepancies, because=options.because, by=system_actor(now()))
     for discrepancy in discrepancies:
         print(discrepancy)
-    print(gettext("Differences accepted: {count}. The audit trail keeps the reason.").format(count=len(discrepancies)))
+    print(
+        gettext("Differences accepted: {count}. The audit trail records the reason.").format(count=len(discrepancies))
+    )

@@ -40,7 +40,7 @@ MOVE_LABELS: Mapping[CaseMove, StrPromise] = {
     CaseMove.ASKED: pgettext_lazy("case", "help asked for"),
     CaseMove.ANSWERED: pgettext_lazy("case", "answered"),
     CaseMove.CLOSED: pgettext_lazy("case", "closed"),
-    CaseMove.TAKEN_BACK: pgettext_lazy("case", "answer taken back"),
+    CaseMove.TAKEN_BACK: pgettext_lazy("case", "answer withdrawn"),
     CaseMove.REOPENED: pgettext_lazy("case", "reopened"),
 }
 STATE_LABELS: Mapping[CaseState, StrPromise] = {

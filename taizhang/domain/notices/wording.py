@@ -154,7 +154,7 @@ RULES: Mapping[Kind, Rule] = {
         urgent=True,
         because=N_("Nobody should travel to a course that is not held."),
     ),
-    Kind.COURSE_SHARED: Rule(N_("Places to give"), N_("Places kept for your members in “{about}”: {count}.")),
+    Kind.COURSE_SHARED: Rule(N_("Places to give"), N_("Places reserved for your members in “{about}”: {count}.")),
     Kind.ELECTION_CONFIRMED: Rule(N_("Election confirmed"), N_("The result of “{about}” has been confirmed.")),
     Kind.APPRAISED: Rule(N_("Your appraisal"), N_("You can now read your result: {about}")),
     Kind.GRADE_CORRECTED: Rule(N_("Your grade was corrected"), N_("Your result has been corrected: {about}")),
@@ -167,15 +167,14 @@ RULES: Mapping[Kind, Rule] = {
     ),
     Kind.TO_CONFIRM: Rule(N_("Waiting for confirmation"), N_("“{about}” is waiting for your confirmation.")),
     Kind.STEP_REOPENED: Rule(
-        N_("Confirmation reopened"), N_("{name} corrected what “{about}” rests on. It must be confirmed again.")
+        N_("Confirmation reopened"),
+        N_("{name} corrected the data on which “{about}” is based. It must be confirmed again."),
     ),
-    Kind.STEP_RETURNED: Rule(
-        N_("Not confirmed"), N_("{name} did not confirm “{about}”, or took the confirmation back.")
-    ),
+    Kind.STEP_RETURNED: Rule(N_("Not confirmed"), N_("{name} did not confirm “{about}”, or revoked the confirmation.")),
     Kind.EXAM_SET: Rule(N_("Exam set"), N_("You can sit the exam “{about}” until {until_on}.")),
     Kind.EXAM_WITHDRAWN: Rule(N_("Exam withdrawn"), N_("The exam “{about}” has been withdrawn.")),
     Kind.EXAM_CORRECTED: Rule(N_("Key corrected"), N_("A key of “{about}” was corrected; your exam was marked again.")),
-    Kind.DIGEST: Rule(N_("Digest of the week"), N_("Items for you this week: {count}.")),
+    Kind.DIGEST: Rule(N_("Weekly digest"), N_("Items for you this week: {count}.")),
 }
 
 

@@ -4,4 +4,4 @@ from taizhang.core.tracking import track
 from taizhang.domain.oddities import models
 from taizhang.kernel.errors import N_
 
-track(N_("unusual record"), models.Anomaly, models.Clarification)
+track(N_("anomaly"), models.Anomaly, models.Clarification)

@@ -46,7 +46,7 @@ def reveal_field(person: Person, name: str) -> str:
     value = reveal(getattr(person, name))
     if value and name in INDEXES and not compare_digest(blind_index(value), getattr(person, INDEXES[name]) or ""):
         raise Refused(
-            N_("The protected information of {name} was changed outside the app."),
+            N_("The protected information of {name} was changed directly in the database."),
             N_("Tell the security administrator, then enter the value again."),
             code="orgs.secret-moved",
             name=person.name,

@@ -58,7 +58,7 @@ def check_wording(wording: Wording, of: Subject) -> None:
         repeated_group(text)
     if group := repeated_group(wording.title):
         raise Refused(
-            N_("“{group}” is listed one by one, so it cannot stand in the title."),
+            N_("“{group}” is listed one by one, so it cannot appear in the title."),
             N_("Put it in its own paragraph."),
             code="reports.list-in-title",
             group=FIELD_GROUPS[group].zh,

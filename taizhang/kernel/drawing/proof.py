@@ -76,7 +76,7 @@ def verified(proof: Proof) -> list[Drawn]:
         if found.get(what) != published:
             raise Refused(
                 N_("In this file, {what} does not match what was published before the draw."),
-                N_("Compare the digests with the published ones. A draw that does not match proves nothing."),
+                N_("Compare the hashes with the published ones. A draw that does not match proves nothing."),
                 code="drawing.changed",
                 what=Word(PUBLISHED.get(what, what)),
             )

@@ -33,7 +33,7 @@ def settle(draft: Draft) -> Question:
     """Return a question of a file with its right answers, or refuse it."""
     if any(PICTURE in text for text in (draft.text, *draft.options)):
         raise Refused(
-            N_("This question has a picture, and a bank keeps only words."),
+            N_("This question has a picture, and a bank stores only text."),
             N_("Describe in words what the picture shows."),
             code="questions.picture",
         )

@@ -217,7 +217,7 @@ def _is_amount(match: re.Match[str], number: int, last: Written | None) -> bool:
 
 def _shared_text_error() -> Refused:
     return Refused(
-        N_("This question rests on a text that stands above it, but each question of a bank is drawn alone."),
+        N_("This question depends on a text above it, but each question of a bank is drawn alone."),
         N_("Write that text into the question."),
         code="questions.shared-text",
     )

@@ -95,7 +95,7 @@ class GradeCorrectionSent(Sent):
 
 @get("appraisals", "appraisals", VIEW, Page[AppraisalTotals])
 def appraisals(request: PageRequest) -> Page[AppraisalTotals]:
-    """List the appraisals of branches within reach, with their totals."""
+    """List the appraisals of branches in the caller's scope, with their totals."""
     return paginate(request, find_appraisals(request, VIEW).with_totals(), ("year", "id"), _list_totals)
 
 
@@ -144,7 +144,7 @@ def correction(request: PageRequest, key: UUID, body: GradeCorrectionSent) -> Ap
 
 @get("talks", "talks", VIEW, Page[MemberTalks])
 def talks(request: PageRequest) -> Page[MemberTalks]:
-    """List the members within reach with their last talk. A talk is submitted as a record."""
+    """List the members in the caller's scope with their last talk. A talk is submitted as a record."""
     return paginate(
         request, within(request, find_talk_status(request.on)).select_related("person"), ("id",), _list_talks
     )

@@ -16,7 +16,7 @@ from taizhang.web.ui.forms import EntryForm
 
 GRADES = [("", "—"), *Grade.choices]
 FEW_LINES = forms.Textarea(attrs={"rows": 3})
-SEALED = _("Encrypted. Only the two of you can read it, each look is logged, and it is deleted after two years.")
+SEALED = _("Encrypted. Only the two of you can read it, each view is logged, and it is deleted after two years.")
 
 
 class YearForm(forms.Form):

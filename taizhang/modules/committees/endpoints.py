@@ -65,13 +65,13 @@ class CommitteeDecisionSent(build_body(ResolutionEntry, Sent)):  # type: ignore[
 
 @get("committee-meetings", "committee_meetings", VIEW, Page[CommitteeMeeting])
 def meetings(request: PageRequest) -> Page[CommitteeMeeting]:
-    """List the meetings within reach, the latest entry first."""
+    """List the meetings in the caller's scope, the latest entry first."""
     return paginate(request, find_visible_meetings(request), ("-id",), partial(_list_meetings, request.on))
 
 
 @get("committee-decisions", "committee_decisions", VIEW, Page[CommitteeDecision])
 def decisions(request: PageRequest) -> Page[CommitteeDecision]:
-    """List the decisions that organisations within reach carry out, and how they stand."""
+    """List the decisions that organisations in the caller's scope carry out, and how they stand."""
     return paginate(request, find_visible_resolutions(request), ("-id",), partial(_list_decisions, request.on))
 
 

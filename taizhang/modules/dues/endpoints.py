@@ -174,7 +174,7 @@ def assessment(request: PageRequest, key: UUID, body: DuesAssessmentSent) -> Due
 
 @post("dues/accounts/{code}/collections", "dues_collection", COLLECT, DuesAccount)
 def collection(request: PageRequest, code: str, body: DuesRollSent) -> DuesAccount | Created:
-    """Record who paid; if the month has no record of dues, one is handed in."""
+    """Record who paid; if the month has no record of dues, one is submitted."""
     key = find_organization(request, code).organization_id
     paid = tuple(
         PaymentEntry(row.person, row.through, Decimal(row.amount) if row.amount else None) for row in body.payments

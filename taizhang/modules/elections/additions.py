@@ -96,7 +96,9 @@ def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
     stages, url = [term.election_stage for term in terms], reverse("elections:terms")
     if waiting := stages.count(ElectionStage.SUBMITTED):
         what = gettext("Elections to confirm: {number}").format(number=waiting)
-        yield ToDo(what, gettext("The posts change hands when you confirm."), f"{url}?state=submitted", ICON)
+        yield ToDo(
+            what, gettext("The elected members take over the posts when you confirm."), f"{url}?state=submitted", ICON
+        )
     if unprepared := stages.count(None):
         what = gettext("Elections due within six months and not yet opened: {number}").format(number=unprepared)
         yield ToDo(what, gettext("Their secretaries see a reminder."), f"{url}?state=unprepared", ICON)

@@ -49,7 +49,7 @@ class ExclusionsSent(Sent):
 
 
 class CandidatesSent(Sent):
-    """All who stand: for the committee or, without one, as secretary and deputy."""
+    """All candidates: for the committee or, without one, as secretary and deputy."""
 
     committee: list[UUID] = Field(default=[], max_length=MOST_PEOPLE)
     secretary: list[UUID] = Field(default=[], max_length=MOST_PEOPLE)
@@ -84,14 +84,14 @@ class PostGiven(Body):
 
 
 class PostsSent(Sent):
-    """The committee's choice; who is not named is a commissioner."""
+    """The committee's choice; members who are not named are commissioners."""
 
     posts: list[PostGiven] = Field(max_length=MOST_PEOPLE)
 
 
 @get("terms", "terms", VIEW, Page[TermLine], asks=TermFilter)
 def terms(request: PageRequest) -> Page[TermLine]:
-    """List whose term ends when, the earliest first."""
+    """List the organisations with the end of their term, the earliest first."""
     chosen = read_filter(request, TermFilter)
     rows = chosen.apply(chosen.select(with_terms(within(request, Placement.objects.all())), request.on))
     return paginate(request, rows, ("term_order", "id"), lambda places: map(TermLine.model_validate, places))
@@ -99,7 +99,7 @@ def terms(request: PageRequest) -> Page[TermLine]:
 
 @get("elections", "elections", VIEW, Page[ElectionLine])
 def elections(request: PageRequest) -> Page[ElectionLine]:
-    """List the elections within reach."""
+    """List the elections in the caller's scope."""
     return paginate(request, find_elections(request), ("id",), lambda rows: map(build_line, rows))
 
 
@@ -124,14 +124,14 @@ def opening(request: PageRequest, body: ElectionSent) -> ElectionWhole | Created
 
 @post("elections/{uuid:key}/exclusions", "election_exclusions", WRITE, ElectionWhole)
 def exclusions(request: PageRequest, key: UUID, body: ExclusionsSent) -> ElectionWhole | Created:
-    """Say who is not counted among those entitled."""
+    """Set the members who are not counted among those entitled to vote."""
     grounds = _map_people([(member.person, member.ground) for member in body.left_out])
     return _change(request, key, body, preparation.leave_out, grounds=grounds)
 
 
 @post("elections/{uuid:key}/candidates", "election_candidates", WRITE, ElectionWhole)
 def candidates(request: PageRequest, key: UUID, body: CandidatesSent) -> ElectionWhole | Created:
-    """Say who stands."""
+    """Set the candidates."""
     people = {contest: getattr(body, contest.value) for contest in Contest}
     return _change(request, key, body, preparation.nominate, candidates=people)
 
@@ -165,7 +165,7 @@ def submission(request: PageRequest, key: UUID, body: Sent) -> ElectionWhole | C
 
 @post("elections/{uuid:key}/confirmation", "election_confirmation", REVIEW, ElectionWhole)
 def confirming(request: PageRequest, key: UUID, body: Sent) -> ElectionWhole | Created:
-    """Confirm the result: the posts change hands today."""
+    """Confirm the result; the elected members take over the posts today."""
     return _change(request, key, body, confirmation.confirm_election)
 
 

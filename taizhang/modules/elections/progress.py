@@ -146,5 +146,5 @@ def list_warnings(proceedings: Proceedings) -> Iterator[str]:
 def list_departures(proceedings: Proceedings, today: date) -> Iterator[str]:
     """Yield who was elected but has left since, before anybody confirms the result."""
     if gone := find_non_members(proceedings.election.organization_id, proceedings.elected, today):
-        warning = gettext("Elected, but no longer a member here: {names}. Who has left does not take up a post.")
+        warning = gettext("Elected, but no longer a member here: {names}. Members who have left do not take up a post.")
         yield warning.format(names=wording.join_names(proceedings, gone))

@@ -125,7 +125,7 @@ def hand_in(*, sitting: Sitting, device: str, now: datetime) -> None:
     if not sitting.responses:
         raise Refused(
             N_("You have not answered any question yet."),
-            N_("Answer at least one before you hand in."),
+            N_("Answer at least one before you submit."),
             code="exams.empty",
         )
     _filter_running(sitting, now).update(is_handed_in=True, ends_at=now)
@@ -140,7 +140,7 @@ def require_turn(sitting: Sitting, device: str, now: datetime) -> None:
     if now >= sitting.ends_at:
         raise Refused(
             N_("Your time ended at {hour}, and only what was saved until then counts."),
-            N_("Your {count} saved answers were handed in for you. You need not do anything."),
+            N_("Your {count} saved answers were submitted for you. You need not do anything."),
             code="exams.late",
             hour=_write_hour(sitting.ends_at),
             count=len(sitting.responses),
@@ -197,7 +197,7 @@ def _change(operator: str, value: Value) -> Func:
 
 def _handed_in_error() -> Refused:
     return Refused(
-        N_("This exam has been handed in, so its answers can no longer be changed."),
+        N_("This exam has been submitted, so its answers can no longer be changed."),
         N_("All answers saved before that count."),
         code="exams.handed-in",
     )

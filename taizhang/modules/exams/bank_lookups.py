@@ -77,7 +77,7 @@ def _find_one(rows: QuerySet[M], key: UUID) -> M:
 
 def _unknown() -> Refused:
     return Refused(
-        N_("There is no such bank, question or paper within your reach."),
+        N_("This bank, question or paper does not exist or you do not have access to it."),
         N_("Look for it in the list."),
         code="banks.unknown",
     )

@@ -66,7 +66,11 @@ def find_usable_papers(request: PageRequest) -> Any:
 
 def unknown_exam_error() -> Refused:
     """Say that there is no such exam."""
-    return Refused(N_("There is no such exam within your reach."), N_("Look for it in the list."), code="exams.unknown")
+    return Refused(
+        N_("This exam does not exist or you do not have access to it."),
+        N_("Look for it in the list."),
+        code="exams.unknown",
+    )
 
 
 def is_signed_in_as(request: PageRequest, person_id: UUID) -> bool:

@@ -15,7 +15,7 @@ from taizhang.web.ui.pages import PageRequest
 
 
 class DiagnosisLine(Schema):
-    """What an expert found at the bottom of a problem."""
+    """The root cause that an expert found for a problem."""
 
     id: UUID
     given_at: datetime
@@ -26,7 +26,7 @@ class DiagnosisLine(Schema):
 
 @get("diagnoses", "diagnoses", VIEW, Page[DiagnosisLine])
 def diagnoses(request: PageRequest) -> Page[DiagnosisLine]:
-    """List the panel's diagnoses valid at the end of the day, for organisations within reach."""
+    """List the panel's diagnoses valid at the end of the day, for organisations in the caller's scope."""
     rows = Diagnosis.objects.standing(request.on).filter(
         consultation__in=find_visible_consultations(request).values("pk")
     )

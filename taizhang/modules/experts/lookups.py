@@ -20,7 +20,7 @@ from taizhang.web.ui.shortcuts import first_or_refuse
 VIEW, ASK, LEAD = Permission.EXPERTS_VIEW, Permission.EXPERTS_ASK, Permission.EXPERTS_LEAD
 STAGE_LABELS: Mapping[str, StrPromise] = {
     Stage.ASKED: pgettext_lazy("consultation", "waits for an expert"),
-    Stage.ENTRUSTED: pgettext_lazy("consultation", "being looked at"),
+    Stage.ENTRUSTED: pgettext_lazy("consultation", "being examined"),
     Stage.DIAGNOSED: pgettext_lazy("consultation", "answered"),
     Stage.SOLVED: pgettext_lazy("consultation", "solved"),
     Stage.WITHDRAWN: pgettext_lazy("consultation", "withdrawn"),

@@ -111,7 +111,7 @@ class CoursePeopleSent(Sent):
 
 
 class CourseAnswerSent(Sent):
-    """An answer; who asks to wait gets a place if one is free."""
+    """An answer; a member who asks to wait gets a place if one is free."""
 
     answer: Literal["accepted", "waiting", "declined"]
 
@@ -154,7 +154,7 @@ def member_hours(request: PageRequest, code: str) -> Items[MemberHoursLine]:
 
 @get("courses", "courses", VIEW, Page[CourseLine])
 def courses(request: PageRequest) -> Page[CourseLine]:
-    """List the courses of offices within reach and above."""
+    """List the courses of offices in the caller's scope and above."""
     return paginate(request, find_visible_courses(request), ("id",), _build_course_lines)
 
 
@@ -173,13 +173,13 @@ def course_offer(request: PageRequest, body: CourseSent) -> CourseLine | Created
 
 @get("courses/{uuid:key}/invitations", "course_invitations", VIEW, Page[CourseInvitationLine])
 def course_invitations(request: PageRequest, key: UUID) -> Page[CourseInvitationLine]:
-    """List the invitations of members within reach."""
+    """List the invitations of members in the caller's scope."""
     return paginate(request, find_invitations(request, find_course(request, key)), ("id",), _build_invitation_lines)
 
 
 @post("courses/{uuid:key}/invitations", "course_inviting", INVITE, Items[CourseInvitationLine])
 def course_inviting(request: PageRequest, key: UUID, body: CoursePeopleSent) -> Items[CourseInvitationLine]:
-    """Invite members within reach, all or none."""
+    """Invite members in the caller's scope, all or none."""
     course = find_course(request, key, INVITE)
     require_members(request, body.people)
     act_once(request, body, lambda: invite_people(course=course, people=body.people, by=request.by))
@@ -198,7 +198,7 @@ def course_answer(request: PageRequest, key: UUID, body: CourseAnswerSent) -> Co
 
 @post("course-sessions/{uuid:key}/roll", "course_roll", OFFER, CourseSessionLine)
 def course_roll(request: PageRequest, key: UUID, body: CoursePeopleSent) -> CourseSessionLine:
-    """Say who attended a session; this replaces an earlier roll."""
+    """Record the members who attended a session; this replaces an earlier roll."""
     session = find_session(request, key)
     act_once(request, body, lambda: take_roll(session=session, present=body.people, by=request.by))
     return _build_session_line(Session.objects.annotate(present=Count("attendances")).get(pk=key))

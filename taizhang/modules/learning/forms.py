@@ -67,7 +67,7 @@ class ShareForm(forms.Form):
 
     organization = OrganizationField(label=_("Organisation"))
     places = forms.IntegerField(
-        label=_("Number of places"), min_value=0, max_value=MAX_PLACES, help_text=_("Enter 0 to take a share back.")
+        label=_("Number of places"), min_value=0, max_value=MAX_PLACES, help_text=_("Enter 0 to withdraw a share.")
     )
 
 

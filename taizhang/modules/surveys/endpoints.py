@@ -59,12 +59,12 @@ class SurveySent(build_body(actions.SurveyEntry, Sent)):  # type: ignore[misc]
 class SurveyClosing(Sent):
     """The close of a survey."""
 
-    discard_few: bool = Field(default=False, description="Throw away answers that are too few to stay anonymous")
+    discard_few: bool = Field(default=False, description="Discard answers that are too few to stay anonymous")
 
 
 @get("surveys", "surveys", VIEW, Page[SurveyLine])
 def survey_list(request: PageRequest) -> Page[SurveyLine]:
-    """List the surveys about organisations within reach."""
+    """List the surveys about organisations in the caller's scope."""
 
     def lines(surveys: Iterable[Survey]) -> list[SurveyLine]:
         return [_describe(survey) for survey in surveys]

@@ -118,7 +118,7 @@ def _count(account: Account) -> None:
         error = api_error(
             429,
             "api.often",
-            N_("There were more than {most} calls in one minute."),
+            N_("There were more than {most} requests in one minute."),
             N_("Wait {seconds} seconds, and request more items at a time."),
             most=limit,
             seconds=MINUTE - second,

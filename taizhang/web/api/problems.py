@@ -48,7 +48,7 @@ TITLES: Mapping[int, str] = {
     415: N_("This content format is not supported."),
     422: N_("This does not comply with the rules."),
     428: N_("You must state which version this is based on."),
-    429: N_("Too many calls."),
+    429: N_("Too many API requests."),
     500: N_("Something failed."),
     503: N_("This cannot be done at the moment."),
     507: N_("There is not enough space."),

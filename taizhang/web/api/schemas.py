@@ -355,7 +355,7 @@ class DecisionSent(build_body(DecisionEntry, Body)):  # type: ignore[misc]
 class BallotSent(build_body(BallotEntry, Body)):  # type: ignore[misc]
     """A vote as it was counted."""
 
-    spoilt: Count = Field(default=0, description="Spoilt papers, and those never handed in")
+    spoilt: Count = Field(default=0, description="Spoilt papers, and those never returned")
 
 
 class GatheringSent(Sent):

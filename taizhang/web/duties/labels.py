@@ -70,7 +70,7 @@ class DutyDetail:
         if self.finished or self.state == "ahead":
             return None
         if self.mends:
-            return gettext("Mend it"), f"/records/{self.mends}/revision/"
+            return gettext("Fix it"), f"/records/{self.mends}/revision/"
         if self.duty.source_id:
             return gettext("Close it"), f"{self.url}#close"
         return gettext("Record"), f"/records/new/?organization={quote(code)}&duty={self.duty.pk}"
@@ -133,7 +133,7 @@ def describe_submission(last: LastSubmission | None, on: date) -> str:
         return ""
     if last.because is not None:
         return gettext("Sent back: %(because)s") % {"because": last.because}
-    return gettext("Handed in, waiting for review by %(office)s, day %(n)s") % {
+    return gettext("Submitted, waiting for review by %(office)s, day %(n)s") % {
         "office": last.office,
         "n": (on - last.since).days + 1,
     }

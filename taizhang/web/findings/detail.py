@@ -31,12 +31,12 @@ from taizhang.web.ui.pages import PageRequest
 
 DEFAULT_DAYS, DEFAULT_RECHECK_DAYS = 30, 90  # where a pack says nothing
 MOVE_LABELS: dict[Move, tuple[StrPromise, str]] = {
-    Move.SUBMIT: (pgettext_lazy("finding", "handed in for acceptance"), "plain"),
-    Move.APPROVE: (pgettext_lazy("finding", "accepted as put right"), "good"),
+    Move.SUBMIT: (pgettext_lazy("finding", "submitted for acceptance"), "plain"),
+    Move.APPROVE: (pgettext_lazy("finding", "accepted as corrected"), "good"),
     Move.RETURN: (pgettext_lazy("finding", "sent back"), "warn"),
-    Move.WITHDRAW: (pgettext_lazy("finding", "taken back before it was accepted"), "plain"),
-    Move.REOPEN: (pgettext_lazy("finding", "acceptance taken back"), "warn"),
-    Move.RECALL: (pgettext_lazy("finding", "sending back taken back"), "plain"),
+    Move.WITHDRAW: (pgettext_lazy("finding", "withdrawn before it was accepted"), "plain"),
+    Move.REOPEN: (pgettext_lazy("finding", "acceptance revoked"), "warn"),
+    Move.RECALL: (pgettext_lazy("finding", "return revoked"), "plain"),
 }
 
 
@@ -191,5 +191,5 @@ def _list_rechecks(finding: Finding) -> Iterator[Event]:
 
 def _list_withdrawal(finding: Finding) -> Iterator[Event]:
     if finding.withdrawn_at:
-        what = pgettext("finding", "taken back")
+        what = pgettext("finding", "withdrawn")
         yield Event(finding.withdrawn_at, finding.withdrawn_by_name, what, finding.withdrawn_because)

@@ -82,7 +82,7 @@ class RecheckForm(forms.Form):
     checked_on = DayField(label=_("Checked on"))
     holds = forms.TypedChoiceField(
         label=_("Is it still in order?"),
-        choices=[("1", _("It holds")), ("0", _("It came back"))],
+        choices=[("1", _("It is still in order")), ("0", _("It came back"))],
         coerce=lambda said: said == "1",
     )
     words = forms.CharField(label=_("What was seen"), max_length=MAX_TEXT_LENGTH, required=False)
@@ -100,7 +100,7 @@ class FindingForm(forms.Form):
     )
     shortfall = forms.ChoiceField(label=pgettext_lazy("finding", "In which way"), choices=Shortfall.choices)
     severity = forms.ChoiceField(label=pgettext_lazy("finding", "Weight"), choices=Severity.choices)
-    due_on = DayField(label=pgettext_lazy("finding", "To be put right until"))
+    due_on = DayField(label=pgettext_lazy("finding", "To be corrected by"))
 
 
 class SelfCheckForm(FindingForm):

@@ -113,7 +113,7 @@ def _recheck(finding: Finding) -> str:
     found = getattr(finding.rectification, "recheck", None)
     if found is None:
         return ""
-    return f"{format_day(found.checked_on)} {_('It holds') if found.holds else _('It came back')}"
+    return f"{format_day(found.checked_on)} {_('It is still in order') if found.holds else _('It came back')}"
 
 
 def _came_back(finding: Finding) -> str:

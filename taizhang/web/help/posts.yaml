@@ -76,7 +76,7 @@
   second: [burden, sign-in, languages]
   steps:
     - at: .tz-next, .tz-mine .tz-head
-      text: {zh: "下一次活动是哪一天，在最上面。", en: "The day of the next gathering stands at the top."}
+      text: {zh: "下一次活动是哪一天，在最上面。", en: "The day of the next gathering is shown at the top."}
     - at: .tz-mine-tiles
       text: {zh: "每一项都能点开看来历；有红色按钮的才需要您办。不用打卡，也没有在线时间。", en: "Open a line to see where it comes from. Only a red button asks something of you. You do not have to check in, and your time online is not counted."}
     - at: .tz-mine-rights

@@ -251,7 +251,7 @@ def filter_by_person(key: UUID) -> "QuerySet[AuditEntry]":
 def unknown_history_error() -> Refused:
     """Return the refusal of a history that does not exist, or not for this reader."""
     return Refused(
-        N_("There is no history of this within your reach."),
+        N_("There is no history of this that you have access to."),
         N_("Open it from the page of the item it belongs to."),
         code="history.unknown",
     )

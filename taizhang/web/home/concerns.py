@@ -76,7 +76,7 @@ def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 def _describe_own_line(queues: list[OwnQueue]) -> Iterator[ToDo]:
     for queue in queues:
         if queue.oldest:
-            note = gettext("The oldest was handed in on %(day)s.") % {"day": format_day(queue.oldest, "short")}
+            note = gettext("The oldest was submitted on %(day)s.") % {"day": format_day(queue.oldest, "short")}
             what, due_on = _count_reviews(queue.count), timezone.localdate(queue.oldest) + LATE_AFTER
             yield ToDo(what, note, "/reviews/", "review", gettext("Review"), due_on=due_on, urgent=True)
 
@@ -108,7 +108,7 @@ def describe_queues(queues: Sequence[Queue], today: date) -> Iterator[Concern]:
         yield _describe_own(own)
     if slow := [queue for queue in queues if queue.late and not queue.own]:
         slowest = max(slow, key=lambda queue: queue.late)
-        note = gettext("They are recorded and only need a review. The oldest was handed in on %(day)s.")
+        note = gettext("They are recorded and only need a review. The oldest was submitted on %(day)s.")
         yield Concern(
             *_describe_late(slowest, today),
             note % {"day": format_day(slowest.oldest, "short")},
@@ -120,11 +120,11 @@ def describe_queues(queues: Sequence[Queue], today: date) -> Iterator[Concern]:
 def _describe_own(queues: Sequence[Queue]) -> Concern:
     count, late = sum(queue.count for queue in queues), sum(queue.late for queue in queues)
     oldest = {"day": format_day(min(queue.oldest for queue in queues), "short"), "count": late}
-    note = gettext("The oldest was handed in on %(day)s.")
+    note = gettext("The oldest was submitted on %(day)s.")
     if late:
         note = ngettext(
-            "The oldest was handed in on %(day)s. %(count)s has waited for over a week and counts towards the light.",
-            "The oldest was handed in on %(day)s. %(count)s have waited for over a week and count towards the light.",
+            "The oldest was submitted on %(day)s. %(count)s has waited for over a week and counts towards the light.",
+            "The oldest was submitted on %(day)s. %(count)s have waited for over a week and count towards the light.",
             late,
         )
     acts = [Act(gettext("Review"), "/reviews/")]

@@ -78,7 +78,7 @@ class VisitForm(forms.Form):
         names = [self.offered[key].name for key in self.cleaned_data.get("people", ())]
         visitors = "、".join(filter(None, [*names, self.cleaned_data["visitors"]]))
         if not visitors:
-            raise forms.ValidationError(_("Tick or enter who comes."))
+            raise forms.ValidationError(_("Tick or enter the people who will come."))
         return visitors
 
 

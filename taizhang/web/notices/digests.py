@@ -104,7 +104,7 @@ def find_missing_reports(circle: DigestReaders) -> Iterator[tuple[UUID, DigestLi
         name, meeting = names.get(row.organization_id, row.organization.code), row.meeting
         values = {"organization": name, "year": str(meeting.year), "held_on": meeting.held_on.isoformat()}
         line = N_(
-            "{organization}: the self-report for {year} has not been handed in yet; the review meeting is on {held_on}"
+            "{organization}: the self-report for {year} has not been submitted yet; the review meeting is on {held_on}"
         )
         for person in people[row.organization_id]:
             yield person, DigestLine(line, values, f"/review-meetings/reports/{row.pk}/self-report/")

@@ -45,7 +45,7 @@ def _load_descriptions(rows: Sequence[Any]) -> None:
 def build_anomaly_listing() -> Listing:
     """Build the list of anomalies."""
     return Listing(
-        _("Oddities"),
+        _("Anomalies"),
         Table(
             (
                 Column("organization", _("Organisation"), "org_name", width="wide"),

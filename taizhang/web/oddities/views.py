@@ -77,7 +77,7 @@ def judgement(request: PageRequest, key: UUID) -> HttpResponse:
 def judgement_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Withdraw a finding: the anomaly waits for review again."""
     judge_anomaly(anomaly=_find_anomaly(request, key, REVIEW), says=Says.OPEN, by=request.by)
-    show_message(request, gettext("Taken back."))
+    show_message(request, gettext("Withdrawn."))
     return see_other(reverse("oddities:oddity", args=[key]))
 
 
@@ -106,7 +106,7 @@ def _render_anomaly(request: PageRequest, found: Anomaly, submitted_form: forms.
 def _find_anomaly(request: PageRequest, key: UUID, permission: Permission) -> Anomaly:
     rows = Anomaly.objects.looked_at().select_related("activity", "other")
     refusal = Refused(
-        N_("There is no such oddity within your reach."),
+        N_("This anomaly does not exist or you do not have access to it."),
         N_("Look for it in the list."),
         code="oddities.unknown",
     )

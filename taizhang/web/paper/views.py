@@ -112,7 +112,7 @@ class SheetSelection:
         ]
         if not gatherings:
             raise Refused(
-                N_("Everything due in this period has been handed in, so there are no sheets to print."),
+                N_("Everything due in this period has been submitted, so there are no sheets to print."),
                 N_("Choose another period, or choose the requirements yourself."),
                 code="paper.nothing-owed",
             )
@@ -189,8 +189,8 @@ def entering(request: PageRequest, key: UUID) -> HttpResponse:
         _measure(submitted, request)
     count = len(submitted.records)
     message = ngettext(
-        "%(n)s record has been handed in and is waiting for review.",
-        "%(n)s records have been handed in and are waiting for review.",
+        "%(n)s record has been submitted and is waiting for review.",
+        "%(n)s records have been submitted and are waiting for review.",
         count,
     )
     show_message(request, gettext("Nothing was recorded twice.") if again else message % {"n": count})

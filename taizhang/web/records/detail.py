@@ -358,7 +358,7 @@ def _verdicts(ballot: Ballot) -> tuple[Any, Any]:
 def _event(step: Step) -> dict[str, Any]:
     word, kind = labels.MOVES.get(step.move, (step.move, "plain"))
     if step.move == Move.SUBMIT and step.before:
-        word = gettext("Handed in again")
+        word = gettext("Submitted again")
     return {"at": step.at, "by": step.by_name, "what": str(word), "note": step.because, "kind": kind}
 
 

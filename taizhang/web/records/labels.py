@@ -36,7 +36,7 @@ STATES: dict[str, tuple[StrPromise, str]] = {
     State.WITHDRAWN: (_("Withdrawn"), "plain"),
 }
 MOVES: dict[str, tuple[StrPromise, str]] = {
-    Move.SUBMIT: (_("Handed in"), "plain"),
+    Move.SUBMIT: (_("Submitted"), "plain"),
     Move.RETURN: (_("Sent back"), "warn"),
     Move.APPROVE: (_("Passed review"), "good"),
     Move.WITHDRAW: (_("Withdrawn"), "warn"),
@@ -96,7 +96,7 @@ def duty_name(duty: Duty, pack: PackFile | None) -> str:
 def standing(duty: Duty) -> str:
     """Say that a current duty, with `with_outcome()` of today, asks nothing more of its organisation: 本季度已完成."""
     outcome = "submitted" if duty.submitted else duty.stood  # type: ignore[attr-defined]
-    how = {"submitted": gettext("handed in {when}"), "waived": gettext("waived {when}")}.get(
+    how = {"submitted": gettext("submitted {when}"), "waived": gettext("waived {when}")}.get(
         outcome, gettext("done {when}")
     )
     return how.format(when=_these_days(duty.occurrence))

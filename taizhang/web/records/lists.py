@@ -66,7 +66,7 @@ def _at_state(rows: Any, state: str) -> Any:
 
 def _states() -> list[tuple[str, str]]:
     states = [(code, str(word)) for code, (word, _k) in labels.STATES.items()]
-    return [(STANDING, gettext("Handed in and valid")), *states]
+    return [(STANDING, gettext("Submitted and valid")), *states]
 
 
 def _held_in(rows: Any, period: Period) -> Any:
@@ -103,7 +103,7 @@ class RecordPageFilter(RecordFilter):
 
     reviewer: str = condition(_("Reviewing office"), "submission__reviewer__code", default="", type="hidden")
     submitted_before: date | None = condition(
-        _("Handed in before"), "submission__submitted_at__date__lt", default=None, type="hidden"
+        _("Submitted before"), "submission__submitted_at__date__lt", default=None, type="hidden"
     )
 
 

@@ -103,7 +103,7 @@ def recount_withdrawal(request: PageRequest, key: UUID, made: UUID) -> HttpRespo
     """Withdraw the last recount of a record; the one before applies again."""
     visit = find_reportable_visit(request, key)
     withdraw_recount(made=find_recount(visit, made), by=request.by)
-    show_message(request, gettext("Taken back."))
+    show_message(request, gettext("Withdrawn."))
     return see_other(reverse("recounts:visit", args=[visit.pk]))
 
 

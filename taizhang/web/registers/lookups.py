@@ -170,8 +170,8 @@ def require_keepers(
     keepers = find_keepers(request, definition, permission)
     if not keepers:
         raise Refused(
-            N_("None of your organisations keeps this register."),
-            N_("See in its description who does."),
+            N_("None of your organisations maintains this register."),
+            N_("Its description says which organisations do."),
             code="registers.keeper",
         )
     return keepers

@@ -23,7 +23,7 @@ STATES: Mapping[ReportState, tuple[StrPromise, str]] = {
 }
 MOVE_LABELS: Mapping[ReportMove, StrPromise] = {
     ReportMove.CHECK: pgettext_lazy("report", "Checked"),
-    ReportMove.RETURN: pgettext_lazy("report", "Given back"),
+    ReportMove.RETURN: pgettext_lazy("report", "Returned"),
     ReportMove.SIGN: pgettext_lazy("report", "Signed"),
     ReportMove.ISSUE: pgettext_lazy("report", "Issued"),
     ReportMove.RECALL: pgettext_lazy("report", "Recalled"),

@@ -35,7 +35,7 @@ STAGE_LABELS: dict[str, tuple[StrPromise, str]] = {
     ReviewStage.PREPARING: (pgettext_lazy("review meeting", "being prepared"), "note"),
     ReviewStage.VOTING: (pgettext_lazy("review meeting", "voting"), "warn"),
     ReviewStage.CLOSED: (pgettext_lazy("review meeting", "closed"), "good"),
-    ReviewStage.CALLED_OFF: (pgettext_lazy("review meeting", "called off"), "plain"),
+    ReviewStage.CALLED_OFF: (pgettext_lazy("review meeting", "cancelled"), "plain"),
 }
 GRADE_LABELS: dict[str, StrPromise] = {
     ReviewGrade.GOOD: pgettext_lazy("review grade", "good"),

@@ -14,11 +14,11 @@ STAGES: dict[str, StrPromise] = {
     "over": pgettext_lazy("round", "over"),
 }
 STATES: dict[str, StrPromise] = {
-    "waiting": pgettext_lazy("draw", "frame published"),
+    "waiting": pgettext_lazy("draw", "draw list published"),
     "due": pgettext_lazy("draw", "value to be entered"),
     "sealed": pgettext_lazy("draw", "drawn, list sealed"),
     "open": pgettext_lazy("draw", "drawn"),
-    "replaced": pgettext_lazy("draw", "drawn anew instead"),
+    "replaced": pgettext_lazy("draw", "replaced by a new draw"),
 }
 
 

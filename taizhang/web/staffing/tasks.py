@@ -48,8 +48,8 @@ TASKS: Mapping[Task, TaskText] = {
         Role.SECURITY_ADMIN,
         _("Roles of people who have left"),
         ngettext_lazy(
-            "{count:,} role of a leaver still holds.",
-            "{count:,} roles of leavers still hold.",
+            "{count:,} role of a person who has left is still valid.",
+            "{count:,} roles of people who have left are still valid.",
             "count",
         ),
         _("These people have left a post or their branch, and this role does not end by itself."),

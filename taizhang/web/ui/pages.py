@@ -194,7 +194,7 @@ def find_organization(request: PageRequest, code: str, permission: Permission | 
     scope = policy.scope(request.account, _wanted(request, permission), on=request.today)
     if then is None or now is None or not scope.covers(now.path):
         raise Refused(
-            N_("There is no organisation “{organization}” within your reach on {day}."),
+            N_("You do not have access to an organisation “{organization}” on {day}."),
             N_("Check the code, or look it up by searching for its name."),
             code="orgs.unknown",
             organization=code,

@@ -68,7 +68,7 @@ def test_a_name_is_there_once_and_only_those_who_keep_the_register_add_to_it():
     entry(found, place, name="甲", tier="district")
     with pytest.raises(Refused, match="already in this register"):
         entry(found, place, name="甲", tier="district")
-    with pytest.raises(Refused, match="does not keep this register"):
+    with pytest.raises(Refused, match="does not maintain this register"):
         entry(found, branch(place), name="乙", tier="district")
     pair = [EntryInput(place, {"name": "丙", "tier": "district"})] * 2
     with pytest.raises(Refused, match="already in this register"):

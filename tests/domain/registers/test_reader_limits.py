@@ -131,10 +131,10 @@ def test_one_name_for_two_things_is_refused_unless_it_is_stored(lines, words):
         ("  b: {type: text, label: {zh: 乙, en: One, two}}", "a comma ends the value of “en”"),
         ("  b: {type: text, label: {zh: 乙}, requird: true}", "Did you mean “required”?"),
         ("  b: {type: percents, label: {zh: 乙}}", "not a known code. "),
-        ("  b: {type: text, label: {zh: 乙}, required_from: x}", "Nothing that could stand here has been defined."),
+        ("  b: {type: text, label: {zh: 乙}, required_from: x}", "Nothing has been defined that could be used here."),
         (
             "steps: {x: {label: {zh: 步}, within: {after: x, days: 1}}}",
-            "Nothing that could stand here has been defined.",
+            "Nothing has been defined that could be used here.",
         ),
         ("lights: {red: {if: a0 >}}", "The formula cannot be read"),
         ("lights: {red: {if: 第0层 > 1}}", "Did you mean “a0”?"),

@@ -136,7 +136,7 @@ def test_saving_an_answer_is_one_read_and_one_write_and_keeps_those_saved_meanwh
     values = {"sitting": stale, "asked": list_questions(stale)[2], "device": stale.devices[0], "now": clock.now()}
     save_answer(answer=[True], **values)
     phone.post(at())
-    with pytest.raises(Refused, match="handed in"):
+    with pytest.raises(Refused, match="submitted"):
         save_answer(answer=[False], **values)
     assert Sitting.objects.get().responses == {"1": ["B"], "3": [True]}
 

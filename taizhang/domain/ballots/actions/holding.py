@@ -256,7 +256,7 @@ def _require_whole(ballot: Ballot, counts: Sequence[Count]) -> None:
         if count.asked != asked or not is_possible(item, count.marks, asked):
             raise Refused(
                 N_("The vote counts for {name} do not match the ballots received."),
-                N_("The vote counts were changed outside the app. Cancel this meeting and vote again."),
+                N_("The vote counts were changed directly in the database. Cancel this meeting and vote again."),
                 code="ballots.tampered",
                 name=item.text,
             )

@@ -8,8 +8,8 @@ class FindingState(models.TextChoices):
     """The state of a finding; overdue is not a state but follows from its last day."""
 
     TOLD = "told", pgettext_lazy("finding", "to be planned")
-    UNDER_WAY = "under-way", pgettext_lazy("finding", "being put right")
+    UNDER_WAY = "under-way", pgettext_lazy("finding", "being corrected")
     HANDED_IN = "handed-in", pgettext_lazy("finding", "to be accepted")
     RETURNED = "returned", pgettext_lazy("finding", "sent back")
-    CLOSED = "closed", pgettext_lazy("finding", "put right")
-    WITHDRAWN = "withdrawn", pgettext_lazy("finding", "taken back")
+    CLOSED = "closed", pgettext_lazy("finding", "corrected")
+    WITHDRAWN = "withdrawn", pgettext_lazy("finding", "withdrawn")

@@ -56,6 +56,6 @@ def _meant(row: RosterRow, known: Known) -> list[dict[str, Any]]:
 def _masked_error() -> Refused:
     return Refused(
         N_("The identity number is masked, and name, branch and visible digits do not show which member is meant."),
-        N_("Use a list with whole numbers: on the page “People”, choose “With numbers”."),
+        N_("Use a list with unmasked numbers: on the page “People”, choose “With numbers”."),
         code="imports.masked",
     )

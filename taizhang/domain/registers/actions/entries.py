@@ -128,13 +128,13 @@ def _require_open(register: Register, on: date) -> None:
     if register.withdrawn_at is not None:
         raise Refused(
             N_("“{register}” was withdrawn."),
-            N_("The list of registers shows which are kept."),
+            N_("The list of registers shows which are in force."),
             code="registers.withdrawn",
             register=register.definition.title,
         )
     if not register.starts_on <= on <= register.ends_on:
         raise Refused(
-            N_("“{register}” is kept from {first} to {last}."),
+            N_("“{register}” is in force from {first} to {last}."),
             N_("Publish a new version with later dates if it is still needed."),
             code="registers.ended",
             register=register.definition.title,
@@ -168,7 +168,7 @@ def _require_fillers(definition: RegisterDefinition, entries: Sequence[EntryInpu
 
 def _no_keeper(name: str) -> Refused:
     return Refused(
-        N_("{organization} does not keep this register."),
+        N_("{organization} does not maintain this register."),
         N_("Choose an organisation that does."),
         code="registers.keeper",
         organization=name,

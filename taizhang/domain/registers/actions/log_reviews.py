@@ -61,7 +61,10 @@ def _lock_for_second_person(row: LogRow, by: Actor) -> LogRow:
     rights = Rights.of(by, [waiting.entry.organization_id])
     require_filler(waiting, rights)
     if not may_confirm(waiting, rights, by.person_id):
-        rule, remedy = N_("You entered this yourself."), N_("Another person who keeps this log confirms or returns it.")
+        rule, remedy = (
+            N_("You entered this yourself."),
+            N_("Another person who maintains this log confirms or returns it."),
+        )
         raise Refused(rule, remedy, code="registers.row.own")
     return waiting
 

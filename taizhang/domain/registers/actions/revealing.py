@@ -48,7 +48,7 @@ def reveal_numbers(*, numbers: Mapping[Entry, Sequence[Stored]], because: str, b
 def _require_few(entries: Collection[Entry]) -> None:
     if len(entries) > MOST_REVEALED:
         raise Refused(
-            N_("Whole numbers are given out for up to {most} entries at a time."),
+            N_("Unmasked numbers are shown for up to {most} entries at a time."),
             N_("Narrow the list with a filter."),
             code="registers.reveal-many",
             most=MOST_REVEALED,

@@ -100,7 +100,7 @@ class Days:
             for key in table.head.columns
             if (title := table.head.title(key))
         }
-        text = gettext("“%(title)s” has only a month in %(count)s rows. Shall the first day of the month stand there?")
+        text = gettext("“%(title)s” has only a month in %(count)s rows. Should the first day of the month be used?")
         for key, cells in sorted(self._months.items(), key=lambda each: list(titles).index(each[0])):
             options = (
                 (FIRST, gettext("Yes, the first of the month")),

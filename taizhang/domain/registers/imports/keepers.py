@@ -126,7 +126,9 @@ class Keepers:
 
     def _ask(self, heading: str, names: Sequence[str]) -> Question:
         """Ask what a column with names of offices says."""
-        text = gettext("The column “%(heading)s” names offices that keep this register. Whose entries are these rows?")
+        text = gettext(
+            "The column “%(heading)s” names offices that maintain this register. Whose entries are these rows?"
+        )
         home = self._home.name if self._home else ""
         options = (
             (BY_FILE, gettext("All belong to %(office)s; the column only says who is responsible") % {"office": home}),
@@ -149,7 +151,7 @@ def _require_one(text: str, organizations: Found) -> KnownOrganization:
     if not organizations:
         raise _unknown(text)
     raise Refused(
-        N_("{count} organisations that keep this register are called “{name}”."),
+        N_("{count} organisations that maintain this register are called “{name}”."),
         N_("Enter its full name or its code, such as {names}."),
         code="registers.place-ambiguous",
         count=len(organizations),

@@ -32,7 +32,7 @@ def choose_sheet(matters: Sequence[Matter], reading: EntryReading, today: date) 
     latest = sorted(months, key=lambda name: (months[name].year, months[name].month or 0))[::-1]
     chosen = reading.answers.get(SHEET, "")
     if chosen not in months:
-        text = gettext("The same entries stand on several sheets. Which one counts?")
+        text = gettext("The same entries appear on several sheets. Which one counts?")
         examples = "、".join(name for _organization, name in repeated[:NAMED])
         reading.ask([Question(SHEET, text, len(repeated), tuple((name, name) for name in latest), example=examples)])
         chosen = latest[0]

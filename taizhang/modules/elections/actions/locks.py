@@ -38,7 +38,7 @@ def refuse_after_voting(proceedings: Proceedings) -> None:
     """Refuse to change what a vote rests on."""
     if proceedings.rounds:
         raise Refused(
-            N_("Voting has begun, so the day, the seats, who counts and who stands are fixed."),
+            N_("Voting has begun, so the day, the seats, the eligible voters and the candidates are fixed."),
             N_("To correct them, delete the rounds first, beginning with the last."),
             code="elections.voting-begun",
         )

@@ -48,7 +48,10 @@ def require_meeting_of_members(place: Placement, members: Collection[UUID]) -> N
     if place.kind == Kind.TEMPORARY_BRANCH:
         rule = N_("A temporary branch holds no elections: its secretary is appointed.")
     elif len(members) > LARGEST_MEETING:
-        rule = N_("This organisation has {number} members. Only meetings of up to {most} are kept here, no congresses.")
+        rule = N_(
+            "This organisation has {number} members. Only meetings of up to {most} members are supported, not "
+            "congresses."
+        )
     else:
         return
     remedy = N_("Change the posts and the day of the last election on the organisation's page.")

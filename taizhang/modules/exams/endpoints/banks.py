@@ -126,7 +126,7 @@ class PaperSent(build_body(PaperEntry, Sent)):  # type: ignore[misc]
 
 @get("question-banks", "question_banks", SET, Page[BankLine], asks=BankFilter)
 def banks(request: PageRequest) -> Page[BankLine]:
-    """List the banks of questions within reach."""
+    """List the banks of questions in the caller's scope."""
     rows = read_filter(request, BankFilter).apply(find_visible_banks(request))
     return paginate(request, rows, ("name", "id"), lambda part: map(BankLine.from_orm, part))
 
@@ -151,7 +151,7 @@ def questions(request: PageRequest, key: UUID) -> Page[BankQuestion]:
 
 @post("question-banks/{uuid:key}/questions", "bank_question_creation", SET, BankQuestion)
 def question_creation(request: PageRequest, key: UUID, body: QuestionSent) -> BankQuestion | Created:
-    """Add a question under the identifier that is sent; a double is refused."""
+    """Add a question under the identifier that is sent; a duplicate is refused."""
     bank = find_bank(request, key)
     with run_once(request, body) as is_repeated:
         if not is_repeated:
@@ -180,7 +180,7 @@ def question_change(request: PageRequest, key: UUID, body: QuestionSent) -> Bank
 
 @post("bank-questions/{uuid:key}/retirement", "bank_question_retirement", SET, BankQuestion)
 def question_retirement(request: PageRequest, key: UUID, body: Sent) -> BankQuestion | Created:
-    """Keep a question out of new papers."""
+    """Retire a question, so that new papers do not use it."""
     question = find_question(request, key)
     is_new = act_once(request, body, lambda: retire_questions(bank=question.bank, questions=[question], by=request.by))
     return _answer(_build_question(request, key), is_repeated=not is_new)
@@ -188,7 +188,7 @@ def question_retirement(request: PageRequest, key: UUID, body: Sent) -> BankQues
 
 @get("exam-papers", "exam_papers", SET, Page[PaperLine], asks=PaperFilter)
 def papers(request: PageRequest) -> Page[PaperLine]:
-    """List the papers within reach."""
+    """List the papers in the caller's scope."""
     rows = read_filter(request, PaperFilter).apply(find_visible_papers(request))
     return paginate(request, rows, ("created_at", "id"), lambda part: (PaperLine(**_describe(row)) for row in part))
 

@@ -143,7 +143,7 @@ class KeyCorrectionSent(Because):
 
 @get("exams", "exams", VIEW, Page[ExamLine], asks=ExamFilter)
 def exams(request: PageRequest) -> Page[ExamLine]:
-    """List the exams for the members within reach."""
+    """List the exams for the members in the caller's scope."""
     rows = read_filter(request, ExamFilter).apply(find_visible_exams(request).select_related("organization"))
     return paginate(request, rows, ("-starts_on", "-id"), lambda part: map(_build_line, part))
 
@@ -172,7 +172,7 @@ def exam(request: PageRequest, key: UUID) -> ExamLine:
 
 @get("exams/{uuid:key}/roll", "exam_roll", VIEW, Page[ExamRollLine], asks=RollFilter)
 def exam_roll(request: PageRequest, key: UUID) -> Page[ExamRollLine]:
-    """List who within reach has sat an exam, and who has not."""
+    """List the members in the caller's scope, and whether each has sat an exam."""
     chosen = read_filter(request, RollFilter)
     roll = chosen.apply(find_visible_roll(request, find_exam(request, key), chosen))
     return paginate(request, roll, ("id",), _build_roll_lines)
@@ -180,7 +180,7 @@ def exam_roll(request: PageRequest, key: UUID) -> Page[ExamRollLine]:
 
 @get("exams/{uuid:key}/totals", "exam_totals", VIEW, ExamTotals)
 def exam_totals(request: PageRequest, key: UUID) -> ExamTotals:
-    """Return the totals of an exam that was set within reach, and how its questions did."""
+    """Return the totals of an exam that was set in the caller's scope, and how its questions did."""
     own = find_own_exam(request, key, VIEW)
     totals = calculate_totals(own, request.by.at)
     questions = [
@@ -199,7 +199,7 @@ def exam_totals(request: PageRequest, key: UUID) -> ExamTotals:
 
 @post("exams/{uuid:key}/sheets", "exam_sheets", HOLD, ExamLine)
 def exam_sheets(request: PageRequest, key: UUID, body: ExamSheetsSent) -> ExamLine | Created:
-    """Enter paper sheets of members within reach: all of them, or none."""
+    """Enter paper sheets of members in the caller's scope: all of them, or none."""
     held = find_exam(request, key, HOLD)
     people, questions = {sheet.person for sheet in body.sheets}, draw_questions(held.paper)
     if within(request, find_audience(held, request.today)).filter(person__in=people).count() < len(people):
@@ -226,7 +226,7 @@ def exam_correction(request: PageRequest, key: UUID, body: KeyCorrectionSent) ->
 
 @get("checked-members", "checked_members", VIEW, Page[CheckedMember])
 def checked_members(request: PageRequest) -> Page[CheckedMember]:
-    """List the members of offices' branches within reach who have finished a Party spirit check-up this year."""
+    """List the members of offices' branches in the caller's scope who finished a Party spirit check-up this year."""
     return paginate(request, within(request, find_checked_members(request.on)), ("person_id",), _build_members)
 
 

@@ -19,7 +19,9 @@ from taizhang.modules.exams.question_labels import KIND_LABELS
 from taizhang.web.ui.forms import EntryForm, build_input_field
 
 FILE_LABEL = _("File of questions")
-FILE_HELP = _("Word (.docx), Excel, CSV or text, as you keep it. You see how it was read before anything is added.")
+FILE_HELP = _(
+    "Word (.docx), Excel, CSV or text, in its existing layout. You see how it was read before anything is added."
+)
 ANSWER_HELP = _("Letters such as B or ACD; true or false; a line for each blank, with | between equally good words.")
 ROWS = {"text": 3, "options": 4, "answer": 2, "explanation": 2}
 # How many questions of a kind are proposed, and their marks: together 100.

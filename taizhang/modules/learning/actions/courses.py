@@ -34,7 +34,7 @@ def find_register(on: date) -> Register:
     if register and definition and LOG in definition.logs and "kind" in definition.fields:
         return register
     raise Refused(
-        N_("Courses are entries of the register of trainings, which is not kept on {day}."),
+        N_("Courses are entries of the register of trainings, which is not in force on {day}."),
         N_("Ask the office that publishes registers to publish it with its log of sessions."),
         code="learning.register",
         day=on,

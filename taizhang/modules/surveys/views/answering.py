@@ -92,7 +92,7 @@ def _answer(request: PageRequest, survey: Survey, form: VoteForm, device: str) -
 def _require_device(device: str) -> None:
     if not device:
         raise Refused(
-            N_("Your browser did not keep the cookie by which each phone answers once."),
+            N_("Your browser did not store the cookie by which each phone answers once."),
             N_("Allow cookies and send your answers again, or ask for a paper form."),
             code="surveys.no-cookie",
         )

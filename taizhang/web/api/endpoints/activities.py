@@ -106,7 +106,7 @@ class Named(Schema):
 
 
 class Activity(ActivityLine):
-    """One gathering with all that was handed in."""
+    """One gathering with everything that was submitted."""
 
     starts_at: str | None
     ends_at: str | None
@@ -115,7 +115,7 @@ class Activity(ActivityLine):
     lecturer: str
     topics: list[str]
     minutes: str
-    guest_names: list[str] | None = Field(description="Null for whoever may not see people there")
+    guest_names: list[str] | None = Field(description="Null for users who may not see people there")
     named: list[Named]
     dues_owed: str | None = Field(description="In yuan, where dues were collected")
     dues_paid: str | None
@@ -133,7 +133,7 @@ class Activity(ActivityLine):
 
 @get("activities", "activities", VIEW, Page[ActivityLine], asks=Activities)
 def activities(request: PageRequest) -> Page[ActivityLine]:
-    """List the submitted gatherings within reach, in any state, the latest first."""
+    """List the submitted gatherings in the caller's scope, in any state, the latest first."""
     filters = read_filter(request, Activities)
     place = find_organization(request, filters.organization) if filters.organization else None
     rows = find_records(request, filters.organization, place).select_related("submission", "organization")
@@ -145,7 +145,7 @@ def activities(request: PageRequest) -> Page[ActivityLine]:
 
 @post("activities", "activity_submission", WRITE, Activity)
 def submission(request: PageRequest, body: RecordSent) -> Activity | Created:
-    """Hand a gathering in for review; its identifier is made by the program and stays that of the gathering."""
+    """Submit a gathering for review; the client creates its identifier, which the gathering retains."""
     place = find_organization(request, body.organization)
     with run_once(request, body) as before:
         if before:
@@ -175,7 +175,7 @@ def revision(request: PageRequest, key: UUID, body: RecordSent) -> Activity:
 
 @post("activities/{uuid:key}/withdrawal", "activity_withdrawal", WRITE, Activity, matched=True)
 def withdrawal(request: PageRequest, key: UUID, body: Because) -> Activity | Created:
-    """Take a gathering back before it is decided on; it can be handed in again."""
+    """Withdraw a gathering before it is reviewed; it can be submitted again."""
     found = find_record(request, key)
     with run_once(request, body) as before:
         if before:
@@ -199,7 +199,7 @@ def require_matching_activity(request: PageRequest, key: UUID) -> Activity:
 
 
 def build_activity(request: PageRequest, key: UUID) -> Activity:
-    """Build a gathering within reach, with all its details."""
+    """Build a gathering in the caller's scope, with all its details."""
     found = find_record(request, key)
     where = api_address(f"activities/{key}/attendances")
     return Activity(

@@ -88,7 +88,7 @@ def attendances(request: PageRequest, key: UUID) -> Page[AttendanceLine]:
 def batch(request: PageRequest, key: UUID, body: PresencesSent) -> Receipts:
     """Enter many presences; each is accepted, known already, or refused by itself, and all accepted ones together.
 
-    A record that was sent back or withdrawn is handed in again with them.
+    A record that was sent back or withdrawn is submitted again with them.
     """
     activity = find_record(request, key)
     with transaction.atomic():

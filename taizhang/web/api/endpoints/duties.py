@@ -98,7 +98,7 @@ def duty(request: PageRequest, key: UUID) -> Duty:
 
 @post("duties/{uuid:key}/waiver", "duty_waiver", WAIVE, Duty, matched=True)
 def waiver(request: PageRequest, key: UUID, body: Because) -> Duty | Created:
-    """Let the organisation off, with a reason; the duty no longer counts."""
+    """Waive a duty, with a reason; it no longer counts."""
     return _change(request, key, body, waive_duty)
 
 
@@ -120,7 +120,7 @@ def _change(request: PageRequest, key: UUID, body: Because, act: Any) -> Duty | 
 
 
 def one(request: PageRequest, key: UUID) -> Duty:
-    """Return a duty within reach, with all its details."""
+    """Return a duty in the caller's scope, with all its details."""
     found = find_duty(request, key)
     fulfilment, waiver = find_standing_rows(found, request.on)
     claims = Activity.objects.filter(claims__duty=found).order_by("held_on", "id").values_list("pk", flat=True)

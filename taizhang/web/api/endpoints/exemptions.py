@@ -67,7 +67,7 @@ def exempting(request: PageRequest, key: UUID, body: ExemptionSent) -> Items[Exe
     matched=True,
 )
 def lifted(request: PageRequest, key: UUID, exemption: UUID, body: EndSent) -> Items[Exemption] | Created:
-    """Let an exemption hold no longer from a day on; one that would only begin then falls away."""
+    """End an exemption from a day on; one that has not begun by then is removed."""
     rows = Approved.objects.filter(person=find_person(request, key), pk=exemption)
     tell = partial(exemptions, request, key)
     return change_dated(request, body, rows, tell, lambda one: lift_exemption(exemption=one, on=body.on, by=request.by))

@@ -68,14 +68,14 @@ Words = Annotated[Prose, Limit(MAX_TEXT_LENGTH)]
 
 
 class FindingLine(Schema):
-    """Something that is not as it should be, and until when it is to be put right."""
+    """A problem that was found, and the deadline for correcting it."""
 
     id: UUID
     number: str
     organization: OrganizationRef
     came_to_light: str
     seen_on: date
-    clause: str = Field(description="The item of the checklist, or the institution, that is not kept")
+    clause: str = Field(description="The item of the checklist, or the requirement, that is not met")
     words: str
     shortfall: str
     severity: str
@@ -96,7 +96,7 @@ class ProgressTold(Schema):
 
 
 class LetterLine(Schema):
-    """A letter about it; one that was recalled holds no longer."""
+    """A letter about the finding; a recalled letter no longer applies."""
 
     title: str
     office: str
@@ -107,7 +107,7 @@ class LetterLine(Schema):
 
 
 class LookedAgain(Schema):
-    """Whether what was put right held."""
+    """Whether the correction was still effective at the re-check."""
 
     checked_on: date
     holds: bool
@@ -122,17 +122,17 @@ class Finding(FindingLine):
     responsible: PersonRef | None
     helper: str
     progress: list[ProgressTold]
-    moves: list[Move] = Field(description="Handed in, sent back, accepted")
+    moves: list[Move] = Field(description="Submitted, sent back, accepted")
     letters: list[LetterLine]
     recheck: LookedAgain | None
     came_back_of: str | None
-    came_back: str | None = Field(description="What was found when somebody looked again and it did not hold")
+    came_back: str | None = Field(description="What the re-check found when the problem came back")
     points: list[str] = Field(description="What was taken off for it")
 
 
 @get("findings", "findings", VIEW, Page[FindingLine], asks=FindingFilter)
 def findings(request: PageRequest) -> Page[FindingLine]:
-    """List the findings at organisations within reach, the newest first."""
+    """List the findings at organisations in the caller's scope, the newest first."""
     filters = read_filter(request, FindingFilter)
 
     def lines(rows: Iterable[Any]) -> list[FindingLine]:
@@ -145,7 +145,7 @@ def findings(request: PageRequest) -> Page[FindingLine]:
 
 @get("findings/{uuid:key}", "finding", VIEW, Finding)
 def finding(request: PageRequest, key: UUID) -> Finding:
-    """Return a finding within reach, from the first observation to the last recheck."""
+    """Return a finding in the caller's scope, from the first observation to the last recheck."""
     row: Any = find_finding(request, key)
     what, again = row.rectification, row.came_back.standing().first()
     return Finding(
@@ -226,7 +226,7 @@ def _recheck(found: Any) -> LookedAgain | None:
 class FindingSent(Sent):
     """What is wrong, how much it weighs, and until when it should be right."""
 
-    words: Words = Field(description="So that whoever reads it knows what to do; no names of members")
+    words: Words = Field(description="So that the reader knows what to do; no names of members")
     shortfall: Shortfall = Shortfall.NOT_DONE
     severity: Severity = Severity.MINOR
     due_on: Day
@@ -239,7 +239,7 @@ class SeenSent(FindingSent):
 
 
 class SelfCheckSent(FindingSent):
-    """A self-reported finding: which institution is not kept, when that was seen and how."""
+    """A self-reported finding: which requirement is not met, when that was seen and how."""
 
     organization: Name = Field(description="Its code")
     institution: Code
@@ -276,7 +276,7 @@ def by_account(request: PageRequest, body: AccountSent) -> Finding | Created:
 
 @post("findings/self-checks", "finding_self_check", RECTIFY, Finding)
 def self_check(request: PageRequest, body: SelfCheckSent) -> Finding | Created:
-    """Write down what one's own organisation found itself; it is put right like anything else."""
+    """Record a finding of the caller's own organisation; it is corrected like any other."""
     return _told(request, body)
 
 
@@ -330,7 +330,7 @@ def progress(request: PageRequest, key: UUID, body: ProgressSent) -> Finding | C
 
 @post("findings/{uuid:key}/handing-in", "finding_handing_in", RECTIFY, Finding, matched=True)
 def handing_in(request: PageRequest, key: UUID, body: HandingInSent) -> Finding | Created:
-    """Hand in what was done, to be accepted by another person."""
+    """Submit the correction, to be accepted by another person."""
     return _report_progress(request, key, body, rectification.submit_rectification)
 
 
@@ -367,7 +367,7 @@ class TimeSent(Because):
 
 
 class RecheckSent(Sent):
-    """Whether it holds; if not, what was seen and the new last day."""
+    """Whether the correction is still effective; if not, what was seen and the new deadline."""
 
     checked_on: Day
     holds: bool = Field(strict=True)
@@ -383,19 +383,19 @@ class DeductionSent(Sent):
 
 @post("findings/{uuid:key}/acceptance", "finding_acceptance", RAISE, Finding, matched=True)
 def acceptance(request: PageRequest, key: UUID, body: AcceptanceSent) -> Finding | Created:
-    """Accept what was done: the finding is closed; never by who handed it in or answers for it."""
+    """Accept the correction and close the finding; users who submitted it or are responsible for it cannot."""
     return _decide(request, key, body, accept_rectification)
 
 
 @post("findings/{uuid:key}/return", "finding_return", RAISE, Finding, matched=True)
 def returning(request: PageRequest, key: UUID, body: TimeSent) -> Finding | Created:
-    """Send back what does not put it right, with the reason and the day until which there is time."""
+    """Return an insufficient correction, with the reason and a new deadline."""
     return _decide(request, key, body, return_rectification)
 
 
 @post("findings/{uuid:key}/reconsideration", "finding_reconsideration", RAISE, Finding, matched=True)
 def reconsideration(request: PageRequest, key: UUID, body: Because) -> Finding | Created:
-    """Take a decision back: what was handed in waits again."""
+    """Revoke a decision; the submitted correction waits for acceptance again."""
     return _decide(request, key, body, undo_decision)
 
 
@@ -407,13 +407,13 @@ def more_time(request: PageRequest, key: UUID, body: TimeSent) -> Finding | Crea
 
 @post("findings/{uuid:key}/withdrawal", "finding_withdrawal", RAISE, Finding, matched=True)
 def withdrawal(request: PageRequest, key: UUID, body: Because) -> Finding | Created:
-    """Take a finding back that was wrong: points come back, its letters hold no longer."""
+    """Withdraw a wrong finding; deducted points are restored, and its letters no longer apply."""
     return _decide(request, key, body, withdraw_finding)
 
 
 @post("findings/{uuid:key}/deduction", "finding_deduction", RAISE, Finding, matched=True)
 def deduction(request: PageRequest, key: UUID, body: DeductionSent) -> Finding | Created:
-    """Take off the points of a clause, once for a finding, while it is put right or when its last day was missed."""
+    """Deduct the points of a clause, once per finding, while it is being corrected or after its deadline."""
     return _decide(request, key, body, deduct_points)
 
 
@@ -425,14 +425,14 @@ def help_offer(request: PageRequest, key: UUID, body: Sent) -> Finding | Created
 
 @post("findings/{uuid:key}/recheck", "finding_recheck", RAISE, Finding, matched=True)
 def rechecking(request: PageRequest, key: UUID, body: RecheckSent) -> Finding | Created:
-    """Say whether what was put right holds; what came back is a finding of its own."""
+    """Record whether the correction is still effective; a problem that came back becomes a new finding."""
     entry = RecheckEntry(**body.model_dump(exclude={"id"}))
     return _decide(request, key, body, lambda finding, by, **_said: store_recheck(finding=finding, entry=entry, by=by))
 
 
 @post("findings/{uuid:key}/recheck/withdrawal", "finding_recheck_withdrawal", RAISE, Finding, matched=True)
 def recheck_withdrawal(request: PageRequest, key: UUID, body: Because) -> Finding | Created:
-    """Take a re-check back, and the finding that came of it."""
+    """Withdraw a re-check, and the finding that resulted from it."""
     return _decide(request, key, body, undo_recheck)
 
 

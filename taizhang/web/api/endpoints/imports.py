@@ -177,7 +177,7 @@ def application(request: PageRequest, key: UUID, body: Sent) -> Import:
 
 @post("imports/{uuid:key}/cancellation", "import_cancellation", RUN, Import)
 def cancellation(request: PageRequest, key: UUID, body: Sent) -> Import:
-    """Give an import up; what was sent is deleted."""
+    """Cancel an import; the uploaded files are deleted."""
     with run_once(request, body) as before:
         run = get_own_import(request, key)
         return _told(request, run if before else import_runs.cancel(run=run, by=request.by))

@@ -80,7 +80,7 @@ class AnswerSent(Sent):
 
 @get("letters/{uuid:key}", "letter", VIEW, Letter)
 def letter(request: PageRequest, key: UUID) -> Letter:
-    """Return a letter sent to an organisation within reach."""
+    """Return a letter sent to an organisation in the caller's scope."""
     found = find_letter(request, key)
     return Letter(
         **{name: getattr(found, name) for name in AS_KEPT},
@@ -121,7 +121,7 @@ def answer(request: PageRequest, key: UUID, body: AnswerSent) -> Letter | Create
 
 @post("letters/{uuid:key}/recall", "letter_recall", RAISE, Letter, matched=True)
 def recall(request: PageRequest, key: UUID, body: Because) -> Letter | Created:
-    """Let it hold no longer, with the reason; its text stays to be read."""
+    """Recall a letter, with the reason; its text remains readable."""
     return _change(request, find_office_letter(request, key), body, recall_letter)
 
 

@@ -21,7 +21,7 @@ class Key(Schema):
 
 
 class Me(Schema):
-    """Who asks, and what may be asked today."""
+    """The caller, and the permissions that apply today."""
 
     name: str
     today: date

@@ -62,7 +62,7 @@ def opening(request: PageRequest, code: str, body: OfficeSent) -> Items[Office] 
     "organizations/{code}/offices/{uuid:key}/closure", "organization_office_closure", EDIT, Items[Office], matched=True
 )
 def closed(request: PageRequest, code: str, key: UUID, body: EndSent) -> Items[Office] | Created:
-    """Let an office exist no longer from a day on; its staff keep their posts until they are released."""
+    """Close an office from a day on; its staff keep their posts until they are released."""
     rows = Opened.objects.filter(organization=find_organization(request, code).organization_id, pk=key)
     tell = partial(offices, request, code)
     return change_dated(
@@ -112,7 +112,7 @@ def posts(request: PageRequest, code: str) -> Items[Post]:
 
 @post("organizations/{code}/posts", "organization_appointment", EDIT_POSTS, Items[Post])
 def appointment(request: PageRequest, code: str, body: PostSent) -> Items[Post] | Created:
-    """Appoint a member within one's reach to a post; a secretary or staff member without an account gets one."""
+    """Appoint a member in the caller's scope to a post; a secretary or staff member without an account gets one."""
     organization = find_organization(request, code).organization
 
     def act() -> None:
@@ -142,7 +142,7 @@ def secretary_change(request: PageRequest, code: str, body: SecretarySent) -> It
     "organizations/{code}/posts/{uuid:key}/release", "organization_post_release", EDIT_POSTS, Items[Post], matched=True
 )
 def released(request: PageRequest, code: str, key: UUID, body: EndSent) -> Items[Post] | Created:
-    """Let a person hold a post no longer from a day on; one that would only begin then falls away."""
+    """End a person's post from a day on; one that has not begun by then is removed."""
     rows = Held.objects.filter(organization=find_organization(request, code).organization_id, pk=key)
     tell = partial(posts, request, code)
     return change_dated(request, body, rows, tell, lambda held: end_post(post=held, on=body.on, by=request.by))
@@ -238,7 +238,7 @@ def joined(request: PageRequest, code: str, key: UUID, body: GroupMembersSent) -
     matched=True,
 )
 def dissolved(request: PageRequest, code: str, key: UUID, body: EndSent) -> Items[Group] | Created:
-    """Let a group exist no longer from a day on; its members stay in the branch."""
+    """Dissolve a group from a day on; its members stay in the branch."""
     rows = Formed.objects.filter(organization=find_organization(request, code).organization_id, pk=key)
     tell = partial(groups, request, code)
     return change_dated(request, body, rows, tell, lambda group: dissolve_group(group=group, on=body.on, by=request.by))

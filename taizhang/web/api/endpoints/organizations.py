@@ -113,7 +113,7 @@ class Organization(OrganizationLine):
 
 @get("organizations", "organizations", VIEW, Page[OrganizationLine], asks=Organizations)
 def organizations(request: PageRequest) -> Page[OrganizationLine]:
-    """List the organisations within reach, as of a day."""
+    """List the organisations in the caller's scope, as of a day."""
     return paginate(request, _rows(request), ORDER, _lines)
 
 
@@ -287,7 +287,7 @@ def moved(request: PageRequest, code: str, body: MoveSent) -> Organization | Cre
 
 @post("organizations/{code}/renaming", "organization_renaming", EDIT, Organization, matched=True)
 def renamed(request: PageRequest, code: str, body: RenamingSent) -> Organization | Created:
-    """Call an organisation otherwise from a day on; everything before keeps the old name."""
+    """Rename an organisation from a day on; everything before keeps the old name."""
     data = body.model_dump(exclude={"id"})
     return change_organization(
         request, code, body, lambda one: rename_organization(organization=one, **data, by=request.by)
@@ -296,7 +296,7 @@ def renamed(request: PageRequest, code: str, body: RenamingSent) -> Organization
 
 @post("organizations/{code}/kind", "organization_kind", EDIT, Organization, matched=True)
 def reclassified(request: PageRequest, code: str, body: KindSent) -> Organization | Created:
-    """Let an organisation be of another kind or category from a day on."""
+    """Change the kind or category of an organisation from a day on."""
     data = body.model_dump(exclude={"id"})
     return change_organization(
         request, code, body, lambda one: reclassify_organization(organization=one, **data, by=request.by)
@@ -320,7 +320,7 @@ def change_organization(
 
 
 def find_standing(request: PageRequest, code: str) -> Placement:
-    """Find an organisation within reach today or, if it has ended, on its last day; the answer is of that day."""
+    """Find an organisation in the caller's scope today or, if it has ended, on its last day, as of that day."""
     last = Placement.objects.filter(organization__code=code).order_by("starts_on").last()
     request.on = min(request.today, last.ends_on or request.today) if last else request.today
     return find_organization(request, code)

@@ -86,14 +86,14 @@ class Person(Schema):
 
 @get("people", "people", VIEW, Page[PersonLine], asks=PersonFilter)
 def people(request: PageRequest) -> Page[PersonLine]:
-    """Everyone who belongs to an organisation within one's reach, as of a day."""
+    """Everyone who belongs to an organisation in the caller's scope, as of a day."""
     filters = read_filter(request, PersonFilter)
     return paginate(request, filters.apply(rows(request, filters, find_filter_path(request, filters))), ORDER, _lines)
 
 
 @get("people/{uuid:key}", "person", VIEW, Person)
 def person(request: PageRequest, key: UUID) -> Person:
-    """Return one person within reach."""
+    """Return one person in the caller's scope."""
     found = find_person(request, key)
     belonged = Membership.objects.filter(person=found, starts_on__lte=request.on).placed(request.on)
     posts = Post.objects.on(request.on).filter(person=found).order_by("kind").values_list("kind", flat=True)
@@ -218,7 +218,7 @@ def registration(request: PageRequest, body: PersonSent) -> Person | Created:
 
 @post("people/{uuid:key}/amendment", "person_amendment", EDIT, Person, matched=True)
 def amended(request: PageRequest, key: UUID, body: AmendmentSent) -> Person | Created:
-    """Correct items of a person; the history keeps which and why."""
+    """Correct items of a person; the history records which and why."""
     data = body.model_dump(exclude={"id"}, exclude_unset=True)
     return _change(request, key, body, lambda person: update_from_form(request, person, data))
 
@@ -231,20 +231,20 @@ def confirmed(request: PageRequest, key: UUID, body: ConfirmationSent) -> Person
 
 @post("people/{uuid:key}/transfer", "person_transfer", EDIT, Person, matched=True)
 def transferred(request: PageRequest, key: UUID, body: TransferSent) -> Person | Created:
-    """Let a person belong to another branch from a day on; posts in the former one end the day before."""
+    """Transfer a person to another branch from a day on; posts in the former one end the day before."""
     to, data = find_organization(request, body.to).organization, body.model_dump(exclude={"id", "to"})
     return _change(request, key, body, lambda person: transfer_member(person=person, to=to, **data, by=request.by))
 
 
 @post("people/{uuid:key}/departure", "person_departure", EDIT, Person, matched=True)
 def departed(request: PageRequest, key: UUID, body: DepartureSent) -> Person | Created:
-    """Let a person belong to no organisation from a day on; all posts end the day before."""
+    """End a person's membership from a day on; all posts end the day before."""
     data = body.model_dump(exclude={"id"})
     return _change(request, key, body, lambda person: end_membership(person=person, **data, by=request.by))
 
 
 def _change(request: PageRequest, key: UUID, body: Sent, act: Callable[[Registered], object]) -> Person | Created:
-    """Change a person within reach, in the version that was read."""
+    """Change a person in the caller's scope, in the version that was read."""
     found = find_person(request, key)
     with run_once(request, body) as before:
         if not before:

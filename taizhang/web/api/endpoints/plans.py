@@ -102,18 +102,18 @@ def change(request: PageRequest, key: UUID, body: GatheringPlanSent) -> Gatherin
 
 @post("gathering-plans/{uuid:key}/cancellation", "gathering_plan_cancellation", WRITE, GatheringPlan, matched=True)
 def cancellation(request: PageRequest, key: UUID, body: Sent) -> GatheringPlan | Created:
-    """Call a gathering off."""
+    """Cancel a planned gathering."""
     return _act(request, key, body, cancel_plan)
 
 
 @post("gathering-plans/{uuid:key}/restoration", "gathering_plan_restoration", WRITE, GatheringPlan, matched=True)
 def restoration(request: PageRequest, key: UUID, body: Sent) -> GatheringPlan | Created:
-    """Let a cancelled gathering take place after all."""
+    """Restore a cancelled gathering."""
     return _act(request, key, body, restore_plan)
 
 
 def plan(request: PageRequest, key: UUID) -> GatheringPlan:
-    """Return a plan within reach."""
+    """Return a plan in the caller's scope."""
     return _describe(find_plan(request, key))
 
 

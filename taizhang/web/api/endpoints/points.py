@@ -157,7 +157,7 @@ def entries_of_person(request: PageRequest, key: UUID) -> Page[EntryLine]:
 
 
 def build_entry(request: PageRequest, key: UUID) -> EntryLine:
-    """Build an entry within reach; else 404."""
+    """Build an entry in the caller's scope; else 404."""
     rows = with_titles(PointEntry.objects.told().select_related("organization", "reversal").placed(F("happened_on")))
     point_entry = first_or_refuse(within_or_past(request, rows).filter(pk=key), _unknown())
     return next(iter(_lines([point_entry])))

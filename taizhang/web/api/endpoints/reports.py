@@ -92,14 +92,14 @@ class Report(ReportLine):
     key_items: list[KeyItem]
     written_by: str = Field(description="Who last changed its words, and does not check it")
     passed_to: str = Field(description="Who was asked to check, sign or issue it; empty if nobody was")
-    moves: list[Move] = Field(description="Checked, given back, signed, issued, recalled")
+    moves: list[Move] = Field(description="Checked, returned, signed, issued, recalled")
     people: int | None = Field(description="To how many it was issued")
     corrects: str | None
 
 
 @get("reports", "reports", VIEW, Page[ReportLine], asks=ReportFilter)
 def reports(request: PageRequest) -> Page[ReportLine]:
-    """List the reports within reach, by period."""
+    """List the reports in the caller's scope, by period."""
     return paginate(
         request, read_filter(request, ReportFilter).apply(visible_reports(request)), ("period", "id"), _lines
     )
@@ -269,7 +269,7 @@ class ItemSent(Sent):
 
     text: Annotated[Word, Field(min_length=1, max_length=200)]
     basis: Annotated[Word, Field(max_length=200, description="The document that asks for it")]
-    organization: Name = Field(description="The code of whoever leads, right below the office")
+    organization: Name = Field(description="The code of the lead organisation, directly below the office")
     due_on: Day
     result: Annotated[Word, Field(max_length=120, description="Left empty: a record is enough")] = ""
 
@@ -311,13 +311,13 @@ def handover(request: PageRequest, key: UUID, body: HandoverSent) -> Report | Cr
 
 @post("reports/{uuid:key}/approval", "report_approval", WRITE, Report, matched=True)
 def approval(request: PageRequest, key: UUID, body: Sent) -> Report | Created:
-    """Say that a draft was read and is right; never by who wrote it."""
+    """Confirm that a draft was read and is correct; its author cannot do this."""
     return change_report(request, find_own_report(request, key), body, actions.approve_report)
 
 
 @post("reports/{uuid:key}/return", "report_return", WRITE, Report, matched=True)
 def returning(request: PageRequest, key: UUID, body: Because) -> Report | Created:
-    """Give a checked report back to be changed, with the reason."""
+    """Return a checked report for changes, with the reason."""
     return change_report(
         request, find_own_report(request, key), body, partial(actions.return_report, because=body.because)
     )
@@ -338,7 +338,7 @@ def issue(request: PageRequest, key: UUID, body: IssueSent) -> Report | Created:
 
 @post("reports/{uuid:key}/recall", "report_recall", SIGN, Report, matched=True)
 def recall(request: PageRequest, key: UUID, body: Because) -> Report | Created:
-    """Let a signed report hold no longer, with the reason; it stays to be read."""
+    """Recall a signed report, with the reason; it remains readable."""
     return change_report(
         request, find_own_report(request, key, SIGN), body, partial(actions.recall_report, because=body.because)
     )

@@ -63,7 +63,7 @@ def submissions(request: PageRequest) -> Page[SubmissionLine]:
 
 @get("submissions/{uuid:key}", "submission", REVIEW, Submission)
 def submission(request: PageRequest, key: UUID) -> Submission:
-    """Return a submission within reach, in any state."""
+    """Return a submission in the caller's scope, in any state."""
     return build_submission(request, key)
 
 
@@ -99,7 +99,7 @@ def _change(request: PageRequest, key: UUID, body: Sent, act: Any) -> Submission
 
 
 def build_submission(request: PageRequest, key: UUID) -> Submission:
-    """Build a submission within reach, with its history; else 404."""
+    """Build a submission in the caller's scope, with its history; else 404."""
     activities = find_within_reach(request).select_related("submission__reviewer").filter(submission_id=key)
     activity = first_or_refuse(activities, record_not_found())
     handed = activity.submission

@@ -192,7 +192,7 @@ class PlannedVisit(Schema):
 
 @get("visits", "visits", Permission.VISITS_VIEW, Page[PlannedVisit], asks=VisitFilter)
 def visits(request: PageRequest) -> Page[PlannedVisit]:
-    """List the visits that concern an organisation within reach."""
+    """List the visits that concern an organisation in the caller's scope."""
     filters = read_filter(request, VisitFilter)
 
     def lines(rows: Iterable[Any]) -> list[PlannedVisit]:
@@ -231,7 +231,7 @@ class ObservationSent(Body):
     seen: Text
     words: Text = ""
     replaces: list[UUID] = Field(default=[], max_length=MOST_BEFORE)
-    device_at: Moment = Field(description="By the clock of the phone; kept, and never decides anything")
+    device_at: Moment = Field(description="By the clock of the phone; stored, and never decides anything")
 
 
 class ObservationsSent(Body):

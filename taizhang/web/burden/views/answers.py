@@ -31,7 +31,7 @@ from taizhang.web.ui.merging import Value, build_data, clean_number, clean_text
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
 
 MAX_WAITING_SHOWN = 100
-ANSWER_STATES = [("given", _("handed in")), ("waiting", _("not yet"))]
+ANSWER_STATES = [("given", _("filled in")), ("waiting", _("not yet"))]
 
 
 @page(FILL)
@@ -121,7 +121,7 @@ def _submit(request: PageRequest, answer: Answer, questions: list[Question], for
         if none
         else ""
     )
-    show_message(request, f"{gettext('Handed in. It can be corrected until it is due.')} {noted}".strip())
+    show_message(request, f"{gettext('Submitted. It can be corrected until it is due.')} {noted}".strip())
     return see_other("/forms/filling/")
 
 
@@ -255,4 +255,4 @@ def _format_answer(question: Question, value: Any) -> str:
 
 
 def _describe_state(row: Answer) -> str:
-    return gettext("handed in") if row.submitted_at else gettext("not yet")
+    return gettext("filled in") if row.submitted_at else gettext("not yet")

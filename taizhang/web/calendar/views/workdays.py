@@ -133,7 +133,7 @@ def workday_change_undo(request: PageRequest, key: UUID) -> HttpResponse:
     undone, moves = undo_workdays(change=change, by=request.by)
     show_message(
         request,
-        f"{gettext('The days stand as before.')} {describe_moved_duties(len(moves))}".strip(),
+        f"{gettext('The days are as they were before.')} {describe_moved_duties(len(moves))}".strip(),
         undo=_undo(undone),
     )
     return _to_year(undone)

@@ -257,7 +257,7 @@ def rectification_plan(request: PageRequest, key: UUID) -> HttpResponse:
     form_data = clean_form(form)
     rectification.plan_rectification(finding=finding, entry=RectificationPlan(**form_data), by=request.by)
     show_message(
-        request, gettext("Saved. Hand it in when the correction is complete. You do not need to report before then.")
+        request, gettext("Saved. Submit it when the correction is complete. You do not need to report before then.")
     )
     return _see(finding)
 
@@ -276,7 +276,7 @@ def rectification_submission(request: PageRequest, key: UUID) -> HttpResponse:
     """Hand in what was done, to be accepted by another person."""
     finding = find_rectifiable_finding(request, key)
     rectification.submit_rectification(finding=finding, **_read_progress(request), by=request.by)
-    show_message(request, gettext("Handed in. The inspecting office will accept it or say what is missing."),
+    show_message(request, gettext("Submitted. The inspecting office will accept it or say what is missing."),
         undo=reverse("findings:taking_back", args=[key]))  # fmt: skip
     return _see(finding)
 
@@ -301,7 +301,7 @@ def new_recheck(request: PageRequest, key: UUID) -> HttpResponse:
     finding, form_data = find_office_finding(request, key), clean_form(RecheckForm(request.POST))
     recheck = store_recheck(finding=finding, entry=RecheckEntry(**form_data), by=request.by)
     message = (
-        gettext("It holds.")
+        gettext("It is still in order.")
         if recheck.holds
         else gettext("The problem came back. A new finding has been raised with a new deadline.")
     )

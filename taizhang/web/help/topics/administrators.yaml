@@ -57,7 +57,7 @@
   question: {zh: "怎么查谁做了什么，记录会不会被改？", en: "How do I check who did what, and can the audit trail be changed?"}
   answer:
     zh: "[/audit/]按人、时间、事项查。每条记录的指纹都盖住前一条，改一条，后面全对不上；服务程序也没有改和删的权限。"
-    en: You can search [/audit/] by person, time or action. The fingerprint of each entry also covers the entry before it. If someone changes one entry, all the later ones no longer match. The server program itself has no permission to change or delete entries.
+    en: You can search [/audit/] by person, time or action. The hash of each entry also covers the entry before it. If someone changes one entry, all the later ones no longer match. The server program itself has no permission to change or delete entries.
   steps:
     - {zh: "点“{Verify the chain}”从第一条校验到最后一条；每天夜里也自动校验。", en: "Press “{Verify the chain}” to check every entry from the first to the last. This also happens automatically every night."}
     - {zh: "重点看：夜间的登录、成批的查看、授权的变动、自己给同一单位反复授权。", en: "Look especially for sign-ins at night, many items viewed at once, changes to grants, and people who grant roles for the same unit again and again."}

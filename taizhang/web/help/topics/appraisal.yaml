@@ -16,7 +16,7 @@
   question: {zh: "今年还有谁没有谈心谈话？", en: "Who has not had a talk this year?"}
   answer:
     zh: 名单按台账中的谈话记录自动得出，只需登记谁和谁、哪一天。谈话内容可以不写；写了的加密保存，只有谈话双方能看，每次查看都有记录。
-    en: "The list follows from the talks in the ledger: who with whom, and when, is enough. What was said is optional. It is encrypted, only the two of you can read it, and each look is logged."
+    en: "The list follows from the talks in the ledger: who with whom, and when, is enough. What was said is optional. It is encrypted, only the two of you can read it, and each view is logged."
   steps:
     - {zh: "在[/appraisals/]的“{Talks with members}”中，点姓名后面的“{Record a talk}”。", en: "In [/appraisals/], under “{Talks with members}”, press “{Record a talk}” beside the name."}
 - code: member-scores

@@ -122,7 +122,7 @@
     en: The draw list is published first. Then dice thrown in public or lottery numbers decide the result, so nobody can know it in advance. For unannounced visits, the result is sealed and made public after the last visit. Anyone can download the files from the public page of draws, without signing in, and repeat the draw.
   steps:
     - {zh: "在年度计划里点“{Open a round}”，再点“{Prepare the draw}”。", en: "In the yearly plan, press “{Open a round}”, then “{Prepare the draw}”."}
-    - {zh: "填写抽取数量和见证人，点“{Publish the frame}”。", en: "Enter how many to draw and who the witnesses are, then press “{Publish the frame}”."}
+    - {zh: "填写抽取数量和见证人，点“{Publish the draw list}”。", en: "Enter how many to draw and who the witnesses are, then press “{Publish the draw list}”."}
     - {zh: "数值产生后，在抽取页面照实录入。", en: "When the value is known, enter it on the page of the draw exactly as it is."}
 
 - code: samples
@@ -155,4 +155,4 @@
   question: {zh: "别的系统怎么读写这里的数据？", en: "How can other systems read and write data here?"}
   answer:
     zh: 用接口 /api/v1/，凭密钥访问。密钥只有申请人自己的权限，写明范围和到期日，只显示一次，随时可以停用；同样的动作、同样的审核，没有后门。
-    en: They use the interface /api/v1/ with a key. A key has only the permissions of the person who applied for it. It states its scope and its end date. It is shown only once, and you can deactivate it at any time. The same actions and the same reviews apply, and there is no back door.
+    en: They use the API at /api/v1/ with a key. A key has only the permissions of the person who applied for it. It states its scope and its end date. It is shown only once, and you can deactivate it at any time. The same actions and the same reviews apply, without exception.

@@ -9,7 +9,7 @@
     en: "The home page answers one question: what do I need to do now? Your post decides what the page shows. If you have several posts, you can switch between them at the top of the page."
   steps:
     - {zh: "看“{To do this month}”或“{To review}”，最急的排在最前。", en: "Look at “{To do this month}” or “{To review}”. The most urgent items come first."}
-    - {zh: "[/inbox/]汇总等您办的事，逾期的在最前。不常用的页面在顶部菜单的最后一项里。", en: "[/inbox/] gathers all that waits for you, what is late first. Pages that you seldom need are under the last entry of the menu."}
+    - {zh: "[/inbox/]汇总等您办的事，逾期的在最前。不常用的页面在顶部菜单的最后一项里。", en: "[/inbox/] lists everything that is waiting for you, with overdue items first. Pages that you seldom need are under the last entry of the menu."}
     - {zh: "每个数字都能点开，看到它背后的记录。", en: "Select any number to see the records behind it."}
     - {zh: "做错了不要紧：保存后有“撤销”，已审核通过的可以更正。", en: "Do not worry about mistakes. After you save, you can press “Undo”. You can still correct what is already in the ledger."}
 

@@ -5,11 +5,11 @@
   question: {zh: "党费怎样核定、收缴和上缴？", en: "How are Party dues assessed, collected and passed on?"}
   answer:
     zh: 每年核定一次，从1月起执行；收入变化的，从次月起调整。系统只保存档次和金额，不保存收入。每月勾选已交的党员，本月的党费收缴记录随之提交。补交不超过六个月。确有困难的，由支部申请减免，上级党委批准。上缴的党费由接收方确认。填错的可以撤回，撤回的内容仍然可查。
-    en: "Dues are assessed once a year and hold from January; a change holds from the month after. Only the band and the amount are stored, never the income. Each month, tick who paid: that also hands in the month's record. Dues can be paid afterwards for six months. In hardship the branch asks for relief and the committee decides. The receiver confirms what is passed on. A mistake is withdrawn and stays visible."
+    en: "Dues are assessed once a year and apply from January; a change applies from the month after. Only the band and the amount are stored, never the income. Each month, tick who paid: that also submits the month's record. Dues can be paid afterwards for six months. In hardship the branch asks for relief and the committee decides. The receiver confirms what is passed on. A mistake is withdrawn and stays visible."
   steps:
     - {zh: "在[/dues/]点“{Assess dues}”；已有Excel表的，点“{Import a sheet of dues}”。", en: "In [/dues/], press “{Assess dues}”, or “{Import a sheet of dues}” if you keep one."}
     - {zh: "收党费后点“{Tick who paid}”，去掉没交的人。", en: "After collecting, press “{Tick who paid}” and untick those who did not."}
-    - {zh: "上缴后点“{Pass on dues}”。年底在同一页下载公示表。", en: "When the money has gone up, press “{Pass on dues}”. At the end of the year, download the statement from the same page."}
+    - {zh: "上缴后点“{Pass on dues}”。年底在同一页下载公示表。", en: "When the money has been sent to the level above, press “{Pass on dues}”. At the end of the year, download the statement from the same page."}
 - code: own-dues
   pages: [/dues/mine/, /dues/bands/]
   posts: [member]

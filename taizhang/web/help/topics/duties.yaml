@@ -5,7 +5,7 @@
   question: {zh: "任务是从哪里来的，凭什么要我做？", en: "Where do duties come from, and why do I have to do them?"}
   answer:
     zh: 任务由制度标准和组织的实际情况自动算出：有没有支委会、有没有党小组、在哪一类别。点开任务看得到条款、日期和依据；不是谁临时布置的。
-    en: "They are worked out automatically from the rule pack and the facts about your organisation: whether it has a committee or Party groups, and its category. Open a duty to see its clause, dates and basis. No one adds them at short notice."
+    en: "They are calculated automatically from the rule pack and the facts about your organisation: whether it has a committee or Party groups, and its category. Open a duty to see its clause, dates and basis. No one adds them at short notice."
   steps:
     - {zh: "过了到期日还有宽限天数，宽限内办完不算逾期。", en: "After the due date there is a grace period. A duty completed within it is not overdue."}
     - {zh: "过了期补不了的，按“{Can no longer be done}”写一句原因，几个月的可以一起说；上级免办、记为未开展，或者请您仍然补上。", en: "If it is too late to make up for a duty, press “{Can no longer be done}” and give the reason in one sentence. You can explain several months at once. The office above then waives the duty, records it as not done, or asks you to complete it after all."}

@@ -5,7 +5,7 @@
   question: {zh: "任期快满了，怎么办理换届选举？", en: "Our term is ending. How do we hold the election?"}
   answer:
     zh: 届满前6个月，首页会提醒您。到会不少于应到会人数的五分之四才能选举，得票超过应到会人数的一半才能当选；票数相等或当选不足时，系统会列出下一轮的候选人。会议只记一次：报送结果时自动生成会议记录。上级确认当天，新旧职务交接。
-    en: "Your home page reminds you six months ahead. Four fifths of those entitled must be present, and a candidate needs the votes of more than half of all entitled. After a tie, or if too few are elected, the next round is set up for you. The meeting is entered once: submitting the result records it. The posts change hands on the day the office above confirms."
+    en: "Your home page reminds you six months ahead. Four fifths of those entitled must be present, and a candidate needs the votes of more than half of all entitled. After a tie, or if too few are elected, the next round is set up for you. The meeting is entered once: submitting the result records it. The elected members take over the posts on the day the office above confirms."
   steps:
     - {zh: "在[/elections/]点“{Prepare the election}”，核对应到会人员，勾选候选人，打印选票。", en: "In [/elections/], press “{Prepare the election}”, check who counts, tick the candidates and print the papers."}
     - {zh: "当天先“{Call the roll}”，再“{Enter the count}”，也可以用手机投票。", en: "On the day, press “{Call the roll}” and then “{Enter the count}”, or vote on phones."}

@@ -38,7 +38,7 @@
   question: {zh: "党员名册怎么维护？", en: "How do I keep the register of members up to date?"}
   answer:
     zh: "[/people/]里每个人只登记一次，按身份证号认人。电话和身份证号平时只显示一部分，看完整号码要写理由，本人看得到谁看过。"
-    en: "In [/people/], each person is registered only once and is identified by their identity card number. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has looked."
+    en: "In [/people/], each person is registered only once and is identified by their identity card number. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has viewed them."
   steps:
     - {zh: "转接组织关系用“{Transfer}”，可不参加用“{Exempt from attending}”，都写生效日期。", en: "Use “{Transfer}” to move a membership, and “{Exempt from attending}” for someone who does not have to attend. Enter the date from which each applies."}
 
@@ -102,7 +102,7 @@
     zh: "[/review-meetings/]里召集。述职报告由台账自动起草，书记修改后提交，提交后保持原样；一述一评；凭评议条上的评议码测评，不登录、不留姓名、时间和顺序，只留票数，测评结束前谁也看不到。"
     en: "Call it in [/review-meetings/]. Each report is drafted from the ledger. The secretary edits and submits it, and it then cannot change. Each report receives a comment. People vote with the code on their slip and do not sign in. No names, times or order are kept, only the number of votes. No one can see the votes until voting closes."
   steps:
-    - {zh: "书记：“{Write the self-report}”，补上台账里没有的问题和打算，再“{Hand it in}”。", en: "Secretary: press “{Write the self-report}”, add the problems and plans that are not in the ledger, then press “{Hand it in}”."}
+    - {zh: "书记：“{Write the self-report}”，补上台账里没有的问题和打算，再“{Submit}”。", en: "Secretary: press “{Write the self-report}”, add the problems and plans that are not in the ledger, then press “{Submit}”."}
     - {zh: "机构：“{Add seats}”，写明所属组织的评议人不评议本组织；“{Generate and print the codes}”，当场分发。", en: "Office: press “{Add seats}”. A seat that belongs to an organisation does not vote on that organisation. Press “{Generate and print the codes}” and hand them out at the meeting."}
     - {zh: "报告、评议码都齐了，由打印评议码以外的人“{Open voting}”，大屏显示二维码和已收张数；填好点评后“{Close voting}”。", en: "When all reports and codes are ready, a person who did not print the codes presses “{Open voting}”. The large screen shows the QR code and the number of votes received. Enter the comments, then press “{Close voting}”."}
 

@@ -66,7 +66,7 @@
   question: {zh: "支部没有电脑，怎么记、怎么交？", en: "Our branch has no computer. How do we record and submit gatherings?"}
   answer:
     zh: "[/paper/]按本月、本季或全年印好要办的每次活动：制度依据、应到名单、法定到会人数都在纸上。会上只写谁没到、议题和决议；谁有电脑谁录一次，街道也可以代录，录的人不审核，支部会收到通知。"
-    en: "[/paper/] prints a sheet for each gathering of the month, quarter or year, with the rule, the attendance list and the quorum. At the meeting, write down only who was absent, the topics and the decisions. Anyone with a computer then enters them once. The street can do this too. Whoever enters a record does not review it, and the branch is notified."
+    en: "[/paper/] prints a sheet for each gathering of the month, quarter or year, with the rule, the attendance list and the quorum. At the meeting, write down only who was absent, the topics and the decisions. Anyone with a computer then enters them once. The street can do this too. The person who enters a record does not review it, and the branch is notified."
   steps:
     - {zh: "“{Print these sheets}”，开会时带去；名册上到会的不填，没到的写代码。", en: "Press “{Print these sheets}” and take them to the meeting. On the attendance list, leave the box empty for people who came. Enter a code for people who were absent."}
     - {zh: "“{Download all as one workbook}”里是同样的格子，照纸填；没开的会不填，自动略过。", en: "“{Download all as one workbook}” has the same boxes. Copy what is on the paper. If a meeting was not held, leave its sheet empty. It is skipped automatically."}

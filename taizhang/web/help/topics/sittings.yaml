@@ -16,8 +16,8 @@
   question: {zh: "怎么答题？手机没电了怎么办？", en: "How do I sit an exam, and what if my phone fails?"}
   answer:
     zh: 每答一题就保存一题。手机没电或断网时，换一部手机再扫答题条，就能接着答；其间照常计时。时间到了会自动交卷，已保存的答案都算数。成绩只有您自己看得到。
-    en: "Each answer is saved as you give it. If the phone or its connection fails, scan your slip with another one and go on; the clock keeps running. When the time is over, all saved answers are handed in for you. Only you see your marks."
+    en: "Each answer is saved as you give it. If the phone or its connection fails, scan your slip with another one and go on; the clock keeps running. When the time is over, all saved answers are submitted for you. Only you see your marks."
   steps:
     - {zh: "扫答题条上的二维码，或打开[/me/]。", en: "Scan the code on your slip, or open [/me/]."}
     - {zh: "点“{Begin the exam}”，一屏答一题。", en: "Press “{Begin the exam}” and answer one question a screen."}
-    - {zh: "点“{Hand in the exam}”，查看成绩和解析。", en: "Press “{Hand in the exam}” and read your marks and the reasons."}
+    - {zh: "点“{Submit the exam}”，查看成绩和解析。", en: "Press “{Submit the exam}” and read your marks and the reasons."}

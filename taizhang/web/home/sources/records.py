@@ -64,13 +64,13 @@ def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition
 
 def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
     for record in records:
-        note = gettext("%(title)s · sent back by %(name)s on %(day)s: change it and hand it in again") % {
+        note = gettext("%(title)s · sent back by %(name)s on %(day)s: change it and submit it again") % {
             "title": record.title,
             "name": record.submission__decided_by_name,
             "day": format_day(record.submission__decided_at, "short"),
         }
         why, url = record.because or record.title, f"/records/{record.pk}/revision/"
-        yield ToDo(why, note, url, "undo", gettext("Mend it"), urgent=True, section=Section.ALERT)
+        yield ToDo(why, note, url, "undo", gettext("Fix it"), urgent=True, section=Section.ALERT)
 
 
 def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -83,7 +83,7 @@ def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 def _describe_drafts(desk: Desk, drafts: list[Begun]) -> Iterator[ToDo]:
     for draft in drafts:
         what = _read_title(draft.body.get("title")) or gettext("A record without a title yet")
-        note = gettext("Started but not handed in; saved %(at)s") % {"at": format_moment(draft.updated_at, "short")}
+        note = gettext("Started but not submitted; saved %(at)s") % {"at": format_moment(draft.updated_at, "short")}
         url = f"/records/new/?organization={quote(desk.code)}&draft={draft.pk}"
         yield ToDo(what, note, url, "edit", gettext("Go on filling in"))
 

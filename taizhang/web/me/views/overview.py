@@ -101,7 +101,7 @@ def leave(request: PageRequest) -> HttpResponse:
         return render_page(request, "me/leave.html", context) if gathering else see_other(reverse("me:me"))
     form = LeaveForm(request.POST)
     if not form.is_valid() or gathering is None:
-        rule = N_("Leave can be asked only for a gathering that stands on your own page.")
+        rule = N_("Leave can be asked only for a gathering that appears on your own page.")
         raise Refused(rule, N_("Check the day, and tap a reason."), code="leaves.day")
     if reason := form.cleaned_data["reason"]:
         ask_for_leave(person=person, day=gathering.day, reason=reason)

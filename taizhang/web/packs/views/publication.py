@@ -79,7 +79,7 @@ def find_checked_file(key: str) -> CheckedFile:
     checked_file = cache.get(_named(key)) if key.isalnum() else None
     if not isinstance(checked_file, CheckedFile):
         raise Refused(
-            N_("This pack file is not at hand any more; it is kept for a day."),
+            N_("This pack file is no longer available; it is stored for one day."),
             N_("Check the file again."),
             code="packs.offer.unknown",
         )

@@ -120,7 +120,7 @@ def check_in_page(request: PageRequest, token: str) -> HttpResponse:
     if request.method == "POST":
         if "back" in request.POST:
             undo_check_in(draft=draft, person=person)
-            show_message(request, gettext("Taken back."))
+            show_message(request, gettext("Withdrawn."))
         else:
             check_in(draft=draft, person=person, on=request.today)
             show_message(request, gettext("You are checked in. The recorder can see this."))

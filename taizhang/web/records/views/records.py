@@ -129,7 +129,7 @@ def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Take a record back before it is decided on; it can be handed in again."""
     activity = find_record(request, key)
     withdraw_record(activity=activity, because=request.POST.get("because", ""), by=request.by)
-    show_message(request, gettext("Withdrawn. You can change it and hand it in again."))
+    show_message(request, gettext("Withdrawn. You can change it and submit it again."))
     return see_other(f"/records/{activity.pk}/")
 
 
@@ -191,7 +191,7 @@ def _submit_merged(request: PageRequest, sheet: FormPage, *, key: UUID) -> HttpR
 def _redirect_to_record(request: PageRequest, sheet: FormPage, activity: Activity, *, again: bool) -> HttpResponse:
     """Redirect to the record's page, which says what comes next; a duplicate gets a message that the first arrived."""
     if again:
-        show_message(request, gettext("This record has already been handed in. Nothing was recorded twice."))
+        show_message(request, gettext("This record has already been submitted. Nothing was recorded twice."))
     else:
         save_effort(sheet, activity)
     return see_other(f"/records/{activity.pk}/")

@@ -149,7 +149,7 @@ def writing(request: PageRequest, key: UUID) -> HttpResponse:
 def taking_back(request: PageRequest, key: UUID) -> HttpResponse:
     """Take the report back to change it."""
     reopen_self_report(report=find_own_report(request, key), by=request.by)
-    show_message(request, gettext("The report has been withdrawn. Change it and hand it in again."))
+    show_message(request, gettext("The report has been withdrawn. Change it and submit it again."))
     return see_other(reverse("reviewing:writing", args=[key]))
 
 
@@ -174,7 +174,7 @@ def _save_report(request: PageRequest, report: Any, text: str) -> HttpResponse:
     if "hand_in" in request.POST:
         submit_self_report(report=report, text=text, by=request.by)
         show_message(
-            request, gettext("The report has been handed in."), undo=reverse("reviewing:taking_back", args=[report.pk])
+            request, gettext("The report has been submitted."), undo=reverse("reviewing:taking_back", args=[report.pk])
         )
         return see_other(reverse("reviewing:report", args=[report.pk]))
     save_self_report(report=report, text=text, by=request.by)

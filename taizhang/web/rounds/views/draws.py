@@ -93,7 +93,7 @@ def proof_file(request: PageRequest, key: UUID) -> HttpResponse:
     if not draw.is_open:
         raise Refused(
             N_("The list of this draw is still sealed."),
-            N_("The list will be published after the last visit. You can already see its digest."),
+            N_("The list will be published after the last visit. You can already see its hash."),
             code="draws.sealed",
         )
     return serve_proof(build_proof(draw), find_file_name(draw))
