@@ -94,8 +94,8 @@ def demo_day(folder: Path) -> date | None:
 
 def demo_mode(folder: Path) -> bool:
     """Check whether demo sign-in is allowed: TAIZHANG_DEMO is set, or the demo district was loaded here."""
-    if value := os.environ.get("TAIZHANG_DEMO"):
-        return value not in {"0", "no", "false"}
+    if os.environ.get("TAIZHANG_DEMO"):
+        return environment.is_on("TAIZHANG_DEMO")
     return demo_mark(folder).exists()
 
 

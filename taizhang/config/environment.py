@@ -10,6 +10,7 @@ from taizhang.config.outside_services import read_outside_services
 from taizhang.kernel.errors import N_
 
 TLS = ("starttls", "ssl", "none")
+OFF = frozenset({"", "0", "no", "false", "off"})
 
 
 def check_environment() -> None:
@@ -27,7 +28,7 @@ def check_environment() -> None:
 
 def is_on(name: str) -> bool:
     """Return whether a switch such as TAIZHANG_HTTPS is on."""
-    return os.environ.get(name, "") not in {"", "0", "no", "false"}
+    return os.environ.get(name, "").strip().lower() not in OFF
 
 
 def read_day(name: str) -> date | None:

@@ -3,6 +3,7 @@
 import pytest
 
 from taizhang.config import cli, environment
+from taizhang.config.data_folder import demo_mode
 
 WRONG = [
     *(("TAIZHANG_TODAY", value) for value in ("gestern", "2018-13-01", "2018/05/31")),
@@ -33,3 +34,12 @@ def test_what_is_not_understood_is_named(name: str, value: str, monkeypatch, cap
 def test_capitals_and_blanks_do_not_matter(name: str, value: str, read, meant, monkeypatch) -> None:
     monkeypatch.setenv(name, value)
     assert read() == meant
+
+
+@pytest.mark.parametrize(
+    ("value", "is_on"), [("1", True), ("Yes", True), ("0", False), ("False", False), ("off ", False)]
+)
+def test_a_switch_is_off_however_that_is_written(value: str, is_on: bool, monkeypatch, tmp_path) -> None:
+    monkeypatch.setenv("TAIZHANG_DEBUG", value)
+    monkeypatch.setenv("TAIZHANG_DEMO", value)
+    assert (environment.is_on("TAIZHANG_DEBUG"), demo_mode(tmp_path)) == (is_on, is_on)
