@@ -4,7 +4,6 @@ import os
 import re
 import subprocess
 import sys
-import time
 from collections.abc import Callable, Iterator
 from http.client import HTTPConnection
 from pathlib import Path
@@ -63,6 +62,15 @@ def find_workers(process: "subprocess.Popen[str]") -> list[psutil.Process]:
     return [child for child in psutil.Process(process.pid).children() if is_running(child) and is_worker(child)]
 
 
+def wait_for_supervision(process: "subprocess.Popen[str]") -> None:
+    """Wait until the server has started all that it wants to: it replaces a killed child only after that."""
+    parent = psutil.Process(process.pid)
+    wait_until(lambda: len(parent.children()) >= server.WORKERS)
+    killed = parent.children()[0]
+    killed.kill()
+    wait_until(lambda: killed not in (children := parent.children()) and len(children) >= server.WORKERS)
+
+
 def is_worker(process: psutil.Process) -> bool:
     return "work" in process.cmdline()
 
@@ -109,8 +117,7 @@ def test_without_jobs_it_issues_nothing_and_answers_at_the_address_that_it_print
     address = read_address(process)
     assert address.startswith("127.0.0.2:")
     assert ask(address, "/api/v1/activities") == 401
-    wait_until(lambda: len(psutil.Process(process.pid).children()) == server.WORKERS)
-    time.sleep(1.5)  # gunicorn looks for missing children every second
+    wait_for_supervision(process)
     assert find_workers(process) == []
     assert issued_months() == ["2018-M05"]
 
@@ -119,7 +126,7 @@ def test_a_demo_gets_no_worker(serve, tmp_path):
     demo_mark(tmp_path).write_text("2018-05-31")
     process = serve()
     assert ask(read_address(process), "/healthz") == 200
-    time.sleep(1.5)
+    wait_for_supervision(process)
     assert find_workers(process) == []
 
 

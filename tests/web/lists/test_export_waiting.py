@@ -1,18 +1,16 @@
 """Whoever asks for a workbook sees how many rows will come, and that it is being written until the download begins."""
 
 import re
-import time
 from datetime import date
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Page, expect
 
 from tests.web.district import browser_of, district
 
 WATCH = """() => {
-  window.seen = [];
   const waiting = document.querySelector("[data-export-waiting]");
-  new MutationObserver(() => window.seen.push(waiting.hidden)).observe(waiting, {attributeFilter: ["hidden"]});
+  new MutationObserver(() => waiting.hidden || console.log("shown")).observe(waiting, {attributeFilter: ["hidden"]});
 }"""
 
 
@@ -41,15 +39,11 @@ def test_the_page_says_that_it_is_being_written_and_falls_silent_when_the_downlo
     waiting = page.locator("[data-export-waiting]")
     expect(waiting).to_be_hidden()
     page.evaluate(WATCH)
-    page.route("**/*format=xlsx*", slowly)
-    with page.expect_download() as download:
+    held_requests = []
+    page.route("**/*format=xlsx*", lambda route: held_requests.append(route))  # as if there were very many rows
+    with page.expect_request("**/*format=xlsx*"), page.expect_console_message(lambda message: message.text == "shown"):
         page.locator("[data-export]").click(no_wait_after=True)
+    with page.expect_download() as download:
+        held_requests[0].continue_()
     assert download.value.suggested_filename.endswith(".xlsx")
     expect(waiting).to_be_hidden()
-    assert page.evaluate("[window.seen.includes(false), window.seen.at(-1)]") == [True, True]
-
-
-def slowly(route: Route) -> None:
-    """As if there were a hundred thousand rows."""
-    time.sleep(1.5)
-    route.continue_()
