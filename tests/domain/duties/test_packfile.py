@@ -5,7 +5,6 @@ from collections.abc import Iterator
 from copy import deepcopy
 from datetime import date
 from pathlib import Path
-from time import process_time
 
 import pytest
 from django.utils.translation import gettext, override
@@ -325,12 +324,10 @@ def test_a_pack_is_read_in_whatever_encoding_an_editor_saved_it(tmp_path, small,
 
 
 def test_another_program_s_settings_are_refused_at_once(tmp_path):
-    """A thousand and more wrong keys: nobody reads on, and time does not grow with the square."""
+    """Of thousands of wrong keys only the first are reported. A benchmark measures the time."""
     path = tmp_path / "settings.yaml"
     path.write_text("".join(f"option_{number}: 1\n" for number in range(30_000)), "utf-8")
-    began = process_time()
     found = check_pack_file(path)
-    assert process_time() - began < 4
     assert (len(found), found[-1].code) == (MOST_PROBLEMS + 1, "pack.more")
 
 
