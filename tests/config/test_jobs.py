@@ -8,7 +8,7 @@ import croniter
 import pytest
 
 from taizhang.config import jobs
-from taizhang.domain.access.models import Grant
+from taizhang.domain.access.models import Grant, Key
 from taizhang.domain.access.roles import Role
 from tests.factories import access
 
@@ -28,9 +28,14 @@ def test_jobs_of_the_night_run_just_after_midnight_in_shanghai() -> None:
 
 
 @pytest.mark.django_db
-def test_help_is_offered_and_what_is_due_cleared_without_anybody_being_there() -> None:
-    jobs.offer_help(timestamp=0)
+def test_a_nightly_job_clears_what_is_due(settings) -> None:
+    key = access.key()
+    settings.TODAY = key.expires_on
     jobs.clear_what_is_due(timestamp=0)
+    assert list(Key.objects.all()) == [key]
+    settings.TODAY = key.expires_on + timedelta(days=3000)
+    jobs.clear_what_is_due(timestamp=0)
+    assert not Key.objects.exists()
 
 
 def test_the_nightly_reading_passes_what_is_whole_and_fails_when_a_row_was_changed(own_database: str) -> None:

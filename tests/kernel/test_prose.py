@@ -85,5 +85,6 @@ def test_any_text_can_be_read(text):
 
 
 @given(st.text(alphabet="报送上贯彻落实情况，。不 ", max_size=5000))
-def test_a_long_text_is_read_in_no_time(text):
-    prose.find_demands(text)
+def test_a_demand_is_found_at_the_end_of_a_long_text(text):
+    passages = prose.find_demands(f"{text}。{'会议内容' * 10}。请填写统计表。")
+    assert [passage.words for passage in passages if passage.demand.code == "table"] == ["填写统计表"]

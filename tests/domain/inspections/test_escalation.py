@@ -4,8 +4,10 @@ from datetime import date, timedelta
 
 import pytest
 
+from taizhang.config import jobs
 from taizhang.core.actor import Channel, system_actor
 from taizhang.domain.cases.actions.support import offer_help, update_offers
+from taizhang.domain.cases.models import Case
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.inspections.findings.actions.escalation import (
     LetterEntry,
@@ -88,6 +90,12 @@ def test_a_red_branch_is_offered_help_before_it_gets_a_letter_or_loses_points(ru
     update_offers(on=AFTER, by=system_actor(by(ruled.leader, AFTER).at, Channel.JOB))
     assert sent(ruled, red, 1, AFTER)
     assert deduct_points(finding=red, clause="finding", by=by(ruled.district_officer, AFTER))
+
+
+def test_help_is_offered_by_the_nightly_job(ruled, red, settings):
+    settings.TODAY = AFTER
+    jobs.offer_help(timestamp=0)
+    assert Case.objects.filter(kind="support", organization=red.organization_id).count() == 1
 
 
 def test_help_is_offered_by_name_without_waiting_for_the_night_and_once(ruled, red):
