@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPResponse
 from pathlib import Path
 
+import psutil
+
 from taizhang.config.postgres_server import PostgresServer
 
 ENOUGH = 240  # seconds on a busy machine; it takes some ten
@@ -44,6 +46,12 @@ class Served:
         while (found := self.status()) != status:
             assert time.monotonic() < deadline, found
             time.sleep(0.2)
+
+    def replace_workers(self) -> None:
+        """Have gunicorn start new workers, which hold no connections and no cache, and wait until one answers."""
+        for worker in psutil.Process(self.process.pid).children():
+            worker.kill()
+        self.wait_for(200)
 
     def stop(self) -> None:
         """End it with its workers; those of a killed one would start the database again while its folder is removed."""

@@ -19,7 +19,6 @@ PASSWORD = "Taizhang-2018"
 DESK = {"width": 1280, "height": 800}
 PATIENCE = 60_000  # milliseconds, for a busy machine
 DAY = re.compile(r"\d{4}-\d\d-\d\d")
-COOKIES: dict[str, list] = {}  # of those who have signed in: a password is slow to check on purpose
 
 
 class Hand:
@@ -30,6 +29,7 @@ class Hand:
     def __init__(self, browser: Browser, address: str) -> None:
         self.address, self.errors = address, []
         self.clicks = self.characters = 0
+        self.cookies: dict[str, list] = {}  # by username, because checking a password is slow on purpose
         context = browser.new_context(viewport=DESK, locale="zh-CN", timezone_id="Asia/Shanghai")
         context.set_default_timeout(PATIENCE)
         self.page = context.new_page()
@@ -39,8 +39,8 @@ class Hand:
         """Go on as somebody, on their home page; the count goes on too."""
         context = self.page.context
         context.clear_cookies()
-        if username in COOKIES:
-            context.add_cookies(COOKIES[username])
+        if username in self.cookies:
+            context.add_cookies(self.cookies[username])
             self.page.goto(f"{self.address}/")
             return
         self.page.goto(f"{self.address}/accounts/login/")
@@ -48,7 +48,7 @@ class Hand:
         self.page.fill("input[name=password]", PASSWORD)
         self.page.press("input[name=password]", "Enter")
         self.page.wait_for_url(lambda url: "/login/" not in url)
-        COOKIES[username] = context.cookies()
+        self.cookies[username] = context.cookies()
 
     def leave(self) -> None:
         self.page.context.close()
