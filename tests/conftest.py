@@ -9,7 +9,6 @@ from collections.abc import Iterator
 from importlib import import_module
 from itertools import count
 from pathlib import Path
-from types import SimpleNamespace
 from urllib.request import urlopen
 
 # Settings read these when they are imported, which is why they stand before every other import.
@@ -41,16 +40,17 @@ from django.core.cache import caches
 from django.db import connections
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
-from django.utils import timezone, translation
+from django.utils import translation
 from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
 from taizhang.config import catalogues
 from taizhang.kernel.stack import call_with_room
-from taizhang.web.ui import clock
 from tests import databases, programs
 from tests.chromium import CHROMIUM, FLAGS
 
+pytest_plugins = ["tests.harness.repeatable", "tests.harness.selection"]
+PAGE_TESTS = ("tests/browser/", "tests/modules/", "tests/web/")
 NUMBERS = count(1)
 SHARED_DATABASE = "test_" + os.environ.get("PYTEST_XDIST_WORKER", "main")
 VACUUM_EVERY = 20  # tests in the shared database
@@ -61,7 +61,8 @@ def pytest_configure(config: pytest.Config) -> None:
     gc.disable()  # until the tests are gathered: nearly nothing that they import is ever thrown away
     if CONTROLLER:
         catalogues.compile_stale()
-    django.setup()
+    with import_module("tests.harness.repeatable").seeded_randomness("keys"):  # The settings create the keys.
+        django.setup()
     # The same examples in every run, however busy the machine is.
     slow = [hypothesis.HealthCheck.too_slow]
     hypothesis.settings.register_profile("seeded", derandomize=True, deadline=None, suppress_health_check=slow)
@@ -78,12 +79,10 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 
 @pytest.hookimpl(tryfirst=True)  # before pytest chooses by marks
 def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark every walk in a browser as slow; give each file to one process, which builds what its tests share once."""
+    """Give each file to one process, which builds what its tests share once."""
     for item in items:
         if not item.get_closest_marker("xdist_group"):
             item.add_marker(pytest.mark.xdist_group(item.nodeid.partition("::")[0]))
-        if "browser" in item.fixturenames or item.get_closest_marker("browser"):
-            item.add_marker("slow")
 
 
 def pytest_collection_finish() -> None:
@@ -109,16 +108,6 @@ def pytest_runtest_teardown() -> Iterator[None]:
     if shared and next(SHARING) % VACUUM_EVERY == 0 and not connection.in_atomic_block:
         databases.vacuum(SHARED_DATABASE)
     return result
-
-
-@pytest.fixture(scope="session", autouse=True)
-def early_afternoon() -> Iterator[None]:
-    """Whatever the hour, a test's day has had its morning: what it says of ten o'clock is past, also at midnight."""
-    real = timezone.localtime
-    ahead = real().replace(hour=14) - real()
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(clock, "timezone", SimpleNamespace(localtime=lambda: real() + ahead))
-        yield
 
 
 @pytest.fixture(scope="session")
@@ -215,6 +204,16 @@ def empty_caches() -> None:
     """Each test begins without the counted attempts, used codes and grants of the last one."""
     for cache in caches.all():
         cache.clear()
+
+
+@pytest.fixture(autouse=True)
+def cached_pages(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Page tests run with the real cache of counts, unless they are marked `uncached`."""
+    if not request.node.nodeid.startswith(PAGE_TESTS) or request.node.get_closest_marker("uncached"):
+        yield
+        return
+    with import_module("tests.harness.page_cache").real_cache(request.getfixturevalue("settings")):
+        yield
 
 
 @pytest.fixture(autouse=True)

@@ -40,5 +40,5 @@ API_MISSES = API_PER_MINUTE = 1_000_000  # all tests come from one place, as fas
 WORKER = os.environ.get("PYTEST_XDIST_WORKER", "alone")
 CACHES["default"]["LOCATION"] = HOME / "test-caches" / WORKER  # noqa: F405
 MEDIA_ROOT = HOME / "test-files" / WORKER  # noqa: F405
-# Rows that factories make leave no audit entry, by which a cached count is known to be old.
+# Factories leave no audit entry, which is what expires a count. Page tests cache: see tests/harness/page_cache.py.
 CACHES["counts"] = {"BACKEND": "django.core.cache.backends.dummy.DummyCache"}  # noqa: F405

@@ -8,6 +8,8 @@ from typing import Any, TypeVar
 from django.conf import settings
 from django.db import connection, transaction
 
+from tests.harness.repeatable import building_shared_data
+
 T = TypeVar("T")
 # Every sequence of the schema with its table and column.
 _SEQUENCES = """
@@ -40,9 +42,11 @@ def once_built(name: str, build: Callable[[], T]) -> T:
     if _filled(NOUNS):
         return build()
     if key not in _kept:
-        before, made = _filled(), build()
-        tables = sorted(_filled() - before)
-        _kept[key] = Snapshot([(table, _out(table)) for table in tables], _advance(tables), pickle.dumps(made))
+        with building_shared_data(key):
+            before = _filled()
+            made = build()
+            tables = sorted(_filled() - before)
+            _kept[key] = Snapshot([(table, _out(table)) for table in tables], _advance(tables), pickle.dumps(made))
         return made
     kept = _kept[key]
     with transaction.atomic():

@@ -6,7 +6,7 @@ import os
 import subprocess
 import sys
 from pathlib import Path
-from types import ModuleType
+from types import ModuleType, SimpleNamespace
 
 import pytest
 
@@ -86,10 +86,10 @@ def test_a_plainly_compiled_python_gives_way(
 
 
 def test_names_the_line_that_gets_a_browser(dev: ModuleType, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(dev, "APT", {"chromium": str(tmp_path / "chromium"), "fonts-noto-cjk": __file__})
+    packages = {"chromium": str(tmp_path / "chromium"), "fonts-noto-cjk": __file__}
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     with pytest.raises(dev.Stop, match=r"Run:  sudo apt-get install -y chromium$"):
-        dev.get_browser()
+        dev.get_packages(packages)
 
 
 def test_gets_postgresql_once_where_micromamba_is(dev: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -162,7 +162,7 @@ def pins(lock: Path) -> set[str]:
 def test_chosen_tests_want_no_program_beforehand(dev: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     called = []
     monkeypatch.setattr(dev, "install", lambda lock: None)
-    monkeypatch.setattr(dev, "APT", {"an-office-suite": "/none"})
+    monkeypatch.setattr(dev, "DEFAULT_PACKAGES", {"an-office-suite": "/none"})
     monkeypatch.setattr(os, "geteuid", lambda: 1000)
     monkeypatch.setattr(dev, "call", lambda *command: called.append(command[1:]) or 0)
     assert dev.test(["tests/kernel"]) == 0
@@ -171,22 +171,52 @@ def test_chosen_tests_want_no_program_beforehand(dev: ModuleType, monkeypatch: p
         dev.test([])
 
 
-@pytest.mark.parametrize("failing", ["", "check", "tests/domain", "--ignore=tests/domain"])
-def test_the_whole_run_fails_when_any_part_does(failing: str, dev: ModuleType, monkeypatch, tmp_path: Path) -> None:
-    ran = []
+@pytest.fixture
+def commands(dev: ModuleType, monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> SimpleNamespace:
+    """Record the commands of a test run instead of running them; one that contains the word `failing` fails."""
+    record = SimpleNamespace(ran=[], failing=None)
 
-    def call(*command: object) -> int:
-        ran.append(command[-1])
-        return int(command[-1] == failing)
+    def call(*command: object, env: dict[str, str] | None = None) -> int:
+        words = [Path(command[0]).name, *map(str, command[1:]), *(env or {})]
+        record.ran.append(words)
+        return int(record.failing in words)
 
     (tmp_path / "initdb").touch()
     monkeypatch.setattr(dev, "DEBIAN_15", tmp_path)
-    monkeypatch.setattr(dev, "APT", {})
+    monkeypatch.setattr(dev, "get_packages", lambda packages: None)
     monkeypatch.setattr(dev, "install", lambda lock: None)
     monkeypatch.setattr(dev, "call", call)
-    monkeypatch.setattr(dev, "heard", lambda command: subprocess.CompletedProcess(command, call(*command), ""))
-    assert dev.test([]) == bool(failing)
-    assert sorted(ran) == ["--ignore=tests/domain", "catalogues", "check", "tests/domain"]
+    monkeypatch.setattr(dev, "capture", lambda command: subprocess.CompletedProcess(command, call(*command), ""))
+    return record
+
+
+@pytest.mark.parametrize(
+    ("words", "parts"),
+    [
+        ([], ["mypy", "--part=default"]),
+        (["--rest"], ["--part=rest", "TAIZHANG_PG_BIN"]),
+        (["--whole"], ["mypy", "--part=default", "--part=rest", "TAIZHANG_PG_BIN"]),
+    ],
+)
+@pytest.mark.parametrize("failing", [None, "mypy", "--part=default", "--part=rest", "TAIZHANG_PG_BIN"])
+def test_a_run_does_all_its_parts_and_fails_when_one_does(words, parts, failing, dev: ModuleType, commands) -> None:
+    commands.failing = failing
+    assert dev.test(words) == (failing in parts)
+    assert all(any(part in command for command in commands.ran) for part in parts)
+
+
+def test_without_postgresql_15_the_rest_ignores_no_folder(dev: ModuleType, commands, monkeypatch) -> None:
+    monkeypatch.setattr(dev, "DEBIAN_15", Path("/none"))
+    assert dev.test(["--rest"]) == 0
+    [command] = [command for command in commands.ran if command[0] == "pytest"]
+    assert command[-1] == "--part=rest"
+
+
+@pytest.mark.parametrize(("cores", "processes"), [(1, 1), (2, 2), (64, 4)])
+def test_no_more_test_processes_run_than_there_are_cores(cores, processes, dev, commands, monkeypatch) -> None:
+    monkeypatch.setattr(os, "sched_getaffinity", lambda process: set(range(cores)))
+    dev.test([])
+    assert f"--numprocesses={processes}" in commands.ran[-1]
 
 
 def test_two_pips_share_a_lock_and_leave_nothing_out(dev: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:

@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.access.actions.grants import GrantEntry, give_grants
 from taizhang.domain.access.roles import Reach, Role
-from tests.authorization import doors
+from tests.authorization import cheap_requests
 from tests.authorization.matrix import ROWS
 from tests.authorization.rights import BELOW
 from tests.authorization.test_matrix import DENIED, _asked, _request, routes
@@ -18,7 +18,6 @@ pytestmark = pytest.mark.django_db
 POSTS = ((Role.SECRETARY, "second"), (Role.OFFICE, "other_street"), (Role.DISTRICT_OFFICE, "other_street"))
 
 
-@pytest.mark.slow
 def test_posts_elsewhere_open_no_door_of_a_branch_that_a_leader_only_views(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there = world()
@@ -26,7 +25,7 @@ def test_posts_elsewhere_open_no_door_of_a_branch_that_a_leader_only_views(setti
     give_grants(
         entries=[GrantEntry(leader, role, there.places[at], Reach.SUBTREE, FOUNDED) for role, at in POSTS], by=SEED
     )
-    doors.only(settings, caplog, monkeypatch)
+    cheap_requests.enable(settings, caplog, monkeypatch)
     client, opened = seen_lately(browser_of(there.account("leader"))), []
     for route in routes():
         row = ROWS[route.name]

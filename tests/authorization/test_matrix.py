@@ -10,12 +10,15 @@ from django.db import transaction
 from django.test import Client
 from django.urls import reverse
 
-from tests.authorization import doors
+from taizhang.domain.access.models import Account
+from tests.authorization import cheap_requests
 from tests.authorization.matrix import ROWS, Row
 from tests.authorization.rights import ANONYMOUS, BELOW, MIXED, PLACES, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World, world
+from tests.harness.quick import name_app
 from tests.site_routes import Address, addresses
+from tests.snapshots import once_built
 from tests.web.district import browser_of, seen_lately
 
 pytestmark = pytest.mark.django_db
@@ -23,7 +26,6 @@ enter()
 DENIED = frozenset({401, 403, 404})
 ASKED = sorted({place for places in PLACES.values() for place in places.values()})
 BRIEF = {"Accept": "application/json"}  # a refusal without the page around it
-PARTS = 8  # apps that share a world; to make one takes seconds
 
 
 def routes() -> list[Address]:
@@ -32,19 +34,16 @@ def routes() -> list[Address]:
 
 
 def apps() -> dict[str, list[Address]]:
-    """The routes by the app of their view."""
-    found: dict[str, list[Address]] = {}
-    for one in routes():
-        found.setdefault(".".join(one.view_name.split(".")[:3]), []).append(one)
-    return found
+    """Group the routes by the app of their view."""
+    routes_by_app: dict[str, list[Address]] = {}
+    for route in routes():
+        routes_by_app.setdefault(name_app(route.view_name), []).append(route)
+    return routes_by_app
 
 
-def parts() -> list[list[Address]]:
-    """The apps dealt out, the largest first, so that each part has about as many routes."""
-    dealt: list[list[Address]] = [[] for _ in range(PARTS)]
-    for app in sorted(apps().values(), key=len, reverse=True):
-        min(dealt, key=len).extend(app)
-    return dealt
+def list_cases() -> list[object]:
+    """List one case for each app, so that processes can share the work and `--quick` can choose apps."""
+    return [pytest.param(app, marks=[pytest.mark.rows_of(app), pytest.mark.xdist_group(app)]) for app in sorted(apps())]
 
 
 def test_every_route_has_its_row():
@@ -53,20 +52,23 @@ def test_every_route_has_its_row():
     assert not ROWS.keys() - named, f"rows of routes that do not exist: {sorted(ROWS.keys() - named)}"
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("part", range(PARTS))
-def test_every_role_passes_exactly_the_doors_that_are_its_own(part, settings, caplog, monkeypatch, tmp_path):
+@pytest.mark.parametrize("app", list_cases())
+def test_every_role_opens_exactly_the_routes_that_are_its_own(app, settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     settings.TODAY = date(2018, 5, 18)
-    there = world()
-    mixed = there.mixed_accounts()
-    doors.only(settings, caplog, monkeypatch)
+    there, mixed = once_built("world with mixed accounts", _build_world)
+    cheap_requests.enable(settings, caplog, monkeypatch)
     clients = {letter: seen_lately(browser_of(there.account(name))) for letter, name in ROLES.items()}
     clients[ANONYMOUS] = Client()
-    wrong = [line for one in parts()[part] for line in _wrong(there, one, ROWS[one.name], clients)]
+    wrong = [line for one in apps()[app] for line in _wrong(there, one, ROWS[one.name], clients)]
     clients = {name: seen_lately(browser_of(account)) for name, account in mixed.items()}
-    wrong += [line for one in parts()[part] for line in _wrong_for_mixed(there, one, ROWS[one.name], clients)]
+    wrong += [line for one in apps()[app] for line in _wrong_for_mixed(there, one, ROWS[one.name], clients)]
     assert not wrong, "\n".join(["", *wrong])
+
+
+def _build_world() -> tuple[World, dict[str, Account]]:
+    there = world()
+    return there, there.mixed_accounts()
 
 
 def _wrong(there: World, one: Address, row: Row, clients: dict[str, Client]) -> Iterator[str]:

@@ -23,7 +23,7 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.origins import Origin, read_origin
-from tests.authorization import doors
+from tests.authorization import cheap_requests
 from tests.authorization.matrix import ROWS
 from tests.authorization.rights import BELOW, OWN, ROLES
 from tests.authorization.routes import LIBRARY, enter
@@ -42,7 +42,7 @@ SHEET = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 def test_no_exported_list_is_misread(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there, wrong, lists = world(), [], 0
-    doors.only(settings, caplog, monkeypatch)
+    cheap_requests.enable(settings, caplog, monkeypatch)
     clients = {letter: seen_lately(browser_of(there.account(ROLES[letter]))) for letter in READERS}
     for name, file in export_all(there, clients, tmp_path):
         origin = read_origin(file)

@@ -1,4 +1,4 @@
-"""What a request costs besides its door, left out or done once: thousands ask only whether they may pass.
+"""Make requests cheap for the permission matrix, whose thousands of requests only ask whether they may pass.
 
 That every page renders is shown by tests/browser; that a session and an account are read anew, by tests/web.
 """
@@ -16,18 +16,20 @@ from pytest import LogCaptureFixture, MonkeyPatch
 from taizhang.config import signin
 from taizhang.domain.access import sessions
 from taizhang.domain.access.models import Account
+from taizhang.web.access import middleware
 
 _sessions: dict[str, dict[str, Any]] = {}
 _accounts: dict[UUID, Account | None] = {}
 
 
-def only(settings: Any, caplog: LogCaptureFixture, monkeypatch: MonkeyPatch) -> None:
+def enable(settings: Any, caplog: LogCaptureFixture, monkeypatch: MonkeyPatch) -> None:
     """From here on pages are blank, askers and addresses are looked up once; what requests do must be taken back."""
     _sessions.clear()
     _accounts.clear()
     settings.SESSION_ENGINE = __name__
     settings.AUTHENTICATION_BACKENDS = [f"{__name__}.Backend"]
     settings.TEMPLATES = [{"BACKEND": f"{__name__}.Blank"}]
+    monkeypatch.setattr(middleware, "has_second_factor", cache(middleware.has_second_factor))
     resolver = get_resolver(settings.ROOT_URLCONF)
     monkeypatch.setattr(resolver, "resolve", cache(resolver.resolve))
     caplog.set_level(logging.ERROR, "django.request")  # which else writes a line for each refusal

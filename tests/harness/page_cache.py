@@ -1,0 +1,52 @@
+"""Let page tests use the real cache of counts, although they run inside a transaction and use factories."""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from django.core.cache import caches
+from django.core.signals import request_finished, request_started
+from django.db import connection
+
+from taizhang.core import actions, cache
+
+REAL_CACHE = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "LOCATION": "counts", "TIMEOUT": None}
+WRITES = ("INSERT", "UPDATE", "DELETE")
+
+
+class FactoryWatcher:
+    """Empties the cache when a test writes rows itself, as such a write leaves no audit entry to expire the cache.
+
+    Requests and actions get no such help: if the product forgets to expire a count, the test sees the old one.
+    """
+
+    def __init__(self) -> None:
+        self.is_in_request = False
+
+    def __call__(self, execute: Callable[..., Any], sql: str, *arguments: Any) -> Any:
+        if not self.is_in_request and actions._pending.get() is None and str(sql).startswith(WRITES):
+            caches["counts"].clear()
+        return execute(sql, *arguments)
+
+    def note_request(self, signal: object, **_details: Any) -> None:
+        self.is_in_request = signal is request_started
+
+
+@contextmanager
+def real_cache(settings: Any) -> Iterator[None]:
+    """Cache counts as an installation does."""
+    watcher = FactoryWatcher()
+    request_started.connect(watcher.note_request)  # The signals hold it weakly, so it ends with the test.
+    request_finished.connect(watcher.note_request)
+    settings.CACHES = {**settings.CACHES, "counts": REAL_CACHE}
+    caches["counts"].clear()
+    with pytest.MonkeyPatch.context() as patch, connection.execute_wrapper(watcher):
+        patch.setattr(cache, "transaction", SimpleNamespace(get_autocommit=_is_outside_own_transaction))
+        yield
+
+
+def _is_outside_own_transaction() -> bool:
+    """Tell whether the product has no transaction open; the one that rolls the test back does not count."""
+    return all(block._from_testcase for block in connection.atomic_blocks)
