@@ -217,3 +217,15 @@ def test_a_balance_stays_within_its_bounds_and_adds_up(items):
     for part in balance.parts:
         rule = BOOK.rule(part.rule)
         assert (rule.cap is None or part.counted <= rule.cap) and (rule.floor is None or part.counted >= rule.floor)
+
+
+@pytest.mark.parametrize("posted", [1, 9])
+def test_a_floor_may_equal_the_cap(posted):
+    book = Book((Rule("a", Kind.AWARD, floor=5, cap=5),), floor=5, ceiling=5)
+    balance = calculate_balance([Entry("a", posted, DAY)], book)
+    assert (balance.parts[0].counted, balance.total) == (5, 5)
+
+
+def test_a_veto_limits_the_total_even_below_the_floor():
+    book = Book((Rule("b", Kind.BASE, 60), Rule("v", Kind.VETO)), floor=50, veto_caps_at=0)
+    assert calculate_balance([Entry("v", 0, DAY)], book).total == 0

@@ -1,0 +1,40 @@
+"""A balance separates what must go up, what belongs to the Central Committee and what may be returned."""
+
+from decimal import Decimal
+
+import pytest
+
+from taizhang.kernel.dues.balances import Balance
+
+
+def build(**amounts: int) -> Balance:
+    return Balance(**{name: Decimal(amount) for name, amount in amounts.items()})
+
+
+def test_an_organisation_holds_all_that_came_in_less_all_that_left():
+    balance = build(monthly=1000, voluntary=200, received=30, refunded=4, passed_on=500, returned=60, in_transit=7)
+    assert (balance.collected, balance.taken_in, balance.held) == (1200, 1230, 674)
+
+
+@pytest.mark.parametrize(("returned", "to_pass_on"), [(0, 100), (20, 100), (30, 100), (31, 99)])
+def test_a_return_is_paid_first_from_what_was_returned_from_above(returned, to_pass_on):
+    assert build(received=100, refunded=30, returned=returned).to_pass_on == to_pass_on
+
+
+def test_too_much_passed_on_is_a_negative_balance():
+    assert build(monthly=40, passed_on=50).to_pass_on == -10
+
+
+@pytest.mark.parametrize(("central_out", "central"), [(0, 1000), (400, 600), (1000, 0), (1200, 0)])
+def test_the_share_of_the_central_committee_falls_to_zero_as_it_is_passed_on(central_out, central):
+    assert build(central_in=1000, central_out=central_out).central == central
+
+
+def test_the_share_of_the_central_committee_cannot_be_returned():
+    assert build(received=1300, central_in=1000).returnable == 300
+
+
+def test_balances_are_added_sum_by_sum():
+    assert Balance(*map(Decimal, range(1, 10))) + Balance(*map(Decimal, range(10, 100, 10))) == Balance(
+        *map(Decimal, range(11, 100, 11))
+    )

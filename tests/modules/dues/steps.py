@@ -1,0 +1,75 @@
+"""Short forms of the actions on dues, by default on 17 May 2018 and in the name of nobody in the cast."""
+
+from dataclasses import replace
+from datetime import UTC, date, datetime, time
+from decimal import Decimal
+
+import pytest
+
+from taizhang.core.actor import Actor
+from taizhang.domain.orgs.actions.placements import merge_organizations
+from taizhang.domain.orgs.models import Organization, Person
+from taizhang.kernel.dues.balances import Balance
+from taizhang.kernel.errors import Refused
+from taizhang.modules.dues.accounts import load_accounts
+from taizhang.modules.dues.actions import payments, remittances
+from taizhang.modules.dues.entries import RemittanceEntry, VoluntaryEntry
+from taizhang.modules.dues.models import Collection, Remittance
+from tests.factories.orgs import SEED
+from tests.people import Cast
+
+TODAY = date(2018, 5, 17)
+
+
+def may(day: int) -> date:
+    """Return a day of May 2018."""
+    return date(2018, 5, day)
+
+
+def acting_on(day: date) -> Actor:
+    """Return an actor on a day who is no person, and so may decide on any entry."""
+    return replace(SEED, at=datetime.combine(day, time(2), UTC))
+
+
+BY = acting_on(TODAY)
+
+
+def find_refusal(act, *arguments, **values) -> str:
+    """Return the code with which an act is refused, without its prefix."""
+    with pytest.raises(Refused) as refusal:
+        act(*arguments, **values)
+    return refusal.value.code.removeprefix("dues.")
+
+
+def give(person: Person, amount: int | str, day: date = TODAY) -> Collection:
+    """Record a voluntary payment."""
+    entry = VoluntaryEntry(person_id=person.pk, amount=Decimal(amount), paid_on=day)
+    return payments.pay_voluntarily(entry=entry, by=BY)
+
+
+def send(sender: Organization, amount: int | str, day: date = TODAY, to: Organization | None = None) -> Remittance:
+    """Pass money up, or return it to an organisation below."""
+    entry = RemittanceEntry(organization_id=sender.pk, amount=Decimal(amount), sent_on=day, return_to=to and to.pk)
+    return remittances.remit_dues(entry=entry, by=BY)
+
+
+def confirm(remittance: Remittance, day: date = TODAY) -> Remittance:
+    """Confirm that money arrived."""
+    remittances.decide_remittance(remittance=remittance, accept=True, by=acting_on(day))
+    return remittance
+
+
+def decline(remittance: Remittance, answer: str = "金额不符") -> Remittance:
+    """Say that money did not arrive."""
+    remittances.decide_remittance(remittance=remittance, accept=False, answer=answer, by=BY)
+    return remittance
+
+
+def merge_first_branch(town: Cast) -> None:
+    """Merge the first branch into the second."""
+    merge_organizations(organization=town.first, into=town.second, on=TODAY, because="合并", by=BY)
+
+
+def load_total(organization: Organization, day: date = TODAY) -> Balance:
+    """Load the balance of an organisation over all years up to a day."""
+    return load_accounts([organization.pk], day)[organization.pk].total
