@@ -43,10 +43,15 @@ def real_cache(settings: Any) -> Iterator[None]:
     settings.CACHES = {**settings.CACHES, "counts": REAL_CACHE}
     caches["counts"].clear()
     with pytest.MonkeyPatch.context() as patch, connection.execute_wrapper(watcher):
-        patch.setattr(cache, "transaction", SimpleNamespace(get_autocommit=_is_outside_own_transaction))
+        patch.setattr(cache, "transaction", SimpleNamespace(get_autocommit=_may_cache))
         yield
 
 
-def _is_outside_own_transaction() -> bool:
-    """Tell whether the product has no transaction open; the one that rolls the test back does not count."""
+def _may_cache() -> bool:
+    """Tell whether the product has no transaction open; the one that rolls the test back does not count.
+
+    It does count while the test captures queries, because the cache would hide queries that grow with the rows.
+    """
+    if connection.queries_logged:
+        return connection.get_autocommit()
     return all(block._from_testcase for block in connection.atomic_blocks)

@@ -34,7 +34,7 @@ OTHERS = {
     ("docs/", "README", "CONTRIBUTING", "SECURITY", "CHANGELOG"): ("tests/test_docs.py", "tests/test_wording.py"),
     ("bench/",): ("tests/test_bench.py",),
     ("tests/external_assumptions.yaml",): ("tests/test_external_assumptions.py",),
-    ("tests/mutations.yaml", "tests/slow_tests.txt"): ("tests/harness",),
+    ("tests/essential_tests.txt", "tests/mutations.yaml", "tests/slow_tests.txt"): ("tests/harness",),
     ("taizhang/core/migrations/",): ("tests/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
     ("taizhang/packs/",): ("tests/domain/duties", "tests/domain/assessments", "tests/domain/registers"),

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 
 from tests.harness.repeatable import shared_data
-from tests.harness.slow_list import SlowListRecorder, name_function, read_slow_list
+from tests.harness.slow_list import SlowListRecorder, name_function, read_essential_list, read_slow_list
 
 ALWAYS_DEFAULT = ("tests/authorization/", "tests/modules/")
 LEFT_OUT = pytest.StashKey[int]()
@@ -66,13 +66,14 @@ def pytest_unconfigure(config: pytest.Config) -> None:
 
 def is_in_default_run(item: pytest.Item, slow_functions: set[str]) -> bool:
     """Tell whether `./dev test` runs a test. The answer depends on committed files only."""
-    if item.get_closest_marker("essential"):
+    function = name_function(item.nodeid)
+    if item.get_closest_marker("essential") or function in read_essential_list():
         return True
     if "browser" in item.fixturenames or item.get_closest_marker("browser"):
         return False
     if item.nodeid.startswith(ALWAYS_DEFAULT):
         return True
-    return not item.get_closest_marker("slow") and name_function(item.nodeid) not in slow_functions
+    return not item.get_closest_marker("slow") and function not in slow_functions
 
 
 def _is_in_part(item: pytest.Item, config: pytest.Config, slow_functions: set[str]) -> bool:

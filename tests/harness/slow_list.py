@@ -1,4 +1,4 @@
-"""Read and update tests/slow_tests.txt, the committed list of test functions that the default run leaves out."""
+"""The committed lists of slow test functions: those that the default run leaves out, and those that it needs."""
 
 import re
 from collections import defaultdict
@@ -10,9 +10,10 @@ import pytest
 
 ROOT = Path(__file__).resolve().parents[2]
 SLOW_LIST = ROOT / "tests" / "slow_tests.txt"
+ESSENTIAL_LIST = ROOT / "tests" / "essential_tests.txt"
 HEADER = "# Test functions that take too long for `./dev test`. docs/testing.md says how to update this list."
-MOST_SECONDS_A_CASE = 0.15  # on average over the cases of a parametrised function
-MOST_SECONDS_A_FUNCTION = 1.5
+MOST_SECONDS_A_CASE = 0.1  # on average over the cases of a parametrised function
+MOST_SECONDS_A_FUNCTION = 1.0
 RETURN_FACTOR = 0.5  # A listed function must be this much faster than the limits, so that noise does not move it.
 
 
@@ -38,12 +39,18 @@ def name_function(test_id: str) -> str:
 
 
 def read_slow_list() -> set[str]:
-    return {line for line in SLOW_LIST.read_text("utf-8").splitlines() if line and not line.startswith("#")}
+    return _read_list(SLOW_LIST)
+
+
+@cache
+def read_essential_list() -> set[str]:
+    return _read_list(ESSENTIAL_LIST)
 
 
 def write_slow_list(functions: set[str]) -> None:
-    """Write the list, without the functions that no longer exist."""
-    SLOW_LIST.write_text("\n".join([HEADER, *sorted(filter(function_exists, functions)), ""]), "utf-8")
+    """Write the list, without the functions that are essential or no longer exist."""
+    lines = sorted(filter(function_exists, functions - read_essential_list()))
+    SLOW_LIST.write_text("\n".join([HEADER, *lines, ""]), "utf-8")
 
 
 def update_slow_list(listed: set[str], seconds: Mapping[str, Sequence[float]]) -> set[str]:
@@ -58,6 +65,10 @@ def function_exists(function: str) -> bool:
     """Tell whether a name such as tests/test_dev.py::test_help is defined."""
     file, *_classes, name = function.split("::")
     return f"def {name}(" in _read_source(file)
+
+
+def _read_list(path: Path) -> set[str]:
+    return {line for line in path.read_text("utf-8").splitlines() if line and not line.startswith("#")}
 
 
 def _calculate_load(cases: Sequence[float]) -> float:

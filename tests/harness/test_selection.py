@@ -5,7 +5,14 @@ from types import SimpleNamespace
 import pytest
 
 from tests.harness import selection
-from tests.harness.slow_list import MOST_SECONDS_A_CASE, MOST_SECONDS_A_FUNCTION, name_function, update_slow_list
+from tests.harness.slow_list import (
+    MOST_SECONDS_A_CASE,
+    MOST_SECONDS_A_FUNCTION,
+    function_exists,
+    name_function,
+    read_essential_list,
+    update_slow_list,
+)
 
 LISTED = "tests/web/test_a.py::test_listed"
 
@@ -20,6 +27,7 @@ DEFAULT = [
     make_item(f"{LISTED}[newest]", "essential"),
     make_item("tests/modules/dues/test_a.py::test_slow", "slow"),
     make_item("tests/authorization/test_matrix.py::test_rows[dues]", "rows_of:taizhang.modules.dues"),
+    make_item("tests/domain/test_a.py::test_needed[1]", "slow"),
     make_item("tests/browser/test_a.py::test_chosen", "essential", fixtures=("browser",)),
 ]
 REST = [
@@ -33,6 +41,7 @@ REST = [
 def select(monkeypatch):
     """Return a function that gives the tests which some options choose, and pytest's configuration afterwards."""
     monkeypatch.setattr(selection, "read_slow_list", lambda: {LISTED})
+    monkeypatch.setattr(selection, "read_essential_list", lambda: {"tests/domain/test_a.py::test_needed"})
 
     def choose(**options):
         option = SimpleNamespace(**{"part": None, "with_slow": [], "rows_of": None, **options})
@@ -63,6 +72,10 @@ def test_the_slow_tests_of_one_folder_can_be_added(select):
 )
 def test_the_rows_of_one_app_can_be_chosen(select, app, runs):
     assert (DEFAULT[3] in select(rows_of=[app])[0]) is runs
+
+
+def test_every_essential_test_exists():
+    assert [function for function in read_essential_list() if not function_exists(function)] == []
 
 
 def test_a_function_is_named_without_its_parameters():

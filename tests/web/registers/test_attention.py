@@ -90,6 +90,7 @@ def test_the_index_says_what_is_due_in_ones_own_registers_and_folds_the_others(t
     assert "发展党员 1人" in own and "组织关系转接" in own and "危桥改造" in others
 
 
+@pytest.mark.uncached  # It changes a limit between two requests.
 def test_the_list_goes_by_light_then_deadline_and_each_number_opens_its_rows(town, bridges, monkeypatch):
     street = browser_of(town.street_officer)
     page = said(street.get(LIST))
