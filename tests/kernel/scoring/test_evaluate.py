@@ -118,6 +118,20 @@ def test_a_count(leaf, given, expected):
     assert mark(leaf, a=given) == expected
 
 
+def test_a_count_above_its_target_earns_nothing_for_the_surplus():
+    assert mark(count(base=60 * POINT, per_miss=5 * POINT, target=4), a=(6, 1)) == "60.00"
+
+
+@pytest.mark.parametrize(("as_is", "expected"), [(True, "6.00"), (False, "50.00")])
+def test_points_are_scaled_to_a_hundred_unless_they_count_as_they_are(as_is, expected):
+    assert mark(count(out_of=12 * POINT, each=3 * POINT, as_is=as_is), a=(2, 1)) == expected
+
+
+def test_a_sum_of_points_without_a_cap_ends_at_a_million():
+    points = count(each=POINT, most=1_000_000 * POINT, as_is=True)
+    assert mark(Weighted("w", NAME, ((100, points), (100, points)), summed=True), a=(600_000, 1)) == "1000000.00"
+
+
 @pytest.mark.parametrize(
     ("votes", "expected"),
     [((20, 0, 0, 0), "100.00"), ((12, 6, 2, 0), "92.50"), ((0, 0, 0, 3), "50.00"), ((0, 0, 0, 0), None)],
