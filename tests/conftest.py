@@ -208,8 +208,9 @@ def empty_caches() -> None:
 
 @pytest.fixture(autouse=True)
 def cached_pages(request: pytest.FixtureRequest) -> Iterator[None]:
-    """Page tests run with the real cache of counts, unless they are marked `uncached`."""
-    if not request.node.nodeid.startswith(PAGE_TESTS) or request.node.get_closest_marker("uncached"):
+    """Page tests run with the real cache of counts, unless they are marked `uncached` or set up their own."""
+    is_exempt = request.node.get_closest_marker("uncached") or "caching" in request.fixturenames
+    if is_exempt or not request.node.nodeid.startswith(PAGE_TESTS):
         yield
         return
     with import_module("tests.harness.page_cache").real_cache(request.getfixturevalue("settings")):

@@ -26,7 +26,8 @@ class FactoryWatcher:
         self.is_in_request = False
 
     def __call__(self, execute: Callable[..., Any], sql: str, *arguments: Any) -> Any:
-        if not self.is_in_request and actions._pending.get() is None and str(sql).startswith(WRITES):
+        is_by_product = self.is_in_request or actions._pending.get() is not None
+        if not is_by_product and str(sql).startswith(WRITES) and "django_session" not in str(sql):
             caches["counts"].clear()
         return execute(sql, *arguments)
 
