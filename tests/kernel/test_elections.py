@@ -113,3 +113,8 @@ def test_results_agree_with_asking_of_each_candidate():
         assert [votes[name] for name in result.elected] == sorted((votes[name] for name in chosen), reverse=True)
         seen.add((result.is_tie, bool(left)))
     assert len(seen) == 3
+
+
+@pytest.mark.parametrize(("seats", "filled", "is_allowed"), [(5, 5, False), (6, 3, False), (6, 4, True), (7, 4, True)])
+def test_seats_stay_empty_only_if_more_than_half_but_not_all_are_filled(seats, filled, is_allowed):
+    assert elections.may_leave_empty(seats, filled) is is_allowed

@@ -133,3 +133,18 @@ def test_a_share_reads_from_a_pack():
 def test_a_share_that_makes_no_sense_is_refused(mapping):
     with pytest.raises(Refused):
         Share.parse(mapping)
+
+
+def test_a_strict_cap_of_no_participants_is_zero():
+    assert most_allowed(0, Share(1, 2, strict=True)) == 0
+
+
+def test_spoilt_votes_count_as_present_but_not_in_favour():
+    tally = Tally(entitled=21, here=13, yes=10, no=1, spoilt=2)
+    assert (tally.present().got, tally.passed().got, tally.passed().holds) == (13, 10, False)
+
+
+def test_a_boolean_is_not_a_denominator():
+    with pytest.raises(Refused) as refusal:
+        Share.parse({"num": 1, "den": True})
+    assert refusal.value.code == "quorum.share_unreadable"
