@@ -1,4 +1,4 @@
-"""The refusals that protect marks and results, on stored assessments for which nothing has to be calculated."""
+"""The refusals that protect marks and results. Most tests store an assessment, which is faster than closing it."""
 
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time
@@ -29,9 +29,11 @@ from taizhang.domain.assessments.actions.overrides import (
     reject_override,
 )
 from taizhang.domain.assessments.actions.uses import UseEntry, record_use
+from taizhang.domain.assessments.calculation import calculate_period
 from taizhang.domain.assessments.models import Assessment, Deviation, Purpose, SchemeVersion, Stage
 from taizhang.domain.assessments.rules import find_requested_marks, require_marks_open, require_text
 from taizhang.domain.assessments.schemefile.file import load_scheme
+from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.duties.models import Seal
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Organization, Person, Placement, Post
@@ -40,7 +42,7 @@ from tests.domain.assessments.quarter import Q1, SMALL
 from tests.domain.refusals import refused
 from tests.factories import assessments
 from tests.factories.duties import FOUNDED, people, stand
-from tests.factories.orgs import NOW
+from tests.factories.orgs import NOW, set_day
 
 LAST_DAY, DAY_AFTER = date(2018, 6, 7), date(2018, 6, 8)  # of the objection period
 OFFICER = Actor("孙丽", NOW, UUID(int=1))
@@ -126,6 +128,14 @@ def test_a_mark_beyond_its_limits_is_refused(office, measure, numerator, denomin
         office.mark(measure=measure, numerator=numerator, denominator=denominator)
 
 
+def test_a_mark_needs_one_scheme_that_requests_it_for_that_kind_of_period(office):
+    content = {**load_content(), "overlay": True, "period": "year"}
+    assessments.scheme_version(code="yearly", overlay=True, period_kind="year", content=content)
+    assert office.mark().period == "2018-Q1"
+    with refused("assessments.mark-unknown"):
+        office.mark(period=Period.parse("2018-M01"))
+
+
 def test_a_period_is_marked_from_its_first_day(office):
     with refused("assessments.mark-ahead"):
         office.mark(on(date(2017, 12, 31)))
@@ -196,6 +206,42 @@ def test_a_period_is_closed_after_its_last_day_once_and_by_its_own_scheme(office
         close_period(office=office.district, period=Q1, by=on(date(2018, 4, 1)))
     with refused("assessments.other-period"):
         close_period(office=office.district, period=Period.parse("2017-Q4"), scheme=office.scheme, by=OFFICER)
+
+
+def test_a_period_is_closed_with_the_results_that_were_reviewed_and_five_working_days_to_object(office):
+    set_day(day=date(2018, 6, 4), is_workday=False, name="补休")
+    office.mark()
+    seen = calculate_period("/d/", load_scheme_file(office.scheme).scheme, Q1, NOW.date()).results
+    assessment = close_period(office=office.district, period=Q1, seen=seen, by=OFFICER)
+    assert assessment.objections_until == date(2018, 6, 8)
+
+
+@pytest.mark.parametrize("change", ["mark", "scheme"])
+def test_a_period_is_not_closed_if_a_mark_or_the_scheme_changes_meanwhile(office, monkeypatch, change):
+    def lock_after_change() -> int:
+        if change == "scheme":
+            monkeypatch.setattr(f"{close_period.__module__}.find_main_version", lambda _kind, _day: None)
+        else:
+            office.mark()
+        return -1  # The audit trail has moved since the calculation began.
+
+    monkeypatch.setattr(f"{close_period.__module__}.lock_audit_trail", lock_after_change)
+    with refused("assessments.facts-changed"):
+        close_period(office=office.district, period=Q1, by=OFFICER)
+
+
+def test_a_branch_has_nobody_to_assess(office):
+    with refused("assessments.nobody"):
+        close_period(office=office.branch, period=Q1, by=OFFICER)
+
+
+def test_an_override_makes_the_next_revision_from_the_frozen_facts(office):
+    assessment = close_period(office=office.district, period=Q1, by=OFFICER)
+    frozen = assessment.results.get(organization=office.branch)
+    assessments.mark(office.branch)
+    override = confirm_override(override=office.propose(assessment, grade="fairly"), by=COLLEAGUE)
+    result = assessment.results.get(organization=office.branch, revision=2)
+    assert (override.revision, result.grade, result.units) == (2, "fairly", frozen.units)
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from taizhang.domain.assessments.actions.review_meetings import (
     open_voting,
     remove_seat,
 )
-from taizhang.domain.assessments.actions.review_reports import cast_ballot
+from taizhang.domain.assessments.actions.review_reports import cast_ballot, comment_on_report
 from taizhang.domain.assessments.models import ReviewGrade, ReviewMeeting, ReviewReport
 from taizhang.domain.assessments.review_meetings import ReviewVotes, find_review_votes
 from taizhang.domain.orgs.kinds import Kind
@@ -99,6 +99,18 @@ def test_the_voting_waits_for_a_missing_report(review):
         open_voting(meeting=meeting, by=OFFICER)
 
 
+def test_the_voting_does_not_close_before_each_report_has_a_comment_from_another_person(review):
+    meeting, report, codes = review
+    ReviewReport.objects.update(comment="", handed_in_by_id=PRINTER.person_id)
+    open_voting(meeting=meeting, by=OFFICER)
+    vote(report, codes)
+    with refused("reviewing.own-comment"):
+        comment_on_report(report=report, words="好。", by=PRINTER)
+    with refused("reviewing.no-comment"):
+        close_voting(meeting=meeting, by=OFFICER)
+    assert comment_on_report(report=report, words="好。", by=OFFICER).comment == "好。"
+
+
 def test_a_panel_has_at_most_200_seats(review):
     meeting, _report, _codes = review
     for count in (0, 198):
@@ -108,8 +120,9 @@ def test_a_panel_has_at_most_200_seats(review):
     assert [seat.number for seat in seats] == list(range(4, 201))
 
 
-def test_last_year_is_reviewed_in_this_year_but_no_earlier_year(db):
+def test_a_meeting_reviews_this_or_last_year_and_is_not_held_before_that_year(db):
     district = stand("D", Kind.DISTRICT).organization
-    with refused("reviewing.year"):
-        create_review_meeting(entry=ReviewMeetingEntry(district, 2016, date(2017, 1, 10)), by=OFFICER)
+    for year, day in ((2016, date(2017, 1, 10)), (2018, date(2017, 12, 31))):
+        with refused("reviewing.year"):
+            create_review_meeting(entry=ReviewMeetingEntry(district, year, day), by=OFFICER)
     assert create_review_meeting(entry=ReviewMeetingEntry(district, 2017, date(2018, 1, 10)), by=OFFICER).year == 2017
