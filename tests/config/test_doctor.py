@@ -156,6 +156,7 @@ def test_a_ledger_that_could_be_rewritten(connections):
     told(server.check_rights(superuser, append_only_tables()), "超级用户")
 
 
+@pytest.mark.real_clock
 def test_an_extension_that_was_dropped(connections):
     serving, _owner, superuser = connections
     assert list(server.check_extensions(serving)) == []
