@@ -9,6 +9,7 @@ from tests.web.district import enter, gathering
 pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
 
 
+@pytest.mark.essential
 def test_a_member_reads_an_appraisal(district, live: str, screen: Page, photograph):
     sheet = appraisal(gathering(district, "L07"))
     enter(screen, live, district.secretary)

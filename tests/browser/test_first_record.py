@@ -61,6 +61,7 @@ def record(screen: Page, hand: Hand) -> None:
     expect(screen.get_by_label("活动名称")).to_have_value("主题党日、党课、党员大会")
 
 
+@pytest.mark.essential
 def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, screen, photograph):
     enter(screen, live, "zhou")
     photograph("1-home")
