@@ -149,6 +149,11 @@ def numbers(text: str) -> list[str]:
     return sorted(re.findall(r"(?<!\d)\d{1,3},\d{3}(?!\d)", text))
 
 
+@pytest.mark.parametrize("path", sorted(set(DOCS) - set(READMES)), ids=short)
+def test_every_page_begins_by_saying_whom_it_is_for(path):
+    assert read(path).split("\n\n")[1].startswith("This page is for ")
+
+
 def test_the_architecture_names_every_app_of_the_domain():
     text = (ROOT / "docs" / "architecture.md").read_text("utf-8")
     apps = [path.parent.name for path in (ROOT / "taizhang" / "domain").glob("*/__init__.py")]
