@@ -40,7 +40,7 @@ from taizhang.domain.orgs.models import Organization, Person, Placement, Post
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import Q1, SMALL
 from tests.domain.refusals import refused
-from tests.factories import assessments
+from tests.factories import assessments, schemes
 from tests.factories.duties import FOUNDED, people, stand
 from tests.factories.orgs import NOW, set_day
 
@@ -228,6 +228,13 @@ def test_a_period_is_not_closed_if_a_mark_or_the_scheme_changes_meanwhile(office
     monkeypatch.setattr(f"{close_period.__module__}.lock_audit_trail", lock_after_change)
     with refused("assessments.facts-changed"):
         close_period(office=office.district, period=Q1, by=OFFICER)
+
+
+def test_a_scheme_of_members_does_not_assess_organisations(office):
+    content = schemes.content("member-base-60")
+    scheme = assessments.scheme_version(code="members", period_kind="year", content=content)
+    with refused("assessments.members"):
+        close_period(office=office.district, period=Period.parse("2018"), scheme=scheme, by=on(date(2019, 1, 2)))
 
 
 def test_a_branch_has_nobody_to_assess(office):

@@ -18,7 +18,14 @@ from taizhang.domain.ballots.actions.holding import (
 from taizhang.domain.ballots.actions.voting import vote_by_code, vote_by_link
 from taizhang.domain.ballots.codes import generate_code, hash_code
 from taizhang.domain.ballots.models import Ballot, Count
-from taizhang.domain.ballots.queries import count_turnout, has_voted, list_items, read_paper_count, read_results
+from taizhang.domain.ballots.queries import (
+    count_turnout,
+    has_voted,
+    list_items,
+    read_all_results,
+    read_paper_count,
+    read_results,
+)
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.secrets import blind_index
 from taizhang.kernel.ballots import Choice, Marks, PaperCount
@@ -173,7 +180,7 @@ def test_a_ballot_shows_nothing_of_another(branch):
     assert list_items(ballot) == [ballots.GRADE]
     assert count_turnout(ballot).online == 0
     assert read_paper_count(ballot) is None
-    assert read_results(ballot) == {}
+    assert read_all_results([ballot.pk]) == {}
 
 
 @pytest.mark.parametrize(
