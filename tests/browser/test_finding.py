@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.inspections.models import Finding, FindingState
-from tests.browser.test_first_walk import enter
+from tests.browser.test_first_record import enter
 from tests.factories.inspections import assignment, observation, visited
 from tests.web.axe import violations
 

@@ -13,7 +13,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from tests.browser.test_first_walk import enter
+from tests.browser.test_first_record import enter
 from tests.factories import duties
 from tests.factories.schemes import published
 from tests.people import Cast, assemble

@@ -7,7 +7,7 @@ from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.wording import wording_as_text
 from taizhang.kernel.periods import Period
-from tests.browser.test_first_walk import enter
+from tests.browser.test_first_record import enter
 from tests.web.axe import violations
 from tests.web.district import actor
 

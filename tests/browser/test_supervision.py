@@ -10,7 +10,7 @@ from taizhang.domain.inspections.models import Finding, FindingState, Picture, R
 from taizhang.domain.inspections.visits.actions.visits import add_inspector
 from tests.browser.test_draws import DRAWN_ON, draw, drawn_again, open_round, publish
 from tests.browser.test_finding import accept, look_again, put_right, raise_finding
-from tests.browser.test_first_walk import enter
+from tests.browser.test_first_record import enter
 from tests.browser.test_without_signal import BEFORE, item, photo, ready, strip
 from tests.factories.inspections import plan
 from tests.factories.orgs import SEED
