@@ -3,10 +3,11 @@
 import json
 from collections.abc import Iterator
 from datetime import date
+from itertools import product
 from urllib.parse import urlencode
 
 import pytest
-from django.db import transaction
+from django.db import connection, transaction
 from django.test import Client
 from django.urls import reverse
 
@@ -23,9 +24,20 @@ from tests.web.district import browser_of, seen_lately
 
 pytestmark = pytest.mark.django_db
 enter()
+TURNED_AWAY = frozenset({401, 403})
 DENIED = frozenset({401, 403, 404})
 ASKED = sorted({place for places in PLACES.values() for place in places.values()})
 BRIEF = {"Accept": "application/json"}  # a refusal without the page around it
+
+
+class ReadCounter:
+    """Counts the statements of a request, apart from the savepoints around it."""
+
+    count = 0
+
+    def __call__(self, execute, sql, *arguments):
+        self.count += "SAVEPOINT" not in str(sql)
+        return execute(sql, *arguments)
 
 
 def routes() -> list[Address]:
@@ -74,16 +86,27 @@ def _build_world() -> tuple[World, dict[str, Account]]:
 def _wrong(there: World, one: Address, row: Row, clients: dict[str, Client]) -> Iterator[str]:
     """The cells of a route that are not as the table says."""
     asked_at = {place: _request(one, row, there, place) for place in ASKED}
-    for letter, client in clients.items():
-        ends: dict[tuple[str, ...], int] = {}  # the same request of the same role ends the same, whatever the cell
-        for relation, place in PLACES.get(letter, {BELOW: "first"}).items():
-            for method in one.gate.methods if one.gate else ("GET",):
-                asked = (method, *asked_at[place])
-                if asked not in ends:
-                    ends[asked] = _asked(client, *asked, json=row.json)
-                status = ends[asked]
-                if status >= 500 or (status in DENIED) == row.right.allows(letter, relation):
-                    yield f"{one.name} {method} {ROLES.get(letter, letter)} {relation}: {status}"
+    for (letter, client), method in product(clients.items(), one.gate.methods if one.gate else ("GET",)):
+        places = PLACES.get(letter, {BELOW: "first"})
+        statuses = _ask_each(client, method, [asked_at[place] for place in places.values()], json=row.json)
+        for relation, status in zip(places, statuses, strict=True):
+            if status >= 500 or (status in DENIED) == row.right.allows(letter, relation):
+                yield f"{one.name} {method} {ROLES.get(letter, letter)} {relation}: {status}"
+
+
+def _ask_each(client: Client, method: str, requests: list[tuple[str, str]], *, json: bool) -> list[int]:
+    """Return the status of each request of one user to one route, without sending those whose status is known.
+
+    A user who is turned away before anything is read from the database is turned away whichever row they name.
+    """
+    statuses: dict[tuple[str, str], int] = {}
+    for request in dict.fromkeys(requests):
+        reads = ReadCounter()
+        with connection.execute_wrapper(reads):
+            status = statuses[request] = _asked(client, method, *request, json=json)
+        if status in TURNED_AWAY and not reads.count:
+            return [statuses.get(other, status) for other in requests]
+    return [statuses[request] for request in requests]
 
 
 def _wrong_for_mixed(there: World, one: Address, row: Row, clients: dict[str, Client]) -> Iterator[str]:
