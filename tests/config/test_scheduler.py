@@ -163,6 +163,7 @@ def test_the_job_of_a_killed_worker_is_repeated_but_not_for_ever(machine, attemp
     assert not ProcrastinateJob.objects.filter(status="doing").exists()
 
 
+@pytest.mark.real_clock
 def test_a_job_that_loses_the_database_is_tried_again(machine, monkeypatch):
     def lose(**_arguments):
         raise OperationalError("server closed the connection unexpectedly")
