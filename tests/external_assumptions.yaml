@@ -382,4 +382,4 @@ CPython:
   code:
     - taizhang/kernel/stack.py
   tests:
-    - test_a_loop_of_deep_calls_gets_no_new_memory_at_each_turn
+    - test_stack.py  # `./dev bench microbenchmarks` measures the page faults that this saves.
