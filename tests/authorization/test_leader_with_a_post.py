@@ -18,7 +18,8 @@ pytestmark = pytest.mark.django_db
 POSTS = ((Role.SECRETARY, "second"), (Role.OFFICE, "other_street"), (Role.DISTRICT_OFFICE, "other_street"))
 
 
-def test_posts_elsewhere_open_no_door_of_a_branch_that_a_leader_only_views(settings, caplog, monkeypatch, tmp_path):
+@pytest.mark.slow
+def test_posts_elsewhere_open_no_route_of_a_branch_that_a_leader_only_views(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there = world()
     leader = there.cast.leader.person

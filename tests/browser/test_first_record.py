@@ -61,7 +61,6 @@ def record(screen: Page, hand: Hand) -> None:
     expect(screen.get_by_label("活动名称")).to_have_value("主题党日、党课、党员大会")
 
 
-@pytest.mark.essential
 def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, screen, photograph):
     enter(screen, live, "zhou")
     photograph("1-home")
@@ -113,6 +112,7 @@ def test_what_was_typed_without_a_connection_comes_back(district, live, screen, 
     expect(another.locator("[data-draft-status]")).to_contain_text("已保存")
 
 
+@pytest.mark.essential
 def test_how_many_a_vote_takes_follows_what_is_typed_and_tapped(district, live, screen, photograph):
     enter(screen, live, "zhou")
     screen.goto(f"{live}/records/new/")

@@ -9,7 +9,8 @@ import pytest
 from tests.harness.repeatable import shared_data
 from tests.harness.slow_list import SlowListRecorder, name_function, read_essential_list, read_slow_list
 
-ALWAYS_DEFAULT = ("tests/authorization/", "tests/modules/")
+# The permission matrix, the modules' tests, and the checks of the repository itself.
+UNTIMED = ("tests/authorization/", "tests/modules/", "tests/harness/", "tests/test_")
 LEFT_OUT = pytest.StashKey[int]()
 SECONDS = pytest.StashKey[float]()
 
@@ -24,7 +25,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_configure(config: pytest.Config) -> None:
     if config.option.record_slow and not hasattr(config, "workerinput"):
-        config.pluginmanager.register(SlowListRecorder(ALWAYS_DEFAULT))
+        config.pluginmanager.register(SlowListRecorder(UNTIMED))
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -69,11 +70,9 @@ def is_in_default_run(item: pytest.Item, slow_functions: set[str]) -> bool:
     function = name_function(item.nodeid)
     if item.get_closest_marker("essential") or function in read_essential_list():
         return True
-    if "browser" in item.fixturenames or item.get_closest_marker("browser"):
+    if "browser" in item.fixturenames or item.get_closest_marker("browser") or item.get_closest_marker("slow"):
         return False
-    if item.nodeid.startswith(ALWAYS_DEFAULT):
-        return True
-    return not item.get_closest_marker("slow") and function not in slow_functions
+    return function.startswith(UNTIMED) or function not in slow_functions
 
 
 def _is_in_part(item: pytest.Item, config: pytest.Config, slow_functions: set[str]) -> bool:

@@ -25,7 +25,7 @@ def make_item(test_id: str, *marks: str, fixtures: tuple[str, ...] = ()) -> Simp
 DEFAULT = [
     make_item("tests/web/test_a.py::test_new"),
     make_item(f"{LISTED}[newest]", "essential"),
-    make_item("tests/modules/dues/test_a.py::test_slow", "slow"),
+    make_item("tests/modules/dues/test_a.py::test_listed"),
     make_item("tests/authorization/test_matrix.py::test_rows[dues]", "rows_of:taizhang.modules.dues"),
     make_item("tests/domain/test_a.py::test_needed[1]", "slow"),
     make_item("tests/browser/test_a.py::test_chosen", "essential", fixtures=("browser",)),
@@ -40,7 +40,7 @@ REST = [
 @pytest.fixture
 def select(monkeypatch):
     """Return a function that gives the tests which some options choose, and pytest's configuration afterwards."""
-    monkeypatch.setattr(selection, "read_slow_list", lambda: {LISTED})
+    monkeypatch.setattr(selection, "read_slow_list", lambda: {LISTED, "tests/modules/dues/test_a.py::test_listed"})
     monkeypatch.setattr(selection, "read_essential_list", lambda: {"tests/domain/test_a.py::test_needed"})
 
     def choose(**options):
