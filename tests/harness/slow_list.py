@@ -12,8 +12,8 @@ ROOT = Path(__file__).resolve().parents[2]
 SLOW_LIST = ROOT / "tests" / "slow_tests.txt"
 ESSENTIAL_LIST = ROOT / "tests" / "essential_tests.txt"
 HEADER = "# Test functions that take too long for `./dev test`. docs/testing.md says how to update this list."
-MOST_SECONDS_A_CASE = 0.07  # on average over the cases of a parametrised function
-MOST_SECONDS_A_FUNCTION = 0.7
+MOST_SECONDS_A_CASE = 0.05  # on average over the cases of a parametrised function
+MOST_SECONDS_A_FUNCTION = 0.5
 RETURN_FACTOR = 0.5  # A listed function must be this much faster than the limits, so that noise does not move it.
 
 

@@ -1,4 +1,4 @@
-"""Every page renders for somebody who may open it. The browser tests check how the same pages look."""
+"""Every page renders for somebody who may open it. This needs no browser; test_every_page.py checks how they look."""
 
 from datetime import date
 
