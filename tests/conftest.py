@@ -150,9 +150,9 @@ class KeptFiles(StaticFilesHandler):
     """Style sheets and scripts that a browser keeps, as it does those of the real site, instead of asking for each."""
 
     def serve(self, request: HttpRequest) -> HttpResponseBase:
-        """A file, good for as long as a test."""
+        """Serve a file that stays fresh for decades: the browser counts its age from the server's fixed date."""
         answer = super().serve(request)
-        answer.headers["Cache-Control"] = "max-age=3600"
+        answer.headers["Cache-Control"] = "max-age=2000000000"
         return answer
 
 
