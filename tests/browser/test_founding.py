@@ -23,6 +23,7 @@ class Hand:
     def click(self, target: Locator | str) -> None:
         self.clicks += 1
         (self.page.locator(target).first if isinstance(target, str) else target).click()
+        self.page.wait_for_load_state()
 
     def link(self, name: str) -> None:
         self.click(self.page.locator("main").get_by_role("link", name=name).first)
@@ -74,6 +75,7 @@ def slips(hand: Hand) -> dict[str, tuple[str, str]]:
     hand.clicks += 1
     hand.link("首次登录条")
     hand.button("生成登录条")
+    expect(hand.page.locator("main .tz-card", has_text="安乐社区第1党支部").first).to_be_visible()
     cards = [card.inner_text().split("\n") for card in hand.page.locator("main .tz-card").all()]
     return {card[2]: (card[-3], card[-1]) for card in cards}
 
@@ -90,7 +92,7 @@ def sign_in_first(hand: Hand, slip: tuple[str, str]) -> None:
 def record(hand: Hand) -> None:
     """Last week's theme day: its members are there, though the register was filled today."""
     page = hand.page
-    page.goto(f"{hand.site}/records/new/")
+    page.goto(f"{hand.site}/records/new/", wait_until="networkidle")  # The form's scripts load after the page.
     hand.clicks += 1
     hand.click(page.locator(".tz-kind[data-code=L05]"))
     page.get_by_label("日期").fill("2026-05-13")

@@ -49,6 +49,7 @@ def test_an_office_makes_a_register_of_its_workbook_and_next_month_updates_it(di
     enter(screen, live, district.district_officer)
     screen.goto(f"{live}/registers/")
     screen.get_by_role("link", name="新建台账").first.click()
+    screen.wait_for_load_state("networkidle")  # A script sends the file, and must have loaded.
     screen.set_input_files("input[type=file]", workbook(*rows))
     expect(screen.get_by_label("依据文件")).to_be_focused()
     photograph("register-draft")
@@ -57,6 +58,7 @@ def test_an_office_makes_a_register_of_its_workbook_and_next_month_updates_it(di
     screen.get_by_label("依据文件").fill("建筑工地管理办法")
     press(screen, "建好台账并导入这5行")
     screen.get_by_role("link", name="从 Excel 导入").first.click()
+    screen.wait_for_load_state("networkidle")  # A script sends the file, and must have loaded.
     screen.set_input_files("input[type=file]", workbook(*rows[:4], [5, "第5号工地", "A", 900, "2018年5月1日"]))
     press(screen, "确认，写入 1 项")
     expect(screen.get_by_text("文件内容已全部导入")).to_be_visible(timeout=60_000)
