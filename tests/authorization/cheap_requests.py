@@ -1,6 +1,6 @@
 """Make requests cheap for the permission matrix, whose thousands of requests only ask whether they may pass.
 
-That every page renders is shown by tests/browser; that a session and an account are read anew, by tests/web.
+Other tests check that every page renders, and that each request reads its session and account again.
 """
 
 import logging
