@@ -59,7 +59,7 @@ CHANGES = (
      "内容的SHA-256"),
     ("assessments_frozenfacts", "true", "content = content || '\\x00'::bytea", "考核所用数据", "内容的SHA-256"),
     ("reports_report", "code <> ''", "title = title || '改'", "已签发的报告", "报告标题"),
-    ("reports_report", "code <> ''", "as_of = as_of - interval '1 day'", "已签发的报告", "印制内容的核对码"),
+    ("reports_report", "code <> ''", "as_of = as_of - interval '1 day'", "已签发的报告", "印制内容的核验码"),
     ("inspections_draw", "true", "frame = frame || ' '", "随机抽取", "抽取名册的SHA-256"),
 )  # fmt: skip
 

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256
 from io import BytesIO
+from unicodedata import normalize
 
 import segno
 from django.conf import settings
@@ -21,11 +22,11 @@ from taizhang.domain.records.evidence import store
 from taizhang.domain.reports.documents import build_scope, find_kind, report_wording
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.scope import CountedNumber
-from taizhang.domain.reports.models import Citation, Report, ReportFile, packed, parts
+from taizhang.domain.reports.models import Citation, Report, ReportFile, ReportQuerySet, packed, parts
 from taizhang.domain.reports.pdf_reader import find_pdf_code, hash_pdf_pages
 from taizhang.domain.reports.typesetting.document import (
-    Annex,
     Document,
+    Form,
     Number,
     Paragraph,
     Picture,
@@ -43,20 +44,37 @@ PROOF_TITLE = "数据核对页"
 CODE_SIZE = 36  # mm, with its margin
 QUIET_ZONE = 4  # light modules around a QR code: ISO/IEC 18004
 GROUP = 4  # characters of a code in one group
+PRINTED_CODE = 4 * GROUP  # characters of a code that stand on paper
 LINE_NUMBER = re.compile(r"\[\d+\]")
 LARGEST_REPORT = 20 * 1024 * 1024  # bytes of a list that is read
 
 
-def with_proof_sheet(report: Report) -> Document:
-    """Return a report's document; once signed, with a page to check its numbers."""
+def build_signed_document(report: Report) -> Document:
+    """Build the document of a signed report: with its code in the footer, and its numbers attached for programs."""
     document: Document = unpack_document(report.content)
+    return replace(document, footer=_name_code(report), attachment=_proof_data(report, _list_cited(report, document)))
+
+
+def build_proof_sheet(report: Report) -> Document:
+    """Build the separate page by which the numbers of a signed report are checked."""
     if not report.signed:
-        return document
+        raise Refused(
+            N_("Only a signed report has a page for checking its numbers."),
+            N_("Open each number of the draft to see the records that it counts."),
+            code="reports.unsigned",
+        )
+    document: Document = unpack_document(report.content)
+    cited, printed = _list_cited(report, document), set(_cited_numbers(document))
+    listed = _number_table([citation for citation in cited if citation.key in printed or citation.rows])
+    blocks = (_proof_note(report, cited), *([listed] if listed.rows else []), _code_block(report))
+    head = Document(Form.BULLETIN, document.mark, PROOF_TITLE, blocks, document.number)
+    return replace(head, signed_by=document.signed_by, signed_on=document.signed_on)
+
+
+def _list_cited(report: Report, document: Document) -> list[Citation]:
+    """List the numbers of a report in reading order; those that are not printed come last."""
     order = {key: place for place, key in enumerate(_cited_numbers(document))}
-    cited = sorted(report.citations.all(), key=lambda citation: order.get(citation.key, len(order)))
-    listed = _number_table([citation for citation in cited if citation.key in order or citation.rows])
-    annex = Annex(PROOF_TITLE, (_proof_note(report, cited), *([listed] if listed.rows else []), _code_block(report)))
-    return replace(document, checks=annex, attachment=_proof_data(report, cited))
+    return sorted(report.citations.all(), key=lambda citation: order.get(citation.key, len(order)))
 
 
 def _cited_numbers(document: Document) -> Iterator[str]:
@@ -72,14 +90,14 @@ def _proof_note(report: Report, cited: Sequence[Citation]) -> Paragraph:
     if settings.SITE_URL:
         how = "扫描下方二维码可查看每个数对应的记录。" if cited else "扫描下方二维码可核对文件是否与签发时一致。"
     else:
-        how = "登录系统后，在“核验文件”页上传本文件，可核对是否与签发时一致。"
+        how = "登录系统后，在“核验文件”页上传该文件，可核对是否与签发时一致。"
     if not cited:
-        return Paragraph((f"本文没有统计数。{how}",))
+        return Paragraph((f"《{report.title}》没有统计数。{how}",))
     as_of = report.as_of.astimezone().strftime("%Y-%m-%d %H:%M")
     return Paragraph(
         (
-            f"本文共有{len(cited)}个数，均由系统按截至{as_of}的记录算出。"
-            f"下表列出正文中的数，表格中的数一并存于本文件所附清单。{how}",
+            f"《{report.title}》共有{len(cited)}个数，均由系统按截至{as_of}的记录算出。"
+            f"下表列出正文中的数，表格中的数一并存于该文件所附清单。{how}",
         )
     )
 
@@ -119,23 +137,27 @@ def digest_rows(one: Citation) -> str:
 def _code_block(report: Report) -> Picture | Paragraph:
     """Show the code; with the address that checks it for a camera, if this installation's address is known."""
     if not settings.SITE_URL:
-        return Paragraph((f"核验码：{_grouped_code(report.code)}",))
+        return Paragraph((_name_code(report),))
     file = BytesIO()
     drawing = segno.make(f"{settings.SITE_URL}/reports/code/{report.code}/", error="m")
     drawing.save(file, kind="svg", xmldecl=False, border=QUIET_ZONE, light="#fff")
     return Picture(file.getvalue().decode(), _grouped_code(report.code), CODE_SIZE)
 
 
+def _name_code(report: Report) -> str:
+    return f"核验码：{_grouped_code(report.code)}"
+
+
 def _grouped_code(code: str) -> str:
     """Return the first part of a code in groups easy to read aloud."""
-    return " ".join(code[start : start + GROUP] for start in range(0, 4 * GROUP, GROUP)).upper()
+    return " ".join(code[start : start + GROUP] for start in range(0, PRINTED_CODE, GROUP)).upper()
 
 
 def report_file(report: Report, ending: str) -> bytes:
     """Return the report as "pdf" or "docx"; refuse if a signed one is missing or altered."""
     require_file_type(ending)
     if not report.signed:
-        return typeset(with_proof_sheet(report), ending, made_on=localdate(report.as_of))
+        return typeset(unpack_document(report.content), ending, made_on=localdate(report.as_of))
     digest = report.files.get(ending=ending).sha256
     require_unaltered(digest, report.title)
     return store.place(digest).read_bytes()
@@ -143,7 +165,7 @@ def report_file(report: Report, ending: str) -> bytes:
 
 def save_files(report: Report) -> None:
     """Make both files of a report that was just signed, and keep them."""
-    document = with_proof_sheet(report)
+    document = build_signed_document(report)
     for ending, media_type in CONTENT_TYPES.items():
         content = typeset(document, ending)
         digest = sha256(content).hexdigest()
@@ -198,6 +220,12 @@ def verify_file(file: bytes) -> FileVerdict:
         )
     ending = "docx" if is_archive(file) else "pdf"
     return FileVerdict(report, unaltered=False, says_the_same=has_same_content(report_file(report, ending), file))
+
+
+def find_by_code(typed: str) -> ReportQuerySet:
+    """Find the report of a code, whole or as it is printed, however it is spaced."""
+    code = "".join(filter(str.isalnum, normalize("NFKC", typed))).lower()
+    return Report.objects.filter(code__startswith=code) if len(code) >= PRINTED_CODE else Report.objects.none()
 
 
 def find_code(file: bytes) -> str:

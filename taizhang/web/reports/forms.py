@@ -110,6 +110,16 @@ class TemplateFileForm(forms.Form):
         return file
 
 
+class CodeForm(forms.Form):
+    """The code that is printed on a report."""
+
+    code = forms.CharField(
+        label=pgettext_lazy("report", "Check code"),
+        max_length=100,
+        help_text=_("If you only have it on paper: the code stands at the foot of each page, or on the last sheet."),
+    )
+
+
 class FileForm(forms.Form):
     """A file that says it is a report."""
 

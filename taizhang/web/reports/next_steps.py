@@ -7,6 +7,7 @@ from uuid import UUID
 from django.db.models import Subquery
 from django.utils.translation import gettext
 
+from taizhang.domain.access import policy
 from taizhang.domain.notices.circulars import Audience, find_recipients
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.queries import distinct_names
@@ -14,6 +15,7 @@ from taizhang.domain.reports.handovers import find_next_people
 from taizhang.domain.reports.models import Report, ReportStep
 from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.web.reports.forms import IssueForm
+from taizhang.web.reports.lookups import WRITE
 from taizhang.web.ui.pages import PageRequest
 
 MOVES = {ReportState.DRAFT: ReportMove.CHECK, ReportState.CHECKED: ReportMove.SIGN}
@@ -49,10 +51,16 @@ def find_precedent(report: Report) -> Precedent:
 def list_next_people(
     request: PageRequest, report: Any, state: ReportState, precedent: Precedent
 ) -> list[tuple[UUID, str]]:
-    """List to whom a placed report in a state can be passed: the one of last time first, its author last."""
-    keys = find_next_people(report, state, request.today, report.org_path)
-    keys = [key for key in keys if key != request.account.person_id]
-    keys.sort(key=lambda key: (key != precedent.people[MOVES[state]], key == report.written_by_id))
+    """List to whom a placed report in a state can be passed: the one of last time first, its author last.
+
+    A draft goes to the office's own staff before anybody from above, whoever checked the last one.
+    """
+    people = find_next_people(report, state, request.today, report.org_path)
+    nearest_first = [key for key in people if key != request.account.person_id]
+    keys = sorted(nearest_first, key=lambda key: (key != precedent.people[MOVES[state]], key == report.written_by_id))
+    if state is ReportState.DRAFT and keys != nearest_first:
+        staff = policy.holders_below(WRITE, path=report.org_path, on=request.today, among=[report.organization_id])
+        keys.sort(key=lambda key: key not in staff.get(report.organization_id, ()))
     names = distinct_names(Person.objects.filter(pk__in=keys))
     return [(key, names[key]) for key in keys]
 

@@ -37,6 +37,7 @@ urlpatterns = [
     path(ONE + "recall/", moves.report_recall, name="recall"),
     path(ONE + "correction/", drafts.report_correction, name="correction"),
     path(ONE + "today/", verification.report_differences, name="today"),
+    path(ONE + "proof.pdf", verification.proof_sheet, name="proof"),
     path(ONE + "measures/", verification.report_measurements, name="measures"),
     path("organizations/<str:code>/printouts/", printouts.printout_list, name="printouts"),
     path("organizations/<str:code>/" + PRINTOUT, printouts.organization_printout, name="of_organization"),

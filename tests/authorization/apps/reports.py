@@ -41,7 +41,7 @@ def number(world: World, at: Organization) -> dict[str, Any]:
 
 
 def code(world: World, at: Organization) -> dict[str, Any]:
-    """What stands on its last sheet."""
+    """What its QR code holds."""
     return {"code": _signed(world, at).code}
 
 
@@ -110,7 +110,7 @@ rows("reports.write", "api:template_publication", "api:template_withdrawal", key
 rows("reports.sign", "api:report_signature", keys=draft, body=alone, json=True)
 rows("reports.sign", "api:report_recall", keys=draft, body=because, json=True)
 rows("public", "reports:code", keys=code, over="whole")
-rows("reports.view", "reports:report", "reports:today", "reports:measures", keys=signed)
+rows("reports.view", "reports:report", "reports:today", "reports:measures", "reports:proof", keys=signed)
 rows("reports.view", "reports:file", keys=file)
 rows("reports.view", "reports:number", keys=number)
 rows("people.view", "reports:printouts", keys=nouns.code)

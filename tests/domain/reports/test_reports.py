@@ -6,6 +6,7 @@ from io import BytesIO
 import pypdfium2 as pdfium
 import pytest
 import segno
+from docx import Document
 
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.notices.models import Notice
@@ -24,13 +25,21 @@ from taizhang.domain.reports.actions.reports import (
     sign_report,
 )
 from taizhang.domain.reports.documents import find_kinds, report_wording
-from taizhang.domain.reports.files import find_differences, has_same_content, report_file, verify_file, with_proof_sheet
+from taizhang.domain.reports.files import (
+    build_proof_sheet,
+    find_by_code,
+    find_differences,
+    has_same_content,
+    report_file,
+    verify_file,
+)
 from taizhang.domain.reports.models import Report
-from taizhang.domain.reports.typesetting.document import unpack_document
+from taizhang.domain.reports.typesetting.document import pack_document, unpack_document
 from taizhang.domain.reports.typesetting.pdf import to_pdf
 from taizhang.domain.reports.wording import Wording, parse_wording, wording_as_text
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from tests.domain.reports.texts import list_texts
 from tests.domain.reports.typesetting.papers import paper
 from tests.factories import records
 from tests.factories import reports as make
@@ -175,16 +184,32 @@ def test_the_code_on_a_report_has_the_public_address_and_its_margin(branch, sett
     settings.SITE_URL = "https://taizhang.example.cn"
     report = make.signed(branch)
     modules = len(segno.make(f"{settings.SITE_URL}/reports/code/{report.code}/", error="m").matrix)
-    assert f'width="{modules + 2 * 4}"' in with_proof_sheet(report).checks.blocks[-1].svg
+    assert f'width="{modules + 2 * 4}"' in build_proof_sheet(report).blocks[-1].svg
 
 
 def test_without_a_public_address_a_report_has_nothing_to_scan(branch, settings):
     settings.SITE_URL = ""
     report = make.signed(branch)
-    with pdfium.PdfDocument(report_file(report, "pdf")) as document:
-        text = "".join(document[len(document) - 1].get_textpage().get_text_range().split())
+    text = "".join(list_texts(build_proof_sheet(report))).replace(" ", "")
     assert "二维码" not in text
     assert "核验文件" in text and report.code[:16].upper() in text
+
+
+@pytest.mark.slow
+def test_a_signed_report_has_its_code_on_every_page_and_no_page_of_hashes(branch):
+    report = make.signed(branch)
+    with pdfium.PdfDocument(report_file(report, "pdf")) as document:
+        pages = ["".join(page.get_textpage().get_text_range().split()) for page in document]
+    assert all(f"核验码：{report.code[:16].upper()}" in page and "记录摘要" not in page for page in pages)
+    section = Document(BytesIO(report_file(report, "docx"))).sections[0]
+    [printed] = {foot.paragraphs[-1].text for foot in (section.footer, section.even_page_footer)}
+    assert find_by_code(printed.removeprefix("核验码：")).get() == report
+    assert not find_by_code(report.code[:15]).exists()
+    assert "记录摘要" in list_texts(build_proof_sheet(report))
+
+
+def test_a_document_that_was_stored_with_a_place_for_the_page_of_hashes_opens():
+    assert unpack_document(pack_document(paper()) | {"checks": None}) == paper()
 
 
 def test_a_draft_is_not_signed_before_another_has_read_it(branch):
@@ -212,8 +237,6 @@ def test_the_file_is_recognised_and_an_altered_one_is_called_so(branch):
 
 
 def test_a_word_file_that_somebody_edited_still_says_which_report_it_was(branch):
-    from docx import Document
-
     report = make.signed(branch)
     word, saved = Document(BytesIO(report_file(report, "docx"))), BytesIO()
     word.paragraphs[0].add_run("！")

@@ -8,7 +8,7 @@ from taizhang.domain.reports.typesetting.document import Block, Document, Paragr
 def list_texts(document: Document) -> Iterator[str]:
     """Yield all text to be printed."""
     yield from (document.mark, document.title, document.number, document.signer, document.addressees)
-    yield from (document.signed_by, document.remark)
+    yield from (document.signed_by, document.remark, document.footer)
     for roll in document.rolls:
         yield from (roll.label, *roll.names)
     yield from (annex.title for annex in document.annexes)
@@ -21,8 +21,8 @@ def list_texts(document: Document) -> Iterator[str]:
 def _blocks(document: Document) -> Iterator[Block]:
     """Yield the blocks of text and annexes, in order."""
     yield from document.blocks
-    for annex in (*document.annexes, document.checks):
-        yield from annex.blocks if annex else ()
+    for annex in document.annexes:
+        yield from annex.blocks
 
 
 def _texts(block: Block) -> Iterator[str]:

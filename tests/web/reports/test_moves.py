@@ -4,8 +4,10 @@ import re
 
 import pytest
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.reports.states import ReportState
+from tests.factories import access, orgs
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.django_db
@@ -48,6 +50,27 @@ def test_it_waits_on_the_home_and_in_the_notices_of_one_person_after_another(tow
     move(checker, draft, "issue", posts=["secretary"])
     assert (draft.state, draft.passed_to_id, list_notices(checker)) == (ReportState.ISSUED, None, [])
     assert "不需要再送给别人" in move(author, draft, "handover", to=checker.person_id)
+
+
+@pytest.mark.slow
+def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_last(town, draft):
+    colleague = access.grant(access.account(orgs.person(town.first, name="周同事")), Role.OFFICE, town.street).person
+    move(town.district_officer, draft, "approval")
+    move(town.district_officer, draft, "return", because="请补上存在问题")
+    offered = re.findall(r">送(\w+)核稿<", read(town.street_officer, f"/reports/{draft.pk}/"))
+    assert offered == [colleague.name, town.district_officer.person.name]
+
+
+@pytest.mark.slow
+def test_the_page_of_hashes_comes_on_request_and_the_printed_code_finds_the_report(town, draft):
+    office, proof = browser_of(town.street_officer), f"/reports/{draft.pk}/proof.pdf"
+    assert office.get(proof).status_code == 422
+    move(town.district_officer, draft, "release", posts=["secretary"])
+    assert proof in read(town.street_officer, f"/reports/{draft.pk}/")
+    assert office.get(proof).getvalue().startswith(b"%PDF")
+    typed = f"{draft.code[:8]} {draft.code[8:16]}".upper()
+    assert office.get("/reports/verification/", {"code": typed}).url == f"/reports/code/{draft.code}/"
+    assert "没有" in office.get("/reports/verification/", {"code": "0" * 16}).text.partition("tz-wrong")[2]
 
 
 def test_it_is_passed_only_to_those_who_may_make_the_next_move(town, draft):

@@ -109,13 +109,14 @@ def _duty_lines(scope: Scope, names: Mapping[str, str], key: Callable[[ReportedD
 def duties_by_month(scope: Scope) -> FieldValues:
     """Completion by month of the year up to the end of the period, as a chart."""
     last = scope.period.last
-    months = trend(scope.place.path, last.year, on=scope.on)
+    months = trend(scope.place.path, last.year, on=scope.on, due_so_far=False)
     shares = {f"{month.number}月": each.met.share for month, each in months.items() if month.first <= last}
+    bars = {"type": "bar", "barMaxWidth": 36, "color": "@done", "label": {"show": True, "position": "top"}}
     option = {
-        "grid": {"top": 16, "bottom": 28, "left": 40, "right": 12},
+        "grid": {"top": 28, "bottom": 28, "left": 12, "right": 12},
         "xAxis": {"type": "category", "data": list(shares)},
-        "yAxis": {"type": "value", "max": 100},
-        "series": [{"type": "bar", "data": list(shares.values()), "barMaxWidth": 36}],
+        "yAxis": {"type": "value", "max": 100, "show": False},
+        "series": [{**bars, "data": list(shares.values())}],
     }
     return {"completion": Chart(option, "本年各月组织生活完成率（%）")}
 

@@ -123,7 +123,13 @@ MEMBER_FIELDS = {
     "member": FieldGroup(
         "党员",
         "member",
-        {"name": ("姓名", "name"), "joined": ("入党日期", "joined"), "points": ("积分", "points")},
+        {
+            "name": ("姓名", "name"),
+            "joined": ("入党日期", "joined"),
+            "points": ("积分", "points"),
+            "points_name": ("积分名称", "name of the points"),
+            "points_note": ("积分说明", "note on the points"),
+        },
         read_member,
         of=Subject.MEMBER,
     ),

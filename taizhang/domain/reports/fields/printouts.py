@@ -9,6 +9,7 @@ from uuid import UUID
 from django.utils.translation import gettext, override
 
 from taizhang.core.cache import per_request
+from taizhang.domain.assessments.member_points import explain_activity_points, find_scored_period
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Standing
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinct_member_names, distinguish_names
@@ -241,10 +242,16 @@ def read_member(scope: Scope) -> FieldValues:
     """Read the member whom the printout is about."""
     person = Person.objects.get(pk=str(scope.about))
     balance = person_balance(person.pk, scope.period.last.year, scope.on)
+    scored = find_scored_period(scope.period.last.year, scope.on)
+    with override(DOCUMENT_LANGUAGE):
+        unit = gettext("Activity points") if scored else gettext("Points")
+        note = explain_activity_points(scored) if scored else ""
     return {
         "name": person.name,
         "joined": format_day(person.joined) if person.joined else "未填写",
         "points": f"{balance.total}",
+        "points_name": unit,
+        "points_note": note,
     }
 
 

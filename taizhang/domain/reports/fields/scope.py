@@ -11,9 +11,11 @@ from functools import cached_property
 from typing import NamedTuple, TypeAlias
 from uuid import UUID
 
-from django.db.models import F, Value
+from django.db.models import F, Q, Value
 from django.db.models.functions import Least
 
+from taizhang.domain.duties.explanations import accounted_for
+from taizhang.domain.duties.measures import counted_to_date
 from taizhang.domain.duties.models import Duty, met, met_in_time, waived
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
@@ -41,15 +43,13 @@ class ReportedDuty(NamedTuple):
 
 
 def find_reported_duties(path: str, period: Period, on: date) -> Sequence[ReportedDuty]:
-    """Find institutions' duties due in a period at or below a path, as known on a day; one query."""
-    due = Duty.objects.filter(standard__isnull=False).in_period(period).filter(due_on__lte=on)
-    rows = due.placed(Least(F("due_on"), Value(on))).under(path)
-    rows = rows.annotate(done=met(on), in_time=met_in_time(on), off=waived(on)).order_by("due_on", "pk")
-    columns = ("pk", "institution", "org_category", "org_path", "due_on", "done", "in_time", "off", "grace_until")
-    return [
-        ReportedDuty(key, code, category, there, due_on, done, in_time, off, not done and not off and grace_until < on)
-        for key, code, category, there, due_on, done, in_time, off, grace_until in rows.values_list(*columns)
-    ]
+    """Find institutions' duties of a period at or below a path, as the ledger counts them on a day; one query."""
+    due = Duty.objects.filter(standard__isnull=False).in_period(period).placed(Least(F("due_on"), Value(on)))
+    rows = due.under(path).filter(counted_to_date(period, on, due.under(path))).order_by("due_on", "pk")
+    is_overdue = Q(grace_until__lt=on) & ~met(on) & ~waived(on) & ~accounted_for(on)
+    rows = rows.annotate(done=met(on), in_time=met_in_time(on), off=waived(on), is_overdue=is_overdue)
+    columns = ("pk", "institution", "org_category", "org_path", "due_on", "done", "in_time", "off", "is_overdue")
+    return [ReportedDuty(*row) for row in rows.values_list(*columns)]
 
 
 class Subject(StrEnum):

@@ -17,14 +17,17 @@ ECHARTS = (
     Path(taizhang.__file__).parent / "web" / "static" / "vendor" / "echarts.min.js"
 )  # one copy for screen and paper
 WIDTH, HEIGHT = 620, 300  # px: the line of a page at 96 to the inch, and a third of its height
+COLOURS = {"@done": "#23683f"}  # the tokens that an option may name, as tokens.css has them on light paper
 _DRAW = """
 globalThis.draw = words => {
   const chart = echarts.init(null, null, {renderer: "svg", ssr: true, width: %d, height: %d})
-  chart.setOption({...JSON.parse(words), animation: false, textStyle: {fontFamily: "%s"}})
+  const colours = new Map(Object.entries(%s))
+  const option = JSON.parse(words, (key, value) => colours.get(value) ?? value)
+  chart.setOption({...option, animation: false, textStyle: {fontFamily: "%s"}})
   const drawn = chart.renderToSVGString()
   chart.dispose()
   return JSON.stringify(drawn)  // the engine hands over no text that is still in pieces
-}""" % (WIDTH, HEIGHT, HEITI.pdf)  # noqa: UP031  # the braces are JavaScript's
+}""" % (WIDTH, HEIGHT, json.dumps(COLOURS), HEITI.pdf)  # noqa: UP031  # the braces are JavaScript's
 _ONE_AT_A_TIME = Lock()  # an engine serves one caller at a time
 
 

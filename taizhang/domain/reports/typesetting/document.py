@@ -122,7 +122,7 @@ class Document:
     signed_on: date | None = None
     remark: str = ""
     imprint: Imprint | None = None
-    checks: Annex | None = None  # a page behind all annexes and none of them: how the numbers are checked
+    footer: str = ""  # a small line below the number of every page
     attachment: str = ""  # JSON for programs that the file carries unseen: what every number counted
 
 
@@ -171,6 +171,7 @@ def unpack_document(value: Any) -> Any:
         return value
     part = _part_types().get(value.get(PART_KEY, ""))
     data = {key: unpack_document(each) for key, each in value.items() if key != PART_KEY}
+    data.pop("checks", None)  # earlier versions stored this part of a document, always empty
     return part(**_restore_types(data)) if part else value
 
 

@@ -38,6 +38,9 @@
   background: context if said.form == "letter" and counter(page).get().first() == 1 {
     place(bottom + center, dy: -page-of.letter_foot * 1mm, double-rule(0.7pt, 2pt))
   },
+  foreground: if said.footer != "" {
+    place(bottom + center, dy: -15mm, text(size: page-of.footer * 1pt, tracking: 0pt, said.footer))
+  },
   width: page-of.width * 1mm, height: page-of.height * 1mm,
   margin: (top: page-of.top * 1mm, bottom: page-of.bottom * 1mm, left: page-of.left * 1mm, right: page-of.right * 1mm),
   footer-descent: page-of.foot * 1mm,
@@ -108,8 +111,14 @@
 
 #let levels = (none, "heiti", "kaiti", "fangsong", "fangsong")
 #let kept(content) = block(sticky: true, above: pitch - body-size, below: pitch - body-size, content)
-#let paragraph(one) = if one.level == 0 { par(runs(one.runs)) } else {
+#let paragraph(one) = if one.level > 0 {
   kept(par(text(font: face(levels.at(one.level)), one.label + runs(one.runs))))
+} else if one.kept { kept(par(runs(one.runs))) } else { par(runs(one.runs)) }
+
+// What is short moves to the next page whole, unless its cells are so full that it would leave most of a page empty.
+#let whole(content, sticky: false) = context {
+  let is-low = measure(content, width: page-of.text_width * 1mm).height < 15 * pitch
+  block(breakable: not is-low, sticky: sticky and is-low, width: 100%, content)
 }
 
 #let sheet(one) = {
@@ -120,11 +129,12 @@
     let side = if place in one.numeric { right } else { left }
     table.cell(align: side + horizon, runs(cell))
   })).flatten()
-  table(
+  let drawn = table(
     columns: one.widths.map(share => share * 1fr), stroke: 0.5pt, inset: (x: 4pt, y: 5pt),
     table.header(..one.heads.map(head => table.cell(align: center + horizon, text(font: face("heiti"), head)))),
     ..cells,
   )
+  if one.short { whole(drawn, sticky: one.kept) } else { drawn }
 }
 
 #let drawing(one) = {
@@ -141,27 +151,24 @@
 #title(said.title)
 #blank(1)
 #if said.addressees != "" { flat(said.addressees + "：") }
-// No name and day stand on a page without a line of text (7.3.5.5): the last one goes with them.
-#let signed = said.signed_by != "" and said.form in ("official", "letter")
-#let last = if signed and said.annexes == () and said.blocks != () and said.blocks.last().kind == "paragraph" { 1 } else { 0 }
-#draw(said.blocks.slice(0, said.blocks.len() - last))
-#if last == 1 { kept(paragraph(said.blocks.last())) }
+#draw(said.blocks)
 
 #if said.annexes.len() > 0 {
   blank(1)
   for (place, annex) in said.annexes.enumerate() {
     let label = if place == 0 { [附件：] } else { h(3em) }
     let line = par(label + if said.annexes.len() > 1 [#(place + 1). ] + annex.name)
-    if signed { kept(line) } else { line }
+    if said.signed { kept(line) } else { line }
   }
 }
 // Who was there (10.3): names of people are not broken.
 #if said.rolls.len() > 0 {
   blank(1)
-  for roll in said.rolls {
+  let rolls = for roll in said.rolls {
     let names = roll.names.map(name => if name.clusters().len() < 10 { box(name) } else { name })
     par(hanging-indent: 5em, first-line-indent: 2em)[#text(font: face("heiti"), roll.label + "：")#names.join("　")]
   }
+  if said.short_rolls { whole(rolls) } else { rolls }
 }
 // What bears a signature bears a seal, which covers both lines: the name stands centred above the day (7.3.5.1).
 #let signature = context {
@@ -172,7 +179,7 @@
     pad(right: edge, said.signed_on)
   })))
 }
-#if signed {
+#if said.signed {
   blank(2)
   signature
 }
@@ -185,12 +192,6 @@
   title(annex.title)
   blank(1)
   draw(annex.blocks)
-}
-#if said.checks != none {
-  pagebreak()
-  title(said.checks.title)
-  blank(1)
-  draw(said.checks.blocks)
 }
 
 #if sys.inputs.stand-ins != "" {

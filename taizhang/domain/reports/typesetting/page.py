@@ -28,6 +28,7 @@ LETTER_NUMBER_BELOW = 14  # pt from the first to the number: 7/8 of a character
 SEAL = 4  # characters from the day below a seal to the edge
 RED_LINE_BELOW = 4  # mm from the number to the red line
 FOOT_BELOW = 7  # mm from the text to the number of the page
+FOOTER = 9  # pt of the line below the page number, which the standard does not know
 TITLE_WIDTH = int(TEXT_WIDTH / POINT / TITLE)  # Chinese characters per line
 # Common terms in titles of these offices; a line never ends inside one of them.
 TITLE_WORDS = re.compile(

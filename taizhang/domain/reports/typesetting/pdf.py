@@ -28,6 +28,13 @@ from taizhang.domain.reports.typesetting.document import (
     number_headings,
 )
 from taizhang.domain.reports.typesetting.page import HEITI, allow_breaks, break_title
+from taizhang.domain.reports.typesetting.page_breaks import (
+    has_short_rolls,
+    is_short,
+    is_signed,
+    list_kept,
+    signs_below_text,
+)
 from taizhang.kernel.names import without_private
 
 STAND_IN = "〓"  # the printers' placeholder for a missing type; GB 2312 has it, and so do all our fonts
@@ -66,6 +73,7 @@ PAGE: Mapping[str, float] = {
     "seal": page.SEAL,
     "red_line": page.RED_LINE_BELOW,
     "foot": page.FOOT_BELOW,
+    "footer": page.FOOTER,
 }
 FACES = {
     "fangsong": page.FANGSONG.pdf,
@@ -165,12 +173,14 @@ def _template_data(document: Document) -> dict[str, Any]:
             {"label": roll.label, "names": [allow_breaks(name, LINE_WIDTH) for name in roll.names]}
             for roll in document.rolls
         ],
-        "blocks": _blocks(document.blocks),
+        "short_rolls": has_short_rolls(document),
+        "blocks": _blocks(document.blocks, before_signature=signs_below_text(document)),
         "annexes": [_annex(annex) for annex in document.annexes],
+        "signed": is_signed(document),
         "signed_by": document.signed_by,
         "signed_on": _day(document.signed_on),
         "remark": allow_breaks(document.remark, LINE_WIDTH),
-        "checks": document.checks and _annex(document.checks),
+        "footer": document.footer,
         "imprint": imprint
         and {
             "issued_by": imprint.issued_by,
@@ -192,8 +202,9 @@ def _title(title: str) -> list[str]:
     return [allow_breaks(line, page.TEXT_WIDTH / page.POINT / page.TITLE) for line in break_title(title)]
 
 
-def _blocks(blocks: tuple[Block, ...]) -> list[dict[str, Any]]:
-    return [_block(block, label) for block, label in number_headings(blocks)]
+def _blocks(blocks: tuple[Block, ...], *, before_signature: bool = False) -> list[dict[str, Any]]:
+    parts = zip(number_headings(blocks), list_kept(blocks, before_signature=before_signature), strict=True)
+    return [_block(block, label) | {"kept": is_kept} for (block, label), is_kept in parts]
 
 
 def _block(block: Block, label: str) -> dict[str, Any]:
@@ -207,6 +218,7 @@ def _block(block: Block, label: str) -> dict[str, Any]:
             "heads": [allow_breaks(head, room) for head, room in zip(block.heads, cell_widths, strict=True)],
             "rows": [[_runs(cell, room) for cell, room in zip(row, cell_widths, strict=True)] for row in block.rows],
             "widths": block.widths,
+            "short": is_short(block),
             "numeric": sorted(block.numeric),
         }
     svg, width = (

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any
 from docx import Document as Opened
 from docx.enum.text import WD_ALIGN_PARAGRAPH as ALIGN
 from docx.enum.text import WD_TAB_ALIGNMENT
-from docx.shared import Mm, Pt, RGBColor
+from docx.shared import Emu, Mm, Pt, RGBColor
 
 from taizhang.domain.reports.typesetting import page
 from taizhang.domain.reports.typesetting.charts import chart_to_svg, svg_to_png
@@ -28,6 +28,13 @@ from taizhang.domain.reports.typesetting.document import (
     plain_text,
 )
 from taizhang.domain.reports.typesetting.page import break_title, title_width
+from taizhang.domain.reports.typesetting.page_breaks import (
+    has_short_rolls,
+    is_short,
+    is_signed,
+    list_kept,
+    signs_below_text,
+)
 from taizhang.domain.reports.typesetting.word_styles import (
     FOOTER_DISTANCE,
     PLAIN_STYLE,
@@ -39,6 +46,7 @@ from taizhang.domain.reports.typesetting.word_styles import (
     empty_document,
     fill_table,
     format_run,
+    keep_row_with_next,
     leave_grid,
     normalize_archive,
     place_at_foot,
@@ -63,7 +71,7 @@ def to_docx(document: Document) -> bytes:
     _title(word, document.title)
     if document.addressees:
         _line(word, f"{document.addressees}：", indent=False)
-    _blocks(word, document.blocks)
+    _blocks(word, document.blocks, before_signature=signs_below_text(document))
     _annex_list(word, document)
     _rolls(word, document)
     _signature(word, document)
@@ -76,9 +84,8 @@ def to_docx(document: Document) -> bytes:
         _blank(word, 1)
         _title(word, annex.title)
         _blocks(word, annex.blocks)
-    if document.checks:
-        _title(word, document.checks.title, new_page=True)
-        _blocks(word, document.checks.blocks)
+    if document.footer:
+        _footer(word, document.footer)
     if document.imprint:
         _imprint(word, document.imprint, letter=document.form is Form.LETTER)
     if document.attachment:
@@ -169,10 +176,21 @@ def _format_mark(line: Line, text: str, *, size: int) -> Line:
     return leave_grid(line)
 
 
-def _title(word: Word, title: str, *, new_page: bool = False) -> None:
-    for place, text in enumerate(break_title(title)):
+def _footer(word: Word, text: str) -> None:
+    """Add a small line to the foot of every page; what stands there already keeps its place."""
+    section, height = word.sections[0], Pt(2 * page.FOOTER)
+    section.footer_distance = Emu((section.footer_distance or 0) - height)
+    for foot in (section.footer, section.even_page_footer, section.first_page_footer):
+        if not foot.is_linked_to_previous:
+            line = leave_grid(foot.add_paragraph())
+            line.alignment = ALIGN.CENTER
+            line.paragraph_format.first_line_indent, line.paragraph_format.line_spacing = 0, height
+            format_run(line.add_run(text), page.FANGSONG, page.FOOTER)
+
+
+def _title(word: Word, title: str) -> None:
+    for text in break_title(title):
         line = _line(word, text, align=ALIGN.CENTER)
-        line.paragraph_format.page_break_before = new_page and place == 0
         format_run(line.runs[0], page.XIAOBIAOSONG, page.TITLE)
         line.paragraph_format.line_spacing = Pt(page.TITLE + 12)
         leave_grid(line)
@@ -193,13 +211,16 @@ def _blank(word: Word, lines: int) -> None:
         _line(word, "", indent=False)
 
 
-def _blocks(word: Word, blocks: tuple[Block, ...]) -> None:
-    for block, label in number_headings(blocks):
+def _blocks(word: Word, blocks: tuple[Block, ...], *, before_signature: bool = False) -> None:
+    kept = list_kept(blocks, before_signature=before_signature)
+    for (block, label), is_kept in zip(number_headings(blocks), kept, strict=True):
         if isinstance(block, Paragraph):
             line = word.add_paragraph(label)
             _runs(add_paragraph(line, HEADINGS[block.level]) if block.level else line, block.runs)
+            if is_kept:
+                line.paragraph_format.keep_with_next = True
         elif isinstance(block, Table):
-            _table(word, block)
+            _table(word, block, is_kept=is_kept)
         else:
             _drawing(word, block)
 
@@ -220,7 +241,7 @@ def _runs(line: Line, runs: tuple[Run, ...]) -> None:
         line.add_run(run.text if isinstance(run, Number) else run)
 
 
-def _table(word: Word, table: Table) -> None:
+def _table(word: Word, table: Table, *, is_kept: bool) -> None:
     if table.caption:
         caption = add_paragraph(word.add_paragraph(table.caption), PLAIN_STYLE)
         caption.alignment, caption.paragraph_format.keep_with_next = ALIGN.CENTER, True
@@ -235,6 +256,9 @@ def _table(word: Word, table: Table) -> None:
             line.alignment = ALIGN.RIGHT
         line.add_run(" ")
     fill_table(word_table, [[plain_text(content) for content in row] for row in table.rows])
+    *rows, last = word_table.rows
+    for row in (rows if is_short(table) else rows[:1]) + ([last] if is_kept else []):
+        keep_row_with_next(row)
 
 
 def _annex_list(word: Word, document: Document) -> None:
@@ -258,11 +282,14 @@ def _rolls(word: Word, document: Document) -> None:
         )
         format_run(line.add_run(f"{roll.label}："), page.HEITI)
         line.add_run("　".join(roll.names))
+        if has_short_rolls(document):
+            line.paragraph_format.keep_together = True
+            line.paragraph_format.keep_with_next = roll is not document.rolls[-1]
 
 
 def _signature(word: Word, document: Document) -> None:
     """Add the signature, with a seal to cover both lines: the name is centred above the day (7.3.5.1)."""
-    if not document.signed_by or document.form not in (Form.OFFICIAL, Form.LETTER):
+    if not is_signed(document):
         return
     _blank(word, 2)
     for line in word.paragraphs[-3:]:  # no page has name and day without a line of text (7.3.5.5)

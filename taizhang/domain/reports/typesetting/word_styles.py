@@ -27,7 +27,7 @@ from taizhang.domain.reports.typesetting.face import Face
 
 if TYPE_CHECKING:
     from docx.document import Document as Word
-    from docx.table import Table
+    from docx.table import Table, _Row
     from docx.text.paragraph import Paragraph
     from docx.text.run import Run
 
@@ -288,6 +288,12 @@ def fill_table(table: Table, rows: Sequence[Sequence[str]]) -> None:
             text.text = content
         pattern.addprevious(line)
     pattern.getparent().remove(pattern)
+
+
+def keep_row_with_next(row: _Row) -> None:
+    """Keep a row on the page of what follows it; Word reads that from the paragraphs in its cells."""
+    for cell in row.cells:
+        cell.paragraphs[0].paragraph_format.keep_with_next = True
 
 
 def _page_number(footer: Any, side: Any) -> None:

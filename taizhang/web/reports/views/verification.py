@@ -25,8 +25,9 @@ from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import find_sealed_versions, name_openly
-from taizhang.domain.reports.files import find_differences, report_file, verify_file
-from taizhang.domain.reports.models import Citation, Report
+from taizhang.domain.reports.files import build_proof_sheet, find_by_code, find_differences, report_file, verify_file
+from taizhang.domain.reports.models import Citation
+from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
 from taizhang.domain.reports.typesetting.measurements import measure_docx, measure_pdf
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.labels import duty_name
@@ -34,10 +35,11 @@ from taizhang.web.history.subjects import SUBJECT_KINDS
 from taizhang.web.people.labels import ENDING_LABELS
 from taizhang.web.registers.lookups import hide_sealed, note_look
 from taizhang.web.reports import labels
-from taizhang.web.reports.forms import FileForm
+from taizhang.web.reports.forms import CodeForm, FileForm
 from taizhang.web.reports.lookups import find_report
 from taizhang.web.scores import labels as scores
 from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.http import download_response, see_other
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
@@ -72,8 +74,13 @@ class RowFilter(Filter):
 
 @page(signed_in=True, methods=("GET", "POST"))
 def file_verification(request: PageRequest) -> HttpResponse:
-    """Find out whether a file is a report as it was signed."""
+    """Find out whether a file is a report as it was signed, or which report the code on a sheet belongs to."""
     form, context = FileForm(request.POST or None, request.FILES or None), dict[str, Any]()
+    context["code_form"] = code_form = CodeForm(request.GET if "code" in request.GET else None)
+    if code_form.is_valid():
+        with catch_refusal(code_form, "code"):
+            report = first_or_refuse(find_by_code(code_form.cleaned_data["code"]), _unknown_code_error())
+            return see_other(reverse("reports:code", args=[report.code]))
     if request.method == "POST" and form.is_valid():
         with catch_refusal(form):
             context["verdict"] = verify_file(form.cleaned_data["file"].read())
@@ -83,12 +90,7 @@ def file_verification(request: PageRequest) -> HttpResponse:
 @page(public=True)
 def code_detail(request: PageRequest, code: str) -> HttpResponse:
     """Show anyone which report the code on a sheet belongs to, and the fingerprints of its files."""
-    refusal = Refused(
-        N_("No report signed in this system has this code."),
-        N_("Compare the code with the one on the last sheet."),
-        code="reports.unknown-code",
-    )
-    report = first_or_refuse(Report.objects.filter(code=code).exclude(code="").placed(request.today), refusal)
+    report = first_or_refuse(find_by_code(code).placed(request.today), _unknown_code_error())
     context = {
         "report": report,
         "number": labels.report_number(report),
@@ -96,6 +98,22 @@ def code_detail(request: PageRequest, code: str) -> HttpResponse:
         "files": [(f"SHA-256 .{file.ending}", file.sha256) for file in report.files.all()],
     }
     return render_page(request, "reports/code.html", context)
+
+
+def _unknown_code_error() -> Refused:
+    return Refused(
+        N_("No report signed in this system has this code."),
+        N_("Compare the code with the one printed on the report."),
+        code="reports.unknown-code",
+    )
+
+
+@page(signed_in=True)
+def proof_sheet(request: PageRequest, key: UUID) -> HttpResponse:
+    """Return the page by which the numbers of a signed report are checked."""
+    report = find_report(request, key)
+    sheet = build_proof_sheet(report)
+    return download_response(typeset(sheet, "pdf"), f"{report.title}-{sheet.title}.pdf", CONTENT_TYPES["pdf"])
 
 
 @page(signed_in=True)

@@ -1,0 +1,38 @@
+"""Short tables, lines to sign on and the signature stay together, wherever the page ends."""
+
+from io import BytesIO
+
+import docx
+import pypdfium2 as pdfium
+import pytest
+
+from taizhang.domain.reports.typesetting.document import Document, Form, Paragraph, Table
+from taizhang.domain.reports.typesetting.pdf import to_pdf
+from taizhang.domain.reports.typesetting.word import to_docx
+from tests.domain.reports.typesetting.papers import paper
+
+NAMES = ("丁一", "马兰", "王宁", "方圆", "石磊")
+ELECTED = Table(("姓名",), tuple(((name,),) for name in NAMES), (1,), "当选人")
+SIGNING = tuple(Paragraph((text,)) for text in ("特此报告。", "监票人：________", "计票人：________"))
+
+
+def write_letter(lines: int) -> Document:
+    blocks = (*[Paragraph(("会议情况。",))] * lines, ELECTED, *SIGNING)
+    return paper(Form.LETTER, blocks=blocks, annexes=(), imprint=None)
+
+
+@pytest.mark.slow
+def test_no_page_of_a_pdf_ends_within_a_short_table_or_among_the_signatures():
+    for lines in range(2, 14):
+        pages = [leaf.get_textpage().get_text_range() for leaf in pdfium.PdfDocument(to_pdf(write_letter(lines)))]
+        for group in (("当选人", *NAMES), ("特此报告", "监票人", "计票人", "4月9日")):
+            assert any(all(words in page.replace(" ", "") for words in group) for page in pages), (lines, group)
+
+
+def test_word_is_told_to_keep_the_same_together():
+    word = docx.Document(BytesIO(to_docx(write_letter(1))))
+    rows = [bool(row.cells[0].paragraphs[0].paragraph_format.keep_with_next) for row in word.tables[0].rows]
+    assert rows == [True] * len(NAMES) + [False]
+    kept = {line.text for line in word.paragraphs if line.paragraph_format.keep_with_next}
+    assert {line.text for line in SIGNING} <= kept
+    assert "会议情况。" not in kept
