@@ -38,6 +38,8 @@ from taizhang.kernel.files import file_name
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
+from taizhang.web.calendar.leaves import describe_absentees, find_sheet_absentees
+from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.records.lookups import choose_organization
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import see_other, show_message
@@ -153,7 +155,10 @@ def sheets(request: PageRequest) -> HttpResponseBase:
     chosen = SheetSelection(request, find_organization(request, request.GET.get("organization", "")))
     blanks = chosen.blanks
     if request.GET.get("format") != "xlsx":
-        return render_page(request, "paper/sheets.html", {"chosen": chosen, "blanks": blanks})
+        keeps_roll = has_permission_over(request, Permission.RECORDS_WRITE, chosen.place)
+        absent = find_sheet_absentees(blanks)
+        leaves = {key: describe_absentees(absentees, keeps_roll=keeps_roll) for key, absentees in absent.items()}
+        return render_page(request, "paper/sheets.html", {"chosen": chosen, "blanks": blanks, "leaves": leaves})
     file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
     write_workbook(file, build_empty_sheets(blanks))
     file.seek(0)

@@ -65,7 +65,9 @@ def test_the_street_chooses_among_its_branches_and_no_others(cast, signed_in):
 
 def test_a_printed_sheet_has_the_roll_the_rule_and_the_arithmetic(cast, signed_in):
     page = words(signed_in("secretary"), "/paper/sheets/?organization=HJ1&institutions=L01&day=2018-05-18")
-    assert "周建华" in page and "支部党员大会一般每季度召开一次" in page and "至少到会" in page and "×" in page
+    assert (
+        "周建华" in page and "支部党员大会一般每季度召开一次" in page and "至少到会" in page and "（达到半数）" in page
+    )
     assert "2018年5月18日" in page
 
 
@@ -180,7 +182,7 @@ def test_a_choice_that_cannot_be_is_a_sentence(cast, signed_in, address):
 @pytest.mark.parametrize("address", ["/paper/?organization=HJ1&period=", "/paper/sheets/?organization=HJ1&period="])
 def test_pages_ask_as_often_for_a_year_as_for_a_month(cast, signed_in, address):
     client = signed_in("secretary")
-    assert asked(client, f"{address}2018") <= asked(client, f"{address}2018-M06") <= 15
+    assert asked(client, f"{address}2018") <= asked(client, f"{address}2018-M06") <= 16
 
 
 def test_the_page_of_what_was_sent_asks_little(cast, signed_in):

@@ -36,7 +36,7 @@ MAX_SHEETS = 120  # made in one go, and taken in
 
 
 def describe_quorums(rules: Iterable[InstitutionRule], roll: Roll) -> list[str]:
-    """Return the arithmetic for everyone who counts; those who come without having to are added that day."""
+    """Say how many of those who count must come and agree; those who come without having to are added that day."""
     return [line for rule in rules for line in _of_rule(rule, roll)]
 
 
@@ -46,18 +46,18 @@ def _of_rule(rule: InstitutionRule, roll: Roll) -> Iterator[str]:
     base = entitled if attendance.quorum_for_votes_only else roll.expected
     if attendance.quorum is not None and base:
         least = attendance.quorum.needed(base)
-        formula = attendance.quorum.arithmetic(least, base)
+        share = in_words(attendance.quorum)
         zh_for, en_for = ("方可表决", " for a vote") if attendance.quorum_for_votes_only else ("方可召开", "")
         yield localized(
-            zh=f"{name}：应到{base}人，至少到会{least}人{zh_for}（{formula}）",
-            en=f"{name}: of {base} entitled at least {least} must be there{en_for} ({formula})",
+            zh=f"{name}：应到{base}人，至少到会{least}人{zh_for}（{share}）",
+            en=f"{name}: of {base} entitled at least {least} must be there{en_for} ({share})",
         )
     if attendance.passing is not None and entitled:
         least = attendance.passing.needed(entitled)
-        formula = attendance.passing.arithmetic(least, entitled)
+        share = in_words(attendance.passing)
         yield localized(
-            zh=f"{name}：应到会有表决权{entitled}人，赞成至少{least}票方为通过（{formula}）",
-            en=f"{name}: of {entitled} entitled to vote at least {least} must agree ({formula})",
+            zh=f"{name}：应到会有表决权{entitled}人，赞成至少{least}票方为通过（{share}）",
+            en=f"{name}: of {entitled} entitled to vote at least {least} must agree ({share})",
         )
 
 
@@ -73,6 +73,7 @@ class BlankSheet:
     day: date | None = None
     usual: Mapping[str, str] = field(default_factory=dict)
     key: UUID = field(default_factory=uuid7)
+    theme: str = ""  # of its plan, in the branch's own words
 
     @property
     def title(self) -> str:
@@ -95,6 +96,11 @@ class BlankSheet:
     def due_on(self) -> date | None:
         """The first day by which one of its duties is due."""
         return min((duty.due_on for duty in self.duties), default=None)
+
+    @property
+    def expected_on(self) -> date | None:
+        """The day for which members ask for leave: its own, else the fixed activity day that it is for."""
+        return self.day or next((duty.due_on for duty in self.duties if _fixed(self.pack, duty)), None)
 
     @property
     def asked(self) -> RecordRequirements:
@@ -123,7 +129,7 @@ class BlankSheet:
 
     @property
     def sums(self) -> list[str]:
-        """The numbers that must attend and agree, as arithmetic."""
+        """The numbers that must attend and agree."""
         return describe_quorums(self.rules, self.roll)
 
     @property
@@ -276,8 +282,10 @@ def _take_plan(plans: list[GatheringPlan], blank: BlankSheet) -> GatheringPlan |
 
 
 def _fill_in_plan(blank: BlankSheet, plan: GatheringPlan | None) -> BlankSheet:
-    """Print the day, the hour and the place that were planned."""
+    """Print what was planned. A workbook's box for the theme takes only those of the pack, so there it is a topic."""
     if plan is None:
         return blank
     planned = {"place.place": plan.place, "when.starts_at": f"{plan.starts_at:%H:%M}" if plan.starts_at else ""}
-    return replace(blank, day=plan.day, usual={**blank.usual, **{key: text for key, text in planned.items() if text}})
+    planned["topic.1.topic"] = plan.theme
+    usual = {**blank.usual, **{key: text for key, text in planned.items() if text}}
+    return replace(blank, day=plan.day, usual=usual, theme=plan.theme)

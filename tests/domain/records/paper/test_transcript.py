@@ -115,7 +115,7 @@ def test_a_vote_is_reckoned_from_the_roll(branch):
     enter(book, branch)
     ballot = Activity.objects.get().ballots.get()
     assert (ballot.entitled, ballot.present, ballot.yes, ballot.secret, ballot.passed) == (9, 8, 7, True, True)
-    assert "应到会有表决权9人，赞成至少5票方为通过（2×5=10 > 9）" in " ".join(blank.sums)
+    assert "应到会有表决权9人，赞成至少5票方为通过（超过半数）" in " ".join(blank.sums)
 
 
 def test_a_sheet_typed_in_weeks_later_bears_the_day_it_was_held_and_a_stamp(branch):
