@@ -29,6 +29,7 @@ from taizhang.kernel.periods import Period, Span
 
 Counts = dict[str, "Completion"]
 _TEXT = TextField()
+LONGEST_MONTH = 31  # days
 
 
 NOTHING = Completion(Measure(0, 0), Measure(0, 0))
@@ -50,6 +51,30 @@ def find_counted_duties(
     if not due_so_far or period.last <= on:
         return duties.owed(on)
     return duties.owed(on).filter(due_or_met(on, among=duties))
+
+
+def counted_to_date(period: Period | Span, on: date, among: DutyQuerySet) -> Q:
+    """Return the condition by which homes, ledgers, the wall and reports count the duties of a period on a day.
+
+    A week or a month counts whole. Of a longer period, what is due by the end of the running month counts, and what
+    was met early.
+    """
+    month_end = Period.containing(on, Kind.MONTH).last
+    if period.last <= month_end or (period.last - period.first).days < LONGEST_MONTH:
+        return Q()
+    return due_or_met(on, month_end, among=among)
+
+
+def find_duties_to_date(path: str, period: Period | Span, *, on: date) -> DutyQuerySet:
+    """Return the counted duties that `counted_to_date` selects."""
+    duties = find_counted_duties(path, period, on=on)
+    return duties.filter(counted_to_date(period, on, duties))
+
+
+@cached
+def completions_to_date(path: str, period: Period, *, on: date, by: str = "") -> Counts:
+    """Count these duties, grouped as by `completion`; one query."""
+    return grouped(find_duties_to_date(path, period, on=on), on, by, path)
 
 
 def completion(
@@ -74,9 +99,7 @@ def completions_by_part(path: str, period: Period, on: date) -> tuple[Counts, Co
     """Count what is due by institution, and by the path of each part right below; one query for both."""
     institutions: Counts = defaultdict(lambda: NOTHING)
     children: Counts = defaultdict(lambda: NOTHING)
-    for key, each in grouped(
-        find_counted_duties(path, period, on=on, due_so_far=True), on, "institution child", path
-    ).items():
+    for key, each in grouped(find_duties_to_date(path, period, on=on), on, "institution child", path).items():
         institution, _space, child = key.partition(" ")
         institutions[institution] += each
         children[child] += each
@@ -102,17 +125,6 @@ def trend(path: str, year: int, *, on: date, due_so_far: bool = True) -> dict[Pe
     by_month = completions(path, full_year, on=on, by="month", due_so_far=due_so_far)
     months = [month for month in full_year.split(Kind.MONTH) if month.first <= on]
     return {month: by_month.get(str(month), NOTHING) for month in months}
-
-
-@cached
-def count_met_by_month(path: str, year: int, *, on: date, due_so_far: bool = True) -> dict[Period, Measure]:
-    """Count only the duties met of those owed, for each month of a year that has any; quicker than `trend`."""
-    duties = find_counted_duties(path, Period.of_year(year), on=on, due_so_far=due_so_far)
-    days = duties.order_by().values_list("due_on").annotate(done=Count("pk", filter=met(on)), owed=Count("pk"))
-    months: dict[Period, Measure] = defaultdict(lambda: NOTHING.met)
-    for day, done, owed in days:
-        months[Period.containing(day, Kind.MONTH)] += Measure(done, owed)
-    return dict(months)
 
 
 @cached

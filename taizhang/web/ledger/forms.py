@@ -6,7 +6,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Case, F, OuterRef, Subquery, When
+from django.db.models import Case, F, OuterRef, Q, Subquery, When
 from django.db.models.functions import Coalesce
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
@@ -37,10 +37,11 @@ STATES: dict[str, State] = {
     "owed": State(_("Owed"), "plain", lambda rows, on: rows.owed(on)),
     "met": State(_("Met"), "good", lambda rows, on: rows.owed(on).met(on)),
     "on_time": State(_("Met on time"), "good", lambda rows, on: rows.owed(on).filter(met_in_time(on))),
-    "met_late": State(_("Met late"), "warn", lambda rows, on: rows.owed(on).met(on).exclude(met_in_time(on))),
+    "met_late": State(_("Met late"), "good", lambda rows, on: rows.owed(on).met(on).exclude(met_in_time(on))),
+    "not_on_time": State(_("Not met on time"), "warn", lambda rows, on: rows.owed(on).filter(_missed_its_day(on))),
     "unfinished": State(_("Unfinished"), "plain", lambda rows, on: rows.unfinished(on)),
     "unrecorded": State(_("No record yet"), "plain", lambda rows, on: rows.unfinished(on).filter(~handed_in(on))),
-    "review": State(_("Under review"), "note", lambda rows, on: rows.unfinished(on).filter(handed_in(on))),
+    "review": State(_("Under review"), "waiting", lambda rows, on: rows.unfinished(on).filter(handed_in(on))),
     "explained": State(_("Cannot be met"), "plain", lambda rows, on: rows.unfinished(on).filter(explained(on))),
     "overdue": State(_("Overdue"), "wrong", lambda rows, on: rows.overdue(on)),
     "waived": State(_("Waived"), "plain", lambda rows, on: rows.filter(waived(on))),
@@ -76,7 +77,8 @@ def describe_state(duty: Any, on: date) -> dict[str, str]:
     code = _code(duty, on)
     if code in STATES:
         return {"code": code, "word": str(STATES[code].word), "kind": STATES[code].kind}
-    return {"code": code, "word": str(AHEAD if code == "ahead" else OPEN), "kind": "plain"}
+    word, kind = (AHEAD, "plain") if code == "ahead" else (OPEN, "warn")
+    return {"code": code, "word": str(word), "kind": kind}
 
 
 def _code(duty: Any, on: date) -> str:
@@ -117,6 +119,11 @@ def duty_name(duty: Duty) -> str:
     if duty.standard is None:
         return duty.title
     return localized(zh=duty.standard.name_zh, en=duty.standard.name_en)
+
+
+def _missed_its_day(on: date) -> Q:
+    """Build the condition that a duty was met late, or that its last day has passed without a record."""
+    return Q(grace_until__lt=on) & ~met_in_time(on) & (met(on) | ~handed_in(on))
 
 
 def _states() -> Sequence[tuple[str, Any]]:

@@ -6,7 +6,7 @@ from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
 
-from django.db.models import Count, Exists, F, Func, OuterRef, Q, TextField, Value
+from django.db.models import Case, Count, Exists, F, Func, OuterRef, Q, TextField, Value, When
 from django.utils.translation import gettext
 
 from taizhang.core.cache import prebuilt, watch_tables
@@ -41,6 +41,7 @@ from taizhang.web.ui.pages import (
 )
 from taizhang.web.ui.templating import organization_options
 
+APART = DECISION  # the key of the decisions among the totals; no rate of completion counts them
 COUNTED = ("owed", "met", "on_time", "overdue", "waived")
 ISSUED_TABLES = watch_tables(Duty._meta.db_table, *TREE_TABLES)  # who owes what, whether or not it is met
 T = TypeVar("T")
@@ -67,15 +68,20 @@ class Total:
         return getattr(self, name)
 
 
-def calculate_totals(rows: DutyQuerySet, on: date, by: str, path: str) -> dict[str, Total]:
-    """Calculate the totals of rows by institution, child of a path, or month due."""
-    keyed = rows.order_by().annotate(key=group_keys(path)[by]).values("key")
+def calculate_totals(rows: DutyQuerySet, on: date, key: Any) -> dict[str, Total]:
+    """Calculate the totals of rows, grouped by an expression."""
+    keyed = rows.order_by().annotate(key=key).values("key")
     return {str(row["key"]): _total(row) for row in keyed.annotate(**_counts(on)).order_by("key")}
 
 
 def sum_totals(found: Mapping[str, Total]) -> Total:
     """All lines together."""
     return Total("", *(sum(total[name] for total in found.values()) for name in COUNTED))
+
+
+def without_decisions(totals: Mapping[str, Total]) -> dict[str, Total]:
+    """Return the totals that homes, the wall and reports count too."""
+    return {key: total for key, total in totals.items() if key != APART}
 
 
 def _total(row: Mapping[str, Any]) -> Total:
@@ -189,8 +195,11 @@ class Ledger:
 
     @cached_property
     def totals(self) -> dict[str, Total]:
-        """The totals of everything selected, for all states."""
-        return self._cached("totals", lambda: calculate_totals(self.everything, self.on, self.by, self.path))
+        """The totals of everything selected, for all states; decisions stand apart, unless only they are selected."""
+        key = group_keys(self.path)[self.by]
+        if self.filter.institution != DECISION:
+            key = Case(When(standard__isnull=True, then=Value(APART)), default=key, output_field=TextField())
+        return self._cached("totals", lambda: calculate_totals(self.everything, self.on, key))
 
     @cached_property
     def organizations(self) -> int:
@@ -285,6 +294,16 @@ def build_total_lines(book: Ledger) -> list[TotalLine]:
     return list(order(book))
 
 
+def build_foot_lines(book: Ledger) -> list[TotalLine]:
+    """Build the line of all groups together and, after it, that of the decisions."""
+    counted, lines = without_decisions(book.totals), []
+    if counted:
+        lines.append(_line(book, gettext("Together"), sum_totals(counted)))
+    if APART in book.totals:
+        lines.append(_line(book, gettext("Decisions (counted apart)"), book.totals[APART], institution=DECISION))
+    return lines
+
+
 def filter_options(book: Ledger) -> dict[str, Sequence[tuple[str, str]]]:
     """Return the options of the filter: the organisations around, and the institutions of the pack."""
     rules = book.pack.institutions if book.pack else ()
@@ -296,6 +315,8 @@ def filter_options(book: Ledger) -> dict[str, Sequence[tuple[str, str]]]:
 
 
 def _line(book: Ledger, name: str, total: Total, **narrower: Any) -> TotalLine:
+    if APART in book.totals:
+        narrower.setdefault("institution", ALL)
     opens = {state: book.filter.query_string(**narrower, state=state, sort=None) + "#rows" for state in COUNTED}
     return TotalLine(name, book.filter.query_string(**narrower, state=None, sort=None) + "#rows", total, opens)
 
@@ -304,7 +325,7 @@ def _institutions(book: Ledger) -> Iterator[TotalLine]:
     rules = book.pack.institutions if book.pack else ()
     names = {rule.code: in_words(rule.everyday_name) for rule in rules} | {"": gettext("Decisions")}
     known = [code for code in names if code in book.totals]
-    for code in [*known, *(code for code in book.totals if code not in names)]:
+    for code in [*known, *(code for code in without_decisions(book.totals) if code not in names)]:
         total = book.totals[code]
         line = _line(book, names.get(code, code), total, institution=code or DECISION)
         none = book.organizations - book.owing.get(code, 0) if code else None
@@ -323,7 +344,7 @@ def _children(book: Ledger) -> Iterator[TotalLine]:
 
 
 def _months(book: Ledger) -> Iterator[TotalLine]:
-    for code, total in sorted(book.totals.items()):
+    for code, total in sorted(without_decisions(book.totals).items()):
         month = Period.parse(code)
         ahead = month.first > book.until  # met before its month began: nothing else of it is shown
         line = _line(

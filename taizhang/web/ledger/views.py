@@ -1,7 +1,6 @@
 """Show the ledger of organisations and of people."""
 
 from dataclasses import replace
-from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -30,11 +29,20 @@ from taizhang.web.ledger.forms import (
     describe_state,
     find_record_id,
 )
-from taizhang.web.ledger.ledger import COUNTED, Ledger, Total, build_total_lines, filter_options, sum_totals
+from taizhang.web.ledger.ledger import (
+    COUNTED,
+    Ledger,
+    Total,
+    build_foot_lines,
+    build_total_lines,
+    filter_options,
+    sum_totals,
+)
 from taizhang.web.ledger.lists import build_person_table, table
 from taizhang.web.orgs.context import has_permission_over, may_act_on
 from taizhang.web.people.past_members import find_person_as_of
 from taizhang.web.points.lists import find_balance_day
+from taizhang.web.points.member_scores import find_score
 from taizhang.web.records import labels
 from taizhang.web.ui.lists.chips import Chip, build_chips
 from taizhang.web.ui.lists.paging import cap_rows, slice_rows
@@ -64,7 +72,7 @@ def ledger(request: PageRequest) -> HttpResponseBase:
         rules = book.pack.institutions if book.pack else ()
         context["names"] = {rule.code: in_words(rule.everyday_name) for rule in rules}
         all_of_it = sum_totals(book.totals)
-        context |= {"totals": build_total_lines(book), "whole": all_of_it}
+        context |= {"totals": build_total_lines(book), "foot": build_foot_lines(book)}
         urgent = rank_by_urgency(book.on) if book.filter.state in MIXED_STATES else ()
         listing = replace(listing, count=_count(book, all_of_it), chips=_build_chips(all_of_it), urgent=urgent)
     return render_list(request, listing, book.filter, book.rows, options=filter_options(book), context=context)
@@ -172,7 +180,7 @@ def _ledger(request: PageRequest, person: Person, *, own: bool) -> HttpResponseB
     running = request.today.year
     years = [{"label": str(n), "url": f"?year={n}", "current": n == year.first.year} for n in _years(running)]
     context: dict[str, Any] = {"person": person, "own": own, "year": year.first.year, "words": labels, "years": years}
-    context |= {"present": _count_attendances(attendances), **_points(person, year.year, find_balance_day(request))}
+    context |= {"present": _count_attendances(attendances), **_points(request, person, year.year)}
     listing = Listing(
         gettext("My ledger") if own else f"{person.name} · {gettext('Ledger')}",
         build_person_table(),
@@ -197,8 +205,11 @@ def _count_attendances(attendances: QuerySet[Attendance]) -> dict[str, int]:
     )
 
 
-def _points(person: Person, year: int, on: date | None) -> dict[str, Any]:
-    """Return the balance and its rows; empty if no pack counts points of that year."""
+def _points(request: PageRequest, person: Person, year: int) -> dict[str, Any]:
+    """Return the score of a scheme, or else the balance and its rows; empty if no pack counts points of that year."""
+    if score := find_score(request, person.pk, year):
+        return {"score": score}
+    on = find_balance_day(request)
     try:
         balance = person_balance(person.pk, year, on)
     except Refused:

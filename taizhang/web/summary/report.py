@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 from typing import Any
 from urllib.parse import urlencode
 
@@ -21,8 +21,8 @@ from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
-from taizhang.web.ledger.forms import DECISION, LedgerFilter
-from taizhang.web.ledger.ledger import Ledger, sum_totals
+from taizhang.web.ledger.forms import ALL, LedgerFilter
+from taizhang.web.ledger.ledger import APART, Ledger, sum_totals, without_decisions
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.figures import OrganizationFigures
 from taizhang.web.records.lists import STANDING, find_records
@@ -209,22 +209,23 @@ class SummaryReport:
         )
 
     def _duties(self) -> Iterator[SummaryLine]:
-        total = sum_totals(self.book.totals)
-        yield SummaryLine(gettext("Met"), total.met, total.owed, self._ledger(state="met"))
-        yield SummaryLine(gettext("Met on time"), total.on_time, total.owed, self._ledger(state="on_time"))
-        yield SummaryLine(gettext("Overdue"), total.overdue, total.owed, self._ledger(state="overdue"))
-        yield SummaryLine(gettext("Waived"), total.waived, opens=self._ledger(state="waived"))
+        total, opens = sum_totals(without_decisions(self.book.totals)), partial(self._ledger, institution=ALL)
+        yield SummaryLine(gettext("Met"), total.met, total.owed, opens(state="met"))
+        yield SummaryLine(gettext("Met on time"), total.on_time, total.owed, opens(state="on_time"))
+        yield SummaryLine(gettext("Overdue"), total.overdue, total.owed, opens(state="overdue"))
+        yield SummaryLine(gettext("Waived"), total.waived, opens=opens(state="waived"))
 
     def _kinds(self) -> Iterator[SummaryLine]:
         for code, count in self.gatherings.of_institution.items():
             yield SummaryLine(self.names[code], count, opens=self.records(institution=code))
 
     def _owed_kinds(self) -> Iterator[SummaryLine]:
-        codes = [*self.names, *(code for code in self.book.totals if code not in self.names)]
+        names = self.names | {APART: gettext("Decisions (counted apart)")}
+        codes = [*names, *(code for code in self.book.totals if code not in names)]
         for code in codes:
             if code in self.book.totals:
-                total, name = self.book.totals[code], self.names.get(code, code) or gettext("Decisions")
-                yield SummaryLine(name, total.met, total.owed, self._ledger(institution=code or DECISION, state="met"))
+                total, name = self.book.totals[code], names.get(code, code)
+                yield SummaryLine(name, total.met, total.owed, self._ledger(institution=code, state="met"))
 
     def _points(self) -> Iterator[SummaryLine]:
         code, first, last = self.place.organization.code, self.period.first, self.period.last

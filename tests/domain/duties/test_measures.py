@@ -85,13 +85,11 @@ def test_by_month_and_the_trend(tree):
     assert trend[MAY].met == Measure(2, 6)
 
 
-@pytest.mark.parametrize("due_so_far", [True, False])
-@pytest.mark.parametrize("on", [date(2018, 5, 16), END_OF_MAY])
-def test_the_quick_count_of_months_is_that_of_the_full_one(tree, on, due_so_far):
-    quick = measures.count_met_by_month("/d/", 2018, on=on, due_so_far=due_so_far)
-    full = measures.completion("/d/", YEAR, on=on, by="month", due_so_far=due_so_far)
-    assert {str(month): measure for month, measure in quick.items()} == full
-    assert quick[MAY].numerator
+def test_the_running_month_counts_whole_from_its_first_day(tree):
+    on = date(2018, 5, 1)
+    to_date = measures.completions_to_date("/d/", YEAR, on=on, by="month")
+    assert to_date[str(MAY)].met == measures.completion("/d/", MAY, on=on)[""]
+    assert max(to_date) == str(MAY)
 
 
 def test_groups_add_up_to_the_whole(tree):

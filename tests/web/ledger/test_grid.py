@@ -7,12 +7,14 @@ from io import BytesIO
 
 import openpyxl
 import pytest
+from django.utils.translation import override
 
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.ledger.grid import grid
+from taizhang.web.ledger.grid.cells import Cell, Counts
 from tests.web.district import actor, browser_of, gathering
 
 
@@ -80,3 +82,14 @@ def test_paper_and_workbook_list_every_branch_with_the_same_marks(office, cast, 
 @pytest.mark.parametrize("query", ["month=13", "year=20180", "institution=L99"])
 def test_an_address_that_names_no_table_is_refused(office, query):
     assert office.get(f"/ledger/table/?{query}").status_code in (400, 422)
+
+
+def test_a_share_says_why_the_rest_is_not_done():
+    def build(**counts: int) -> Cell:
+        cell_counts = Counts(due=54, done=52, **counts)
+        return Cell(cell_counts, cell_counts.choose_mark(is_ahead=False))
+
+    with override("zh-hans"):
+        assert (build(explained=2).sign, build(explained=2).reasons) == ("52/54", ["已说明2"])
+        assert build(explained=1, overdue=1).reasons == ["逾期1", "已说明1"]
+        assert build(waiting=1).reasons == ["待办1", "待审1"]

@@ -34,6 +34,12 @@ MEANINGS = {
     Mark.NOT_APPLICABLE: pgettext_lazy("meaning of a mark", "nothing due"),
     Mark.NOT_YET: pgettext_lazy("meaning of a mark", "not yet"),
 }
+REASONS = {  # why some duties of a cell are not done
+    Mark.OWED: pgettext_lazy("reason in a cell", "%(count)s overdue"),
+    Mark.OPEN: pgettext_lazy("reason in a cell", "%(count)s to do"),
+    Mark.WAITING: pgettext_lazy("reason in a cell", "%(count)s waiting"),
+    Mark.EXPLAINED: pgettext_lazy("reason in a cell", "%(count)s explained"),
+}
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,14 +57,17 @@ class Counts:
     def __add__(self, other: "Counts") -> "Counts":
         return Counts(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
+    @property
+    def unfinished(self) -> dict[Mark, int]:
+        """Those that have begun and are not done, by their marks; first those that need a hand most."""
+        to_do = self.due - self.done - self.waiting - self.overdue - self.explained - self.not_begun
+        counts = {Mark.OWED: self.overdue, Mark.OPEN: to_do, Mark.WAITING: self.waiting, Mark.EXPLAINED: self.explained}
+        return {mark: count for mark, count in counts.items() if count}
+
     def choose_mark(self, *, is_ahead: bool) -> Mark:
         """Return the mark of the duty that needs a hand most; `is_ahead`: the cell's month has not begun."""
-        to_do = self.due - self.done - self.waiting - self.overdue - self.explained - self.not_begun
-        ranked = (
-            *((Mark.OWED, self.overdue), (Mark.OPEN, to_do), (Mark.WAITING, self.waiting)),
-            *((Mark.EXPLAINED, self.explained), (Mark.NOT_YET, self.not_begun)),
-            *((Mark.DONE, self.done), (Mark.WAIVED, self.waived)),
-        )
+        finished = (Mark.NOT_YET, self.not_begun), (Mark.DONE, self.done), (Mark.WAIVED, self.waived)
+        ranked = (*self.unfinished.items(), *finished)
         empty = Mark.NOT_YET if is_ahead else Mark.NOT_APPLICABLE
         return next((mark for mark, count in ranked if count), empty)
 
@@ -82,14 +91,18 @@ class Cell:
         return f"{self.counts.done}/{self.counts.due}" if self.is_share else str(SIGNS[self.mark])
 
     @property
+    def reasons(self) -> list[str]:
+        """What stands below a share: why the rest is not done."""
+        unfinished = self.counts.unfinished if self.is_share else {}
+        return [REASONS[mark] % {"count": count} for mark, count in unfinished.items()]
+
+    @property
     def meaning(self) -> str:
         """The same in words."""
         if not self.is_share:
             return str(MEANINGS[self.mark])
-        numbers = {"done": self.counts.done, "due": self.counts.due, "overdue": self.counts.overdue}
-        if self.counts.overdue:
-            return gettext("%(done)s of %(due)s done, %(overdue)s overdue") % numbers
-        return gettext("%(done)s of %(due)s done") % numbers
+        share = gettext("%(done)s of %(due)s done") % {"done": self.counts.done, "due": self.counts.due}
+        return gettext(", ").join([share, *self.reasons])
 
 
 def count_cells(duties: DutyQuerySet, on: date, row: Any, column: Any) -> dict[tuple[Any, Any], tuple[Counts, str]]:

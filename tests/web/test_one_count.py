@@ -1,0 +1,92 @@
+"""Homes, ledgers, the progress table, the wall and reports give the same number for the same thing."""
+
+import re
+from datetime import date
+from html import unescape
+
+import pytest
+
+from taizhang.domain.duties.actions.waivers import explain_duties
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.entry import DecisionEntry
+from taizhang.domain.reports.fields.offices import all_duties, count_gatherings, duties_by_month
+from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reports.typesetting.charts import COLOURS, chart_to_svg
+from taizhang.kernel.periods import Period
+from tests.web.district import actor, browser_of, gathering
+
+MID_MAY = date(2018, 5, 18)
+
+
+@pytest.fixture
+def office(cast):
+    """A quarter's meeting is held early and decides something, a record waits, and one of April is explained."""
+    decision = DecisionEntry(text="修缮活动室", due_on=date(2018, 5, 25))
+    held = [gathering(cast, "L01", "L05", decisions=(decision,)), gathering(cast, "L04", title="党课")]
+    approve_records(submission_ids=[record.submission_id for record in held], by=actor(cast.street_officer))
+    gathering(cast, of=cast.second, by=cast.other_secretary)
+    april = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M04")
+    explain_duties(duty=april, also=[], words="全体党员参加抢险", by=actor(cast.secretary))
+    assert Duty.objects.filter(standard=None, due_on__month=5).exists()
+    assert Duty.objects.met().filter(due_on__month=6).exists()
+    return browser_of(cast.street_officer)
+
+
+def read(client, address: str, pattern: str) -> tuple[int, ...]:
+    """Read the numbers that a pattern captures in the text of a page."""
+    text = " ".join(unescape(re.sub(r"<[^>]+>", " ", client.get(address).text)).split())
+    found = re.search(pattern, text)
+    assert found, (address, pattern, text)
+    return tuple(int(number) for number in found.groups())
+
+
+def build_scope(cast, period: str) -> Scope:
+    return Scope(cast.street.placements.get(), Period.parse(period), MID_MAY)
+
+
+def report(cast, period: str, *parts: str) -> tuple[int, ...]:
+    fields = all_duties(build_scope(cast, period))
+    return tuple(int(fields[part].text) for part in parts)
+
+
+@pytest.mark.slow
+def test_the_year_is_counted_alike_everywhere(office, cast):
+    owed, met, overdue = report(cast, "2018", "owed", "met", "overdue")
+    for by in ("institution", "child", "month"):
+        assert read(office, f"/ledger/?by={by}", r"合计 (\d+) (\d+) \d+ (\d+) .*?决议事项（另计） (\d+)") == (
+            owed,
+            met,
+            overdue,
+            1,
+        )
+    assert read(office, "/wall/", r"今年该办(\d+)项，已办成(\d+)项") == (owed, met)
+    assert read(office, "/ledger/table/?institution=all", r"已办(\d+)项.*?(\d+)项过期没有记录") == (met, overdue)
+    assert read(office, "/duties/?period=2018&also=month", r"全部 (\d+) .*?已完成 (\d+)") == (owed, met)
+
+
+@pytest.mark.slow
+def test_the_running_month_is_counted_alike_everywhere(office, cast):
+    owed, met = report(cast, "2018-M05", "owed", "met")
+    assert read(office, "/", r"5月该办 (\d+) 项。已办成 (\d+) 项") == (owed, met)
+    assert read(office, "/wall/", r"5月该办(\d+)项，已办成(\d+)项") == (owed, met)
+    assert read(office, "/ledger/?by=month", r"汇总 .*? 2018年5月 (\d+) (\d+)") == (owed, met)
+    assert read(office, "/summary/?period=2018-M05", r"已完成 (\d+) (\d+)") == (met, owed)
+    assert read(office, "/ledger/table/?institution=all", r"合计 – – – \d+/\d+\D.*? (\d+)/(\d+)") == (met, owed)
+
+
+@pytest.mark.slow
+def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):
+    held = (int(count_gatherings(build_scope(cast, "2018-M05"))["held"].text),)
+    assert read(office, "/wall/", r"5月的活动，已登记(\d+)场") == held
+    assert read(office, "/figures/?section=life", r"记录的组织生活有 (\d+) 场") == held
+    green = read(office, "/wall/", r"(\d+)个是绿灯")
+    assert read(office, "/summary/?period=2018-M05", r"绿灯 (\d+)") == green
+
+
+@pytest.mark.slow
+def test_the_chart_of_a_report_has_green_bars_with_the_values_of_its_text(office, cast):
+    scope = build_scope(cast, "2018-M05")
+    drawing = chart_to_svg(duties_by_month(scope)["completion"].option)
+    assert f'fill="{COLOURS["@done"]}"' in drawing
+    assert f">{float(all_duties(scope)['rate'].text.rstrip('%')):g}</text>" in drawing
