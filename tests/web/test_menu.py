@@ -1,64 +1,182 @@
-"""The menu: five entries for each post and all else under 更多; wide enough in English, and in large letters."""
+"""The menu: a short row of subjects for each post, with tabs for the pages that concern the user."""
 
+import re
 from datetime import date
+from itertools import combinations
 
 import pytest
-from playwright.sync_api import Page, expect
+from django.db import connection
+from django.test import RequestFactory
+from django.test.utils import CaptureQueriesContext
+from playwright.sync_api import Page
 
+from taizhang.core.cache import ALL_FACTS, request_cache
+from taizhang.core.tracking import tracked_tables
 from taizhang.domain.access import policy
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.orgs.models import Placement
-from taizhang.web.ui import navigation
-from tests.people import Cast
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.web.ui import clock, navigation
+from taizhang.web.ui.concerns import CONCERNS, find_concerns
+from taizhang.web.ui.pages import Gate, PageRequest, prepare_request
+from taizhang.web.ui.subjects import BRANCH_MENU, OFFICE_MENU
+from tests.factories import inspections, surveys
 from tests.web.cast import hold
-from tests.web.district import district, enter
+from tests.web.district import browser_of, district, enter
 
 DAY = date(2018, 5, 18)
-POSTS = {  # the entries before 更多, and the tab bar
-    "secretary": ("今天 台账 日历 党员 整改", "今天 台账 党员 我"),
-    "recorder": ("今天 台账 日历 党员 整改", "今天 台账 党员 我"),
-    "street_officer": ("今天 审核 台账 支部 走访整改", "今天 审核 台账 我"),
-    "district_officer": ("今天 审核 台账 专项台账 报告", "今天 审核 台账 我"),
-    "leader": ("今天 台账 专项台账 报告 考核得分", "今天 台账 报告 我"),
-    "audit_admin": ("今天 等我处理 审计", "今天 审计 我"),
+OFFICE = "今天 审核 台账 支部 党员 党费 日历 走访整改 考核 专项台账 报告 制度标准"
+POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happened yet
+    "secretary": ("今天 台账 党员 党费 日历 整改 考核 专项台账 帮助", "今天 台账 党员 我"),
+    "recorder": ("今天 台账 党员 党费 日历 整改 考核 专项台账 帮助", "今天 台账 党员 我"),
+    "street_officer": (OFFICE, "今天 审核 台账 报告 我"),
+    "district_officer": (OFFICE, "今天 审核 台账 报告 我"),
+    "leader": ("今天 台账 支部 党员 党费 日历 考核 专项台账 制度标准", "今天 台账 我"),
+    "audit_admin": ("今天 审计", "今天 审计 我"),
+    "member": ("活动 积分 我", "活动 积分 我"),
 }
 
 
-def menu(cast: Cast, part: str, path: str = "/") -> list[navigation.MenuLine]:
-    return navigation.build_menu(cast.reloaded(part), path, on=DAY)
-
-
-@pytest.mark.django_db
-def test_each_post_has_its_entries_and_all_else_that_it_may_use_is_under_more(settings):
+@pytest.fixture
+def cast(db, settings):
     settings.TODAY = DAY
-    cast = district()
-    for part, (entries, tabs) in POSTS.items():
-        lines = menu(cast, part)
-        assert " ".join(line.label for line in lines if line.desk and not line.group) == entries, part
-        assert " ".join(line.label for line in lines if line.phone) == tabs, part
-        permissions = policy.permissions(cast.reloaded(part), DAY)
-        allowed = [item.url for item in navigation.MENU if item.permission in {None, *permissions} and not item.months]
-        assert sorted(line.url for line in lines) == sorted(allowed), part
+    return district()
 
-    def marked(part: str, path: str) -> list[tuple[str, str]]:
-        return [(line.label, line.group) for line in menu(cast, part, path) if line.current]
 
-    assert marked("secretary", "/packs/erqi-2018/1/") == [("制度标准", "规则与减负")]
-    assert marked("street_officer", "/findings/") == [("走访整改", "")]
+def request_of(account: Account) -> PageRequest:
+    request = RequestFactory().get("/")
+    request.user = policy.find_account(account.pk, clock.today())
+    return prepare_request(request, Gate())
 
+
+def build(account: Account, path: str = "/") -> navigation.Menu:
+    request = request_of(account)
+    with request_cache(request.account.cache_states):
+        return navigation.build_menu(request, path)
+
+
+def entries(account: Account) -> str:
+    return " ".join(line.label for line in build(account).entries if line.desk)
+
+
+def tabs(account: Account, path: str) -> dict[str, str]:
+    return {line.label: line.url for line in build(account, path).tabs}
+
+
+def test_no_set_of_posts_can_have_more_than_twelve_entries_in_a_branch_or_sixteen_elsewhere():
+    posts = set(Role) - ADMINISTRATORS
+    for roles in [*(held for size in range(1, 6) for held in combinations(posts, size)), *zip(ADMINISTRATORS)]:
+        permissions = {None}.union(*(ROLES[role].permissions for role in roles))
+        subjects = navigation.choose_subjects(roles)
+        possible = [subject for subject in subjects if any(item.permission in permissions for item in subject.items)]
+        assert len(possible) <= (12 if set(roles) <= {Role.SECRETARY, Role.RECORDER} else 16), roles
+
+
+def test_each_post_has_its_row_of_subjects(cast):
+    for part, (row, bar) in POSTS.items():
+        lines = build(getattr(cast, part)).entries
+        assert " ".join(line.label for line in lines if line.desk) == row, part
+        assert " ".join(line.label for line in lines if line.phone) == bar, part
     hold(cast.secretary, Role.OFFICE, Placement.objects.get(organization=cast.unit), Reach.SUBTREE)
-    assert [line.label for line in menu(cast, "secretary")[:5]] == POSTS["street_officer"][0].split()
+    assert entries(cast.secretary) == OFFICE
+
+
+def test_a_page_marks_its_subject_and_its_tab(cast):
+    menu = build(cast.secretary, "/packs/erqi-2018/1/")
+    assert [line.label for line in (*menu.entries, *menu.tabs) if line.current] == ["帮助", "制度标准"]
+    menu = build(cast.secretary, "/records/new/")
+    assert ([line.label for line in menu.entries if line.current], menu.tabs) == (["台账"], ())
+
+
+def test_a_branch_has_elections_from_six_months_before_the_end_of_its_term(cast, settings):
+    Organization.objects.filter(pk=cast.first.pk).update(elected_on=date(2015, 11, 19))  # for three years
+    assert "换届" not in entries(cast.secretary)
+    settings.TODAY = date(2018, 5, 19)
+    assert "换届" in entries(cast.secretary)
+    assert "换届" not in entries(cast.other_secretary)
+
+
+@pytest.mark.slow
+def test_a_tab_appears_with_the_first_row_that_concerns_the_branch(cast):
+    assert tabs(cast.secretary, "/findings/") == {}
+    assert list(tabs(cast.secretary, "/ledger/")) == ["组织生活", "统计图表"]
+    inspections.visit(cast.first, within=inspections.plan(cast.street))
+    assert list(tabs(cast.secretary, "/findings/")) == ["问题整改", "走访"]
+    assert tabs(cast.other_secretary, "/findings/") == {}
+
+
+def test_an_office_without_rows_is_led_to_the_form_for_the_first(cast):
+    assert tabs(cast.street_officer, "/reports/") == {"报告": "/reports/new/", "通知": "/circulars/new/"}
+    assert "满意度测评" not in tabs(cast.leader, "/points/")
+
+
+def test_the_year_end_has_a_tab_only_in_its_season(cast, settings):
+    assert "年终结转" not in tabs(cast.street_officer, "/reports/")
+    settings.TODAY = date(2018, 12, 1)
+    assert "年终结转" in tabs(cast.street_officer, "/reports/")
+
+
+def test_the_scores_of_the_top_begin_with_the_level_below(cast):
+    assert next(line.url for line in build(cast.leader).entries if line.label == "考核") == "/scores/below/"
+    assert "本级得分" not in tabs(cast.leader, "/scores/below/")
+
+
+@pytest.mark.slow
+def test_the_footer_leads_to_the_pages_that_the_menu_does_not_offer(cast):
+    page = browser_of(cast.secretary).get("/site-map/").text
+    listed, footer = page.split("<main")[1].split("</main>")
+    assert 'href="/site-map/"' in footer
+    assert {"/elections/", "/consultations/", "/wall/"} <= set(re.findall(r'href="([^"]+)"', listed))
+    assert "/reviews/" not in listed
+
+
+def test_a_page_is_named_by_its_way_through_the_menu():
+    assert navigation.name_page("/people/") == "党员"
+    assert navigation.name_page("/schemes/") == "考核 › 怎么算的"
+    assert navigation.name_page("/packs/") == "制度标准"
+    assert navigation.name_page("/packs/", [Role.SECRETARY]) == "帮助 › 制度标准"
+
+
+def test_every_concern_of_the_menu_is_registered():
+    subjects = (*BRANCH_MENU, *OFFICE_MENU)
+    parts = [*subjects, *(item for subject in subjects for item in subject.items)]
+    assert {offer.concern for part in parts for offer in part.offers} == {"", *CONCERNS}
+
+
+def test_a_concern_reads_only_the_tables_whose_change_renews_it(cast):
+    request = request_of(cast.street_officer)
+    for name, concern in CONCERNS.items():
+        if concern.tables != (ALL_FACTS,):
+            with request_cache(request.account.cache_states), CaptureQueriesContext(connection) as queries:
+                find_concerns(request, [name])
+            read = {table for query in queries for table in re.findall(r'(?:FROM|JOIN) "(\w+)"', query["sql"])}
+            assert read <= set(concern.tables) <= tracked_tables().keys(), name
+
+
+@pytest.mark.slow
+def test_a_warm_menu_costs_no_query_and_follows_the_next_action(own_database, settings, django_assert_num_queries):
+    counts = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "LOCATION": own_database}
+    settings.TODAY, settings.CACHES = DAY, {**settings.CACHES, "counts": counts}
+    cast = district()
+    assert "满意度测评" not in tabs(cast.recorder, "/scores/")
+    with django_assert_num_queries(1):  # the account, which every page reads
+        build(cast.recorder, "/scores/")
+    surveys.survey(cast.first)
+    assert "满意度测评" in tabs(cast.recorder, "/scores/")
 
 
 @pytest.mark.browser
-def test_the_longest_menu_in_english_and_large_letters_leaves_room_for_search(live, settings, page: Page):
-    settings.TODAY = DAY
-    enter(page, live, district().street_officer, "en")
+def test_the_longest_menu_is_one_row_at_a_desk_and_leaves_room_for_search(live, settings, page: Page):
+    settings.TODAY, officer = DAY, district().street_officer
+    for language in ("zh-hans", "en"):
+        enter(page, live, officer, language)
+        page.set_viewport_size({"width": 1280, "height": 800})
+        page.goto(live + "/policies/")
+        assert len({entry.bounding_box()["y"] for entry in page.locator(".tz-nav a").all()}) == 1, language
     page.context.add_cookies([{"name": "letters", "value": "large", "url": live}])
     page.set_viewport_size({"width": 1145, "height": 800})
     page.goto(live + "/policies/", wait_until="networkidle")
-    last, box = page.locator(".tz-nav > li").last.bounding_box(), page.locator(".tz-search").bounding_box()
-    assert last and box and last["x"] + last["width"] <= box["x"]
-    page.click(".tz-nav summary")
-    expect(page.locator(".tz-more a").first).to_be_in_viewport()
+    row, box = page.locator(".tz-nav").bounding_box(), page.locator(".tz-search").bounding_box()
+    assert row and box and row["x"] + row["width"] <= box["x"]
     assert page.evaluate("document.documentElement.scrollWidth") <= 1145

@@ -1,4 +1,4 @@
-"""The items of the menu, and the few that a post sees first."""
+"""The parts of the menu: subjects, their pages, and the conditions under which each is offered."""
 
 from dataclasses import dataclass
 
@@ -8,24 +8,40 @@ from taizhang.domain.access.roles import Permission
 
 
 @dataclass(frozen=True, slots=True)
-class Item:
-    """One page of the menu, under its heading in "More"; without a permission it is for everyone."""
+class Offer:
+    """A condition under which something is offered: a concern of concerns.py, a permission, both or neither."""
 
-    label: StrPromise
-    url: str
-    icon: str
+    concern: str = ""
     permission: Permission | None = None
-    group: StrPromise | str = ""
-    phone: bool = False  # in the tab bar of whoever has it
-    desk: bool = True
-    months: tuple[int, ...] = ()  # the only ones in which it is shown
+    url: str = ""  # what opens instead of the page itself, such as the form for a first row
 
 
 @dataclass(frozen=True, slots=True)
-class Pin:
-    """An item that a post sees outside "More", perhaps by another name; `covers` are other items that mark it."""
+class Item:
+    """A page of a subject; without a permission everyone may open it."""
 
+    label: StrPromise
     url: str
-    label: StrPromise | str = ""
-    phone: bool = False
-    covers: tuple[str, ...] = ()
+    icon: str = ""  # of the subject that is made of this page alone
+    permission: Permission | None = None
+    tab: StrPromise | str = ""  # its name within the subject, if that is not its label
+    offers: tuple[Offer, ...] = (Offer(),)  # the first that applies counts; without one the page has no tab
+    months: tuple[int, ...] = ()  # the only ones in which it has a tab
+
+
+@dataclass(frozen=True, slots=True)
+class Subject:
+    """An entry of the menu. It opens the first of its pages that is offered, and these are its tabs."""
+
+    label: StrPromise
+    icon: str
+    items: tuple[Item, ...]
+    linked: tuple[Item, ...] = ()  # pages without a tab, to which its other pages lead
+    offers: tuple[Offer, ...] = (Offer(),)
+    phone: bool = False  # in the bar at the foot of a phone
+    desk: bool = True  # in the row of a desk, and in the folded menu of a phone
+
+    @classmethod
+    def of(cls, item: Item, *, phone: bool = False, desk: bool = True) -> "Subject":
+        """Build the subject of a single page."""
+        return cls(item.label, item.icon, (item,), phone=phone, desk=desk)

@@ -1,134 +1,143 @@
-"""The menu of the whole site, as data: five entries for each post, and all else under "More"."""
+"""Build the menu that one user sees: a row of subjects, and the tabs of the subject that is open."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator
+from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache
 from typing import NamedTuple
-
-from django.utils.translation import get_language, pgettext_lazy
-from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission, Role
-from taizhang.web.ui.menu_item import Item, Pin
+from taizhang.web.ui.concerns import find_concerns
+from taizhang.web.ui.menu_item import Item, Offer, Subject
+from taizhang.web.ui.page_request import PageRequest
+from taizhang.web.ui.subjects import BRANCH_MENU, MEMBER_MENU, OFFICE_MENU
 
 RECORD_URL = "/records/new/"
-
-DAILY, BRANCHES, VISITS = pgettext_lazy("menu", "Daily work"), _("Branches"), pgettext_lazy("menu", "Visits and help")
-SCORES, PAPERS = pgettext_lazy("menu", "Scores and figures"), pgettext_lazy("menu", "Papers and tables")
-RULES = pgettext_lazy("menu", "Rules")
-MENU = (
-    Item(_("Today"), "/", "home", phone=True),
-    Item(_("Waiting for me"), "/inbox/", "inbox", group=DAILY),
-    Item(_("Reviews"), "/reviews/", "review", Permission.RECORDS_REVIEW, DAILY),
-    Item(_("Ledger"), "/ledger/", "ledger", Permission.RECORDS_VIEW, DAILY),
-    Item(_("Calendar"), "/calendar/", "calendar", Permission.DUTIES_VIEW, DAILY),
-    Item(_("Paper sheets"), "/paper/", "print", Permission.PAPER_ENTER, DAILY),
-    Item(_("Appraisal and talks"), "/appraisals/", "medal", Permission.RECORDS_VIEW, DAILY),
-    Item(_("Elections"), "/elections/", "people", Permission.RECORDS_VIEW, DAILY),
-    Item(_("Organisations"), "/organizations/", "org", Permission.ORGS_VIEW, BRANCHES),
-    Item(_("People"), "/people/", "people", Permission.PEOPLE_VIEW, BRANCHES),
-    Item(_("Party dues"), "/dues/", "ledger", Permission.DUES_VIEW, BRANCHES),
-    Item(_("Hours and courses"), "/learning/", "learn", Permission.PEOPLE_VIEW, BRANCHES),
-    Item(_("Exams"), "/exams/", "learn", Permission.EXAMS_VIEW, BRANCHES),
-    Item(_("Political birthdays"), "/birthdays/", "star", Permission.PEOPLE_VIEW, BRANCHES),
-    Item(_("Visits"), "/visits/", "inspect", Permission.VISITS_VIEW, VISITS),
-    Item(_("Findings"), "/findings/", "flag", Permission.FINDINGS_VIEW, VISITS),
-    Item(_("Supervision assignments"), "/supervision/", "shield", Permission.VISITS_VIEW, VISITS),
-    Item(_("Cases"), "/cases/", "inbox", Permission.CASES_ANSWER, VISITS),
-    Item(_("Expert consultations"), "/consultations/", "heart", Permission.EXPERTS_VIEW, VISITS),
-    Item(_("Peer reading between branches"), "/samples/", "eye", Permission.SAMPLES_VIEW, VISITS),
-    Item(_("Surveys"), "/surveys/", "star", Permission.SURVEYS_VIEW, VISITS),
-    Item(_("Registers"), "/registers/", "ledger", Permission.REGISTERS_VIEW, PAPERS),
-    Item(pgettext_lazy("office", "Reports"), "/reports/", "file", Permission.REPORTS_VIEW, PAPERS),
-    Item(_("Year end"), "/year-end/", "calendar", Permission.REPORTS_WRITE, PAPERS, months=(12, 1, 2, 3)),
-    Item(_("Circulars"), "/circulars/", "mail", Permission.NOTICES_SEND, PAPERS),
-    Item(_("Imports"), "/imports/", "upload", Permission.IMPORTS_RUN, PAPERS),
-    Item(_("Register of forms"), "/forms/", "report", Permission.FORMS_VIEW, PAPERS),
-    Item(_("Scores"), "/scores/", "score", Permission.SCORES_VIEW, SCORES),
-    Item(_("Points"), "/points/", "points", Permission.POINTS_VIEW, SCORES),
-    Item(_("Review meetings"), "/review-meetings/", "star", Permission.SCORES_VIEW, SCORES),
-    Item(_("Figures at a glance"), "/figures/", "chart", Permission.RECORDS_VIEW, SCORES),
-    Item(_("Wall screen"), "/wall/", "chart", Permission.DUTIES_VIEW, SCORES),
-    Item(_("Packs"), "/packs/", "pack", Permission.PACKS_VIEW, RULES),
-    Item(_("Schemes"), "/schemes/", "points", Permission.SCORES_VIEW, RULES),
-    Item(_("Burden"), "/burden/", "heart", Permission.BURDEN_VIEW, RULES),
-    Item(_("Policy switches"), "/policies/", "settings", Permission.POLICIES_VIEW, RULES),
-    # Administrators hold no other post, so these never stand beside the entries of one.
-    Item(_("Accounts"), "/accounts-admin/", "key", Permission.ACCOUNTS_MANAGE, phone=True),
-    Item(_("Channels of messages"), "/connectors/", "mail", Permission.CONNECTORS_SET),
-    Item(_("Grants"), "/grants/", "shield", Permission.GRANTS_MANAGE, phone=True),
-    Item(_("Keys"), "/keys/", "key", Permission.GRANTS_MANAGE),
-    Item(_("Audit"), "/audit/", "history", Permission.AUDIT_VIEW, phone=True),
-    Item(_("Me"), "/me/", "person", phone=True, desk=False),
+BRANCH_ROLES = frozenset({Role.SECRETARY, Role.RECORDER})
+SEPARATOR = " › "
+# Every page that the menus of the posts name.
+MENU = tuple(
+    {item.url: item for subject in (*BRANCH_MENU, *OFFICE_MENU) for item in (*subject.items, *subject.linked)}.values()
 )
-# For a member without a role, whose first page is their own.
-MEMBER_MENU = (
-    Item(pgettext_lazy("tab", "Gatherings"), "/me/attendances/", "calendar", phone=True),
-    Item(_("Points"), "/me/points/", "points", phone=True),
-    Item(_("Me"), "/me/", "person", phone=True),
-)
-_TODAY, _REVIEWS, _LEDGER = Pin("/"), Pin("/reviews/", phone=True), Pin("/ledger/", phone=True)
-_OF_A_BRANCH = (
-    *(_TODAY, _LEDGER, Pin("/calendar/")),
-    Pin("/people/", pgettext_lazy("menu entry", "Members"), phone=True),
-    Pin("/findings/", pgettext_lazy("menu entry", "Findings")),
-)
-# Whoever holds several posts gets the entries of the first one here.
-PINS: Mapping[Role, tuple[Pin, ...]] = {
-    Role.DISTRICT_OFFICE: (_TODAY, _REVIEWS, _LEDGER, Pin("/registers/"), Pin("/reports/")),
-    Role.OFFICE: (
-        *(_TODAY, _REVIEWS, _LEDGER),
-        Pin("/organizations/", pgettext_lazy("menu entry", "Branches")),
-        Pin("/visits/", pgettext_lazy("menu entry", "Fieldwork"), covers=("/findings/",)),
-    ),
-    Role.SECRETARY: _OF_A_BRANCH,
-    Role.RECORDER: _OF_A_BRANCH,
-    Role.LEADER: (_TODAY, _LEDGER, Pin("/registers/"), Pin("/reports/", phone=True), Pin("/scores/")),
-}
 
 
 class MenuLine(NamedTuple):
-    """A line of the menu as one person sees it; `group` is its heading under "More", if it stands there."""
+    """An entry or a tab as one user sees it."""
 
     label: str
     url: str
-    icon: str
-    current: bool
-    phone: bool
-    desk: bool
-    group: str
-    title: str = ""  # of its page, where the label differs
+    icon: str = ""
+    current: bool = False
+    phone: bool = False
+    desk: bool = True
 
 
-def build_menu(account: Account, path: str, *, on: date) -> tuple[MenuLine, ...]:
-    """Build the menu that an account may use, with the item that leads to `path` marked."""
-    permissions, roles = policy.permissions(account, on), {grant.role for grant in policy.held(account, on)}
-    current = find_current_item(_open_to(permissions, on.month), path)
-    role = next((role for role in PINS if role in roles), None)
-    return _build_lines(permissions, role, current.url if current else "", on.month, get_language())
+class Menu(NamedTuple):
+    """The entries of a user, and the tabs of the page that is open."""
+
+    entries: tuple[MenuLine, ...]
+    tabs: tuple[MenuLine, ...]
 
 
-@lru_cache(maxsize=512)
-def _build_lines(
-    permissions: frozenset[Permission], role: Role | None, current: str, month: int, _language: str
-) -> tuple[MenuLine, ...]:
-    items = {item.url: item for item in _open_to(permissions, month)}
-    pins = PINS[role] if role else ()
-    current = next((pin.url for pin in pins if current in pin.covers), current)
-    pinned = [_build_pinned_line(pin, items.pop(pin.url), current) for pin in pins if pin.url in items]
-    others = [_build_line(item, current, str(item.group) if pins else "") for item in items.values()]
-    return (*pinned, *others)
+class ListedPage(NamedTuple):
+    """A page that a user may open: its title, and its subject and tab in the menu."""
+
+    title: str
+    url: str
+    subject: str
+    tab: str
 
 
-def _build_line(item: Item, current: str, group: str = "") -> MenuLine:
-    return MenuLine(str(item.label), item.url, item.icon, item.url == current, item.phone, item.desk, group)
+@dataclass(frozen=True, slots=True)
+class _Reader:
+    """What decides the offers to one user, apart from their concerns."""
+
+    permissions: frozenset[Permission]
+    month: int
+    current: Item | None
+
+    def may(self, permission: Permission | None) -> bool:
+        return permission is None or permission in self.permissions
+
+    def list_offers(self, offers: Iterable[Offer]) -> Iterator[Offer]:
+        """Yield the permitted offers up to the first that needs no concern, since no later one can count."""
+        for offer in offers:
+            if self.may(offer.permission):
+                yield offer
+                if not offer.concern:
+                    return
+
+    def list_candidates(self, subject: Subject) -> Iterator[tuple[Item, list[Offer]]]:
+        """Yield the pages of a subject that may count, with their offers: all if it is open, else up to a sure one."""
+        for item in subject.items:
+            is_offered = self.may(item.permission) and (not item.months or self.month in item.months)
+            offers = list(self.list_offers(item.offers)) if is_offered else []
+            yield item, offers
+            if offers and not offers[-1].concern and self.current not in subject.items:
+                return
+
+    def list_concerns(self, subject: Subject) -> set[str]:
+        """Return the concerns on which the entry of a subject and its tabs depend."""
+        offers = [offer for _item, of_item in self.list_candidates(subject) for offer in of_item]
+        return {offer.concern for offer in (*offers, *self.list_offers(subject.offers)) if offer.concern and offers}
+
+    def build_tabs(self, subject: Subject, concerns: frozenset[str]) -> list[MenuLine]:
+        """Build the tabs that are offered; the page that is open always has one."""
+        is_offered = _choose(self.list_offers(subject.offers), concerns) is not None
+        tabs = {}  # by address, as one page may stand in for another
+        for item, offers in self.list_candidates(subject):
+            offer, is_current = _choose(offers, concerns) if is_offered else None, item == self.current
+            if offer or is_current:
+                url = offer.url if offer and offer.url else item.url
+                tabs[url] = MenuLine(str(item.tab or item.label), url, current=is_current)
+        return list(tabs.values())
 
 
-def _build_pinned_line(pin: Pin, item: Item, current: str) -> MenuLine:
-    line = _build_line(item, current)._replace(phone=pin.phone or item.phone)
-    return line._replace(label=str(pin.label), title=line.label) if pin.label else line
+def build_menu(request: PageRequest, path: str) -> Menu:
+    """Build the menu of today for the user of a request, with the entry and the tab that lead to `path` marked."""
+    subjects = choose_subjects(policy.roles(request.account, request.today))
+    permissions = policy.permissions(request.account, request.today)
+    current = find_current_item((item for _subject, item in _list_permitted(subjects, permissions)), path)
+    reader = _Reader(permissions, request.today.month, current)
+    concerns = find_concerns(request, {name for subject in subjects for name in reader.list_concerns(subject)})
+    entries, shown_tabs = [], []
+    for subject in subjects:
+        if tabs := reader.build_tabs(subject, concerns):
+            is_current = current in (*subject.items, *subject.linked)
+            entries.append(
+                MenuLine(str(subject.label), tabs[0].url, subject.icon, is_current, subject.phone, subject.desk)
+            )
+            if current in subject.items and len(tabs) > 1:
+                shown_tabs = tabs
+    return Menu(tuple(entries), tuple(shown_tabs))
+
+
+def choose_subjects(roles: Iterable[Role]) -> tuple[Subject, ...]:
+    """Choose the one menu of a user: that of a branch only if all their posts are in branches."""
+    held = set(roles)
+    if not held:
+        return MEMBER_MENU
+    return BRANCH_MENU if held <= BRANCH_ROLES else OFFICE_MENU
+
+
+def list_pages(account: Account, *, on: date) -> list[ListedPage]:
+    """List every page of the menu that an account may open, also those that have no tab for it now; no query."""
+    permitted = _list_permitted(choose_subjects(policy.roles(account, on)), policy.permissions(account, on))
+    return [
+        ListedPage(str(item.label), item.url, str(subject.label), str(item.tab or item.label))
+        for subject, item in permitted
+    ]
+
+
+def name_page(url: str, roles: Iterable[Role] = ()) -> str:
+    """Name the way to a page in the menu of some roles, else in that of an office: its subject, and then its tab."""
+    for subject in (*choose_subjects(roles), *OFFICE_MENU, *BRANCH_MENU):
+        for item in (*subject.items, *subject.linked):
+            if item.url == url:
+                is_first = item == subject.items[0]
+                return str(subject.label) if is_first else f"{subject.label}{SEPARATOR}{item.tab or item.label}"
+    return url
 
 
 def find_current_item(items: Iterable[Item], path: str) -> Item | None:
@@ -142,8 +151,18 @@ def may_record(account: Account, *, on: date) -> bool:
     return policy.may(account, Permission.RECORDS_WRITE, on=on)
 
 
-def _open_to(permissions: frozenset[Permission], month: int) -> list[Item]:
-    if not permissions:
-        return list(MEMBER_MENU)
-    in_season = (item for item in MENU if not item.months or month in item.months)
-    return [item for item in in_season if item.permission is None or item.permission in permissions]
+def may_search(account: Account, on: date) -> bool:
+    """Check whether an account has the search box: every member and officer, but no administrator."""
+    permissions = policy.permissions(account, on)
+    return not permissions or Permission.ORGS_VIEW in permissions
+
+
+def _list_permitted(subjects: Iterable[Subject], permissions: frozenset[Permission]) -> Iterator[tuple[Subject, Item]]:
+    for subject in subjects:
+        for item in (*subject.items, *subject.linked):
+            if item.permission is None or item.permission in permissions:
+                yield subject, item
+
+
+def _choose(offers: Iterable[Offer], concerns: frozenset[str]) -> Offer | None:
+    return next((offer for offer in offers if not offer.concern or offer.concern in concerns), None)

@@ -5,8 +5,7 @@ from contextlib import nullcontext
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import wraps
-from typing import TYPE_CHECKING, Any, Concatenate, ParamSpec, TypeVar, cast
-from uuid import UUID
+from typing import Any, Concatenate, ParamSpec, TypeVar, cast
 
 from django.conf import settings
 from django.contrib.messages import get_messages
@@ -20,7 +19,6 @@ from django.utils.cache import patch_vary_headers
 from django.utils.formats import date_format
 from django.utils.html import format_html
 from django.utils.translation import get_language, gettext
-from django_htmx.middleware import HtmxDetails
 
 from taizhang.core.actor import Actor, Channel
 from taizhang.core.cache import cached_as, cached_by_table, request_cache
@@ -29,7 +27,6 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.past_scopes import covered, covered_condition
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.notices.queries import count_unread
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import PlacedQuerySet, Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
@@ -37,6 +34,7 @@ from taizhang.domain.orgs.past_places import choose_nearest, ended_before
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui import clock, navigation
 from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, redirect_to_sign_in, refusal_response
+from taizhang.web.ui.page_request import PageRequest as PageRequest  # exported to the views
 from taizhang.web.ui.periods import choose_tree_day, read_period_end
 from taizhang.web.ui.typed_names import find_meant_organization
 
@@ -63,22 +61,6 @@ class Gate:
     permission: Permission | None = None
     public: bool = False
     methods: tuple[str, ...] = ("GET",)
-
-
-class PageRequest(HttpRequest):
-    """A request that passed its gate. `account` and `by` exist unless the page is public."""
-
-    account: Account
-    by: Actor  # the person, now, through the web
-    today: date  # the business day
-    on: date  # the day as of which the page is shown: ?on=YYYY-MM-DD, else today; a form always acts today
-    period_end: date  # the last day of the period that a reading page is about, else date.max; see `tree_day`
-    lang: str  # "zh-hans", "zh-hant" or "en"
-    permission: Permission | None  # what the page's gate asked for
-    no_store: bool  # the answer holds personal details, of which no browser may keep a copy
-    looked_at: set[UUID]  # records with such details that were noted as seen
-    if TYPE_CHECKING:
-        htmx: HtmxDetails
 
 
 def prepare_request(request: HttpRequest, gate: Gate) -> PageRequest:
@@ -433,12 +415,14 @@ def frame_context(request: HttpRequest) -> dict[str, Any]:
     context["help_url"] = _help(request.path)
     if account is None:
         return context
+    menu = _build_menu(request)
     return context | {
         "account": account,
-        "nav": navigation.build_menu(account, request.path, on=today),
-        "unread": count_unread(account.person_id),
+        "nav": menu.entries,
+        "nav_tabs": menu.tabs,
         "who": {"name": account.person.name, "post": " · ".join(list_posts(account)[:2]), "url": "/me/"},
-        "search_url": SEARCH_URL if policy.may(account, Permission.ORGS_VIEW, on=today) else "",
+        "search_url": SEARCH_URL if navigation.may_search(account, today) else "",
+        "has_post": policy.may(account, Permission.ORGS_VIEW, on=today),
         "record_url": navigation.RECORD_URL if navigation.may_record(account, on=today) else "",
     }
 
@@ -469,6 +453,15 @@ def _part(request: HttpRequest, template: str, block: str, context: dict[str, An
     page_context = backend.template.new_context({**base_context, **context})
     next(backend.template.root_render_func(page_context), None)  # as far as the imports and assignments at its top
     return "".join(page_context.blocks[block][0](page_context))
+
+
+def _build_menu(request: HttpRequest) -> navigation.Menu:
+    """Build the menu for a blank request of the same user, since it is about today whatever day the page shows."""
+    blank = HttpRequest()
+    blank.user = request.user
+    has_cache = request.method in READING_METHODS and hasattr(request, "today")  # `page` has opened it
+    with nullcontext() if has_cache else request_cache():
+        return navigation.build_menu(prepare_request(blank, Gate()), request.path)
 
 
 def _help(path: str) -> str:

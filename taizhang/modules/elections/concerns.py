@@ -1,0 +1,20 @@
+"""Tell the menu whether an election concerns a branch."""
+
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.modules.elections.lookups import VIEW
+from taizhang.modules.elections.models import Election
+from taizhang.modules.elections.terms import is_due, with_term_ends
+from taizhang.web.ui.concerns import concern
+from taizhang.web.ui.pages import PageRequest, within
+
+
+@concern("election", reads=(Election,))
+def find_electing_places(request: PageRequest) -> QuerySet[Any]:
+    """Find the organisations within reach whose term ends within six months, or whose election is under way."""
+    is_under_way = Exists(Election.objects.under_way().filter(organization=OuterRef("organization")))
+    places = with_term_ends(within(request, Placement.objects.all(), VIEW))
+    return places.filter(is_due(request.today) | is_under_way)

@@ -1,0 +1,16 @@
+"""Tell the menu whether an exam concerns the reader."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+
+from taizhang.modules.exams.models import Exam
+from taizhang.modules.exams.sitting_lookups import find_visible_exams
+from taizhang.web.ui.concerns import concern
+from taizhang.web.ui.pages import PageRequest
+
+
+@concern("exams", reads=(Exam,))
+def find_exams(request: PageRequest) -> QuerySet[Any]:
+    """Find the exams that were set within reach or for a branch within reach."""
+    return find_visible_exams(request)

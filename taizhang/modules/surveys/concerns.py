@@ -1,0 +1,16 @@
+"""Tell the menu whether a survey concerns the reader."""
+
+from typing import Any
+
+from django.db.models import QuerySet
+
+from taizhang.modules.surveys.lookups import VIEW
+from taizhang.modules.surveys.models import Survey
+from taizhang.web.ui.concerns import concern
+from taizhang.web.ui.pages import PageRequest, within
+
+
+@concern("surveys", reads=(Survey,))
+def find_surveys(request: PageRequest) -> QuerySet[Any]:
+    """Find the surveys within reach."""
+    return within(request, Survey.objects.all(), VIEW)

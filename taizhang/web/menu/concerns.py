@@ -1,0 +1,122 @@
+"""Find out whether the pages of the core have something for a reader."""
+
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q, QuerySet
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.cases.models import Reading, Sample
+from taizhang.domain.inspections.models import (
+    Assignment,
+    Charge,
+    Conclusion,
+    Coverage,
+    Finding,
+    Plan,
+    Round,
+    SupervisionGroup,
+    Visit,
+)
+from taizhang.domain.notices.models import Addressee, Circular
+from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.reports.models import Report
+from taizhang.kernel import trees
+from taizhang.web.inspections.lookups import find_visible_visits
+from taizhang.web.review_meetings.lookups import find_visible_meetings
+from taizhang.web.scores.lookups import visible_assessments
+from taizhang.web.ui.concerns import concern
+from taizhang.web.ui.pages import PageRequest, within
+
+Rows = QuerySet[Any]
+
+
+@concern("below", reads=())
+def find_places_below(request: PageRequest) -> Rows | bool:
+    """Find the organisations that the reader sees besides those of their posts."""
+    if not _reaches_below(request):
+        return False
+    return within(request, Placement.objects.all(), Permission.ORGS_VIEW).exclude(organization__in=_list_own(request))
+
+
+@concern("members", reads=(Membership,))
+def find_members(request: PageRequest) -> Rows:
+    """Find the members within reach."""
+    return within(request, Membership.objects.on(request.today), Permission.PEOPLE_VIEW)
+
+
+@concern("findings", reads=(Finding,))
+def find_findings(request: PageRequest) -> Rows:
+    """Find the findings within reach."""
+    return within(request, Finding.objects.all(), Permission.FINDINGS_VIEW)
+
+
+@concern("visits", reads=(Visit, Plan, Round, Assignment, Conclusion))
+def find_visits(request: PageRequest) -> Rows:
+    """Find the visits of which the reader may know, so that no tab gives an unannounced one away."""
+    return find_visible_visits(request)
+
+
+@concern("supervision", reads=(Charge, Coverage, SupervisionGroup))
+def find_charges(request: PageRequest) -> Rows:
+    """Find the organisations within reach that a group supervises."""
+    return within(request, Charge.objects.on(request.today), Permission.VISITS_VIEW)
+
+
+@concern("peer readings")
+def find_readings(request: PageRequest) -> Rows:
+    """Find what peers have said about records within reach."""
+    samples = within(request, Sample.objects.all(), Permission.SAMPLES_VIEW)
+    return Reading.objects.done().filter(sample__in=samples.values("pk"))
+
+
+@concern("reports", reads=(Report, Circular, Addressee))
+def find_reports(request: PageRequest) -> Rows:
+    """Find the reports of organisations within reach and those sent to them; drafts only for those who sign."""
+    reached = policy.reached(request.account, Permission.REPORTS_VIEW, on=request.today)
+    received = Addressee.objects.filter(organization__in=reached).values("circular")
+    reports = Report.objects.filter(Q(organization__in=reached) | Q(circular__in=received))
+    return (
+        reports if policy.may(request.account, Permission.REPORTS_SIGN, on=request.today) else reports.exclude(code="")
+    )
+
+
+@concern("circulars", reads=(Circular,))
+def find_circulars(request: PageRequest) -> Rows:
+    """Find the circulars of offices within reach."""
+    return within(request, Circular.objects.all(), Permission.NOTICES_SEND)
+
+
+@concern("score", reads=())
+def has_own_score(request: PageRequest) -> bool:
+    """Check whether the reader has a post below the top of the tree, which nobody assesses."""
+    grants = policy.held(request.account, request.today)
+    return any(trees.depth(held.part.path) > 1 and held.part.reach is not Reach.BELOW for held in grants)
+
+
+@concern("assessments")
+def find_assessments(request: PageRequest) -> Rows | bool:
+    """Find the assessments of organisations below; a branch has its own results beside its score."""
+    return _reaches_below(request) and visible_assessments(request)
+
+
+@concern("points")
+def find_points(request: PageRequest) -> Rows:
+    """Find this year's points of the organisations of the reader's posts."""
+    return PointEntry.objects.in_year(request.today.year).of_organizations().filter(organization__in=_list_own(request))
+
+
+@concern("review meetings")
+def find_review_meetings(request: PageRequest) -> Rows:
+    """Find the review meetings that an organisation within reach holds or reports at."""
+    return find_visible_meetings(request)
+
+
+def _reaches_below(request: PageRequest) -> bool:
+    return any(held.part.reach is not Reach.OWN for held in policy.held(request.account, request.today))
+
+
+def _list_own(request: PageRequest) -> list[UUID]:
+    return [held.organization_id for held in policy.held(request.account, request.today)]

@@ -1,0 +1,55 @@
+"""What concerns a reader: the facts by which the menu decides whether a page has something for them.
+
+An app registers its concerns in a file `concerns.py`. Those that a page needs are read in one query, and cached.
+"""
+
+from collections.abc import Callable, Iterable
+from typing import Any, NamedTuple
+
+from django.db.models import Exists, QuerySet
+
+from taizhang.core.cache import ALL_FACTS, cached_parts, watch_tables
+from taizhang.domain.access import policy
+from taizhang.domain.orgs.kinds import TREE_TABLES
+from taizhang.domain.orgs.models import Organization
+from taizhang.web.ui.page_request import PageRequest
+
+Source = Callable[[PageRequest], "QuerySet[Any, Any] | bool"]
+CONCERNS: dict[str, "Concern"] = {}
+
+
+class Concern(NamedTuple):
+    """The function that finds the rows of a concern, and the tables whose change makes its answer stale."""
+
+    source: Source
+    tables: tuple[str, ...]
+
+
+def concern(name: str, *, reads: Iterable[Any] | None = None) -> Callable[[Source], Source]:
+    """Register a function that returns the rows that concern a reader, or the answer itself; it runs no query.
+
+    `reads` names the tracked models that it reads besides the tree. Without it, the answer lasts until any action.
+    """
+    tables = (ALL_FACTS,) if reads is None else watch_tables(*TREE_TABLES, *(model._meta.db_table for model in reads))
+
+    def register(source: Source) -> Source:
+        CONCERNS[name] = Concern(source, tables)
+        return source
+
+    return register
+
+
+def find_concerns(reader: PageRequest, names: Iterable[str]) -> frozenset[str]:
+    """Return those of some concerns that hold for a reader today; no query while they are cached."""
+    tables = {name: CONCERNS[name].tables for name in sorted(names)}
+    key = "concerns", tuple(tables), reader.account.pk, policy.held(reader.account, reader.today), reader.today
+    answers = cached_parts(key, tables, lambda missing: _read(reader, missing))
+    return frozenset(name for name, holds in answers.items() if holds)
+
+
+def _read(reader: PageRequest, names: list[str]) -> list[bool]:
+    answers: dict[str, Any] = {name: CONCERNS[name].source(reader) for name in names}
+    if queries := {name: Exists(rows) for name, rows in answers.items() if isinstance(rows, QuerySet)}:
+        any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
+        answers.update(zip(queries, any_row.values_list(*queries.values())[0], strict=True))
+    return [bool(answers[name]) for name in names]

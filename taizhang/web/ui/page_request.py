@@ -1,0 +1,28 @@
+"""The request that a page's view receives. Views import it from `pages`, which prepares it."""
+
+from datetime import date
+from typing import TYPE_CHECKING
+from uuid import UUID
+
+from django.http import HttpRequest
+from django_htmx.middleware import HtmxDetails
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
+
+
+class PageRequest(HttpRequest):
+    """A request that passed its gate. `account` and `by` exist unless the page is public."""
+
+    account: Account
+    by: Actor  # the person, now, through the web
+    today: date  # the business day
+    on: date  # the day as of which the page is shown: ?on=YYYY-MM-DD, else today; a form always acts today
+    period_end: date  # the last day of the period that a reading page is about, else date.max; see `tree_day`
+    lang: str  # "zh-hans", "zh-hant" or "en"
+    permission: Permission | None  # what the page's gate asked for
+    no_store: bool  # the answer holds personal details, of which no browser may keep a copy
+    looked_at: set[UUID]  # records with such details that were noted as seen
+    if TYPE_CHECKING:
+        htmx: HtmxDetails
