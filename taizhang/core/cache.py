@@ -127,6 +127,18 @@ def cached_as(key: tuple[object, ...], count: Callable[[], R], tables: tuple[str
     return _cached(repr(key), count, tables or (ALL_FACTS,), version)
 
 
+def find_cached(key: tuple[object, ...], read_version: Callable[[], str]) -> Any:
+    """Return what `cached_as` holds for a key without tables if it is still valid, else None; it never counts."""
+    state, answer = caches["counts"].get(sha256(repr(key).encode()).hexdigest(), (None, None))
+    is_valid = state and is_caching() and state[1:] == _find_state((ALL_FACTS,)) and state[0] == read_version()
+    return answer if is_valid else None
+
+
+def is_caching() -> bool:
+    """Check whether values are cached now: what an action changes has no audit entry before its transaction ends."""
+    return transaction.get_autocommit()
+
+
 def cached_parts(
     key: tuple[object, ...], tables: Mapping[str, tuple[str, ...]], read: Callable[[list[str]], list[R]]
 ) -> dict[str, R]:
@@ -134,7 +146,7 @@ def cached_parts(
 
     `read` gets the names of those that are not cached, so that it can ask for all of them in one query.
     """
-    if not transaction.get_autocommit():
+    if not is_caching():
         return dict(zip(tables, read(list(tables)), strict=True))
     name = sha256(repr(key).encode()).hexdigest()
     states = {part: _find_state(of_part) for part, of_part in tables.items() if of_part}
@@ -153,7 +165,7 @@ def watch_tables(*tables: str) -> tuple[str, ...]:
 
 
 def _cached(key: str, count: Callable[[], R], tables: tuple[str, ...], version: str = "") -> R:
-    if not transaction.get_autocommit():  # what an action changes has no audit entry before its end
+    if not is_caching():
         return _once(key, count)
     return _once(key, partial(_get_or_count, sha256(key.encode()).hexdigest(), count, tables, version))
 

@@ -12,6 +12,7 @@ from enum import Enum, auto
 from functools import cache
 from itertools import chain
 from typing import Any, Generic, TypeVar
+from uuid import UUID
 
 from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import QuerySet
@@ -25,6 +26,7 @@ from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.web.home.desk import Desk
+from taizhang.web.orgs.acts import Act
 from taizhang.web.ui.pages import PageRequest, identify_reader
 from taizhang.web.years.office_year import OfficeYear
 
@@ -37,9 +39,10 @@ ALWAYS_READ = (*TREE_TABLES, Pack._meta.db_table)
 class Section(Enum):
     """Where a home page shows a line."""
 
-    ALERT = auto()  # the inbox, and above all else on the home
-    WAITING = auto()  # the inbox
-    SHORTCUT = auto()  # a link below the first sentence
+    ALERT = auto()  # the to-do list, directly after today's lines
+    WAITING = auto()  # the to-do list
+    SHORTCUT = auto()  # a link below the list
+    REMARK = auto()  # a link in a branch's year, below the requirements that it `meets`
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,10 +59,19 @@ class ToDo:
     due_on: date | None = None
     urgent: bool = False  # somebody is held up by it
     section: Section = Section.WAITING
+    is_appointment: bool = False  # it takes place on `due_on`, which is then no deadline
+    when: str = ""  # words in place of its day
+    links: tuple[Act, ...] = ()  # other ways to deal with it, after the note
+    about: UUID | None = None  # of several lines about one row, the list shows the first
+    meets: tuple[str, ...] = ()  # requirements for whose duties of its day, or of today, it stands in the list
 
     def is_late(self, on: date) -> bool:
-        """Check whether its day has passed."""
-        return self.due_on is not None and self.due_on < on
+        """Check whether its deadline has passed."""
+        return self.due_on is not None and self.due_on < on and not self.is_appointment
+
+    def is_pressing(self, on: date) -> bool:
+        """Check whether it cannot wait: its day has come, or somebody is held up."""
+        return self.urgent or self.section is Section.ALERT or (self.due_on or date.max) <= on
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,14 +2,18 @@
 
 from django.utils.translation import gettext
 
+from taizhang.core.cache import per_request
 from taizhang.core.trusted_day import find_clock_jump
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.calendar import find_missing_year
+from taizhang.web.additions import ToDo
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.next_steps import first_office_steps, next_steps
 from taizhang.web.staffing.administrators import list_own_tasks
 from taizhang.web.ui.pages import PageRequest
+
+_list_tasks = per_request(list_own_tasks)
 
 
 def build_admin_home(request: PageRequest, desk: Desk) -> dict[str, object]:
@@ -39,10 +43,18 @@ def build_admin_home(request: PageRequest, desk: Desk) -> dict[str, object]:
     return {
         "links": links,
         "steps": first_office_steps(request, desk) or [step for step in next_steps(request, desk) if step.url],
-        "tasks": list_own_tasks(request, desk.roles),
+        "tasks": {str(task.text.url): task for task in _list_tasks(request, desk.roles)},
         "prose": [ROLES[role].prose for role in desk.roles],
         **_check_installation(request, desk),
     }
+
+
+def describe_tasks(request: PageRequest, desk: Desk) -> list[ToDo]:
+    """Describe the tasks for which people wait as lines of the to-do list."""
+    return [
+        ToDo(str(task.text.title), task.text.sentence.format(count=task.count), str(task.text.url), "key", urgent=True)
+        for task in _list_tasks(request, desk.roles)
+    ]
 
 
 def _check_installation(request: PageRequest, desk: Desk) -> dict[str, object]:

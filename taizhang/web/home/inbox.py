@@ -1,64 +1,86 @@
-"""Read all lines of a home in one query, and put what waits in the order in which it should be done."""
+"""Read the one to-do list of a person, for all of their posts, and order it by day."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from uuid import UUID
 
 from django.utils.translation import pgettext
 
-from taizhang.web.additions import Addition, Section, ToDo, home_page, read_groups
-from taizhang.web.home.concerns import list_own_queue
-from taizhang.web.home.desk import Desk
+from taizhang.core.cache import is_caching
+from taizhang.web.additions import Section, ToDo, home_page, read_lines
+from taizhang.web.home.administrator import describe_tasks
+from taizhang.web.home.badge import read_version, remember_count
+from taizhang.web.home.desk import Desk, View
+from taizhang.web.home.duty_lines import add_duties
+from taizhang.web.home.sources.notices import list_messages
 from taizhang.web.ui.pages import PageRequest
 
-FIRST_LINES = 6  # of the inbox, on a home
+LISTED = (Section.ALERT, Section.WAITING)
 
 
 @dataclass(frozen=True, slots=True)
-class HomeLines:
-    """The lines of one home by their place; `more` counts those that only the inbox shows."""
+class Inbox:
+    """The to-do list, and all that the sources gave for each desk, by the code of its organisation."""
 
-    alerts: list[ToDo]
-    waiting: list[ToDo]
-    more: int
-    shortcuts: list[ToDo]
+    lines: list[ToDo]
+    of_desks: dict[str, list[ToDo]]
+
+    def select(self, desk: Desk, section: Section) -> list[ToDo]:
+        """Return the lines of a desk for another place on its home."""
+        return [line for line in self.of_desks[desk.code] if line.section is section]
 
 
-def read_home_lines(request: PageRequest, desk: Desk) -> HomeLines:
-    """Ask all sources what they have for a desk; one query."""
+def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
+    """Read all that waits for a person, and let the badge remember how much it is. Without a post, only messages."""
+    if not desks:
+        return Inbox(sort_by_day(read_lines(list_messages(request)), request.on), {})
+    # What waits for an administrator changes with accounts and with the hour, which no cached state follows.
+    is_administrator = any(desk.view is View.ADMINISTRATOR for desk in desks)
+    is_remembered = is_caching() and request.on == request.today and not is_administrator
+    version = read_version(request.account.person_id, request.by.at) if is_remembered else ""  # before the lines
+    of_desks = {desk.code: _read(request, desk) for desk in desks}
+    lines = sort_by_day(map(_with_act, drop_repeated(_merge(desks, of_desks))), request.on)
+    if is_remembered:
+        remember_count(request.account, request.today, version, len(lines))
+    return Inbox(lines, of_desks)
+
+
+def drop_repeated(lines: Iterable[ToDo]) -> Iterator[ToDo]:
+    """Yield only the first of several lines about the same row."""
+    seen: set[UUID] = set()
+    for line in lines:
+        if line.about not in seen:
+            yield line
+        if line.about:
+            seen.add(line.about)
+
+
+def sort_by_day(lines: Iterable[ToDo], on: date) -> list[ToDo]:
+    """Put today's first, then what holds somebody up, then the rest by day; ties keep the order of their sources."""
+
+    def rank(line: ToDo) -> tuple[bool, bool, bool, date]:
+        return line.due_on != on, line.section is not Section.ALERT, not line.urgent, line.due_on or date.max
+
+    return sorted(lines, key=rank)
+
+
+def _read(request: PageRequest, desk: Desk) -> list[ToDo]:
     lines = home_page.read(request, desk, ("home", desk.code))
-    sections = {section: [line for line in lines if line.section is section] for section in Section}
-    waiting = sort_by_urgency(sections[Section.WAITING], request.on)
-    return HomeLines(
-        alerts=sections[Section.ALERT],
-        waiting=[_with_act(line) for line in waiting[:FIRST_LINES]],
-        more=len(waiting[FIRST_LINES:]),
-        shortcuts=sections[Section.SHORTCUT],
-    )
+    if desk.view is View.ADMINISTRATOR:
+        return [*describe_tasks(request, desk), *lines]
+    return add_duties(request, desk, lines)
 
 
-def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> list[ToDo]:
-    """Find all that waits for a person, at whichever desk; one query.
-
-    With several desks a line names its own. What is addressed to the person comes from each, and is kept once.
-    """
-    inbox: dict[tuple[str, str], ToDo] = {}
-    for desk, lines in zip(desks, read_groups(_collect(request, desk) for desk in desks), strict=True):
-        for line in lines:
-            if line.section in (Section.ALERT, Section.WAITING):
+def _merge(desks: Sequence[Desk], of_desks: dict[str, list[ToDo]]) -> Iterable[ToDo]:
+    """Join the lists of several desks. A line names its own; what is addressed to the person comes from each."""
+    merged: dict[tuple[str, str], ToDo] = {}
+    for desk in desks:
+        for line in of_desks[desk.code]:
+            if line.section in LISTED:
                 key = line.what, line.url
-                inbox[key] = line if len(desks) == 1 or key in inbox else _name_desk(line, desk)
-    return sort_by_urgency(map(_with_act, inbox.values()), request.on)
-
-
-def sort_by_urgency(lines: Iterable[ToDo], on: date) -> list[ToDo]:
-    """Put what is late first, then what holds somebody up, then by day; the rest keeps the order of its sources."""
-    return sorted(lines, key=lambda line: (not line.is_late(on), not line.urgent, line.due_on or date.max))
-
-
-def _collect(request: PageRequest, desk: Desk) -> list[Addition]:
-    """Add the records to review, which have a card of their own on a home."""
-    return [*list_own_queue(request, desk), *home_page.collect(request, desk)]
+                merged[key] = line if len(desks) == 1 or key in merged else _name_desk(line, desk)
+    return merged.values()
 
 
 def _with_act(line: ToDo) -> ToDo:

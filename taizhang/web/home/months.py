@@ -1,13 +1,11 @@
-"""The year of one organisation as twelve marks for each institution."""
+"""The year of one organisation: a row for each requirement, with a cell as long as the period of each duty."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
-from datetime import date
-from typing import Any, NamedTuple
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
 from uuid import UUID
 
-from django.db.models import F
-from django.db.models.functions import ExtractMonth
 from django.utils.http import urlencode
 from django.utils.translation import gettext
 
@@ -15,38 +13,81 @@ from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.duties.queries import find_known_duties
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.periods import Period
+from taizhang.web.duties.labels import describe_state
 from taizhang.web.duties.lists import LATER
-from taizhang.web.ledger.grid.cells import MEANINGS, Counts, count_cells
+from taizhang.web.ledger.grid.cells import MEANINGS, SIGNS
 from taizhang.web.ledger.grid.grid import name_month
 from taizhang.web.ledger.grid.marks import Mark
-from taizhang.web.ledger.grid.scope import MONTHS
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
-ALWAYS_EXPLAINED = (Mark.DONE, Mark.WAITING, Mark.OWED, Mark.NOT_YET)
+DECEMBER = 12
+SHORTEST_MONTH = timedelta(days=27)  # from its first day to its last
+ALWAYS_EXPLAINED = (Mark.DONE, Mark.WAITING, Mark.OWED, Mark.OPEN)
+EMPTY = (Mark.NOT_APPLICABLE, Mark.NOT_YET)
+MARKS = {  # by the state of a duty; a cell of several duties shows the first that occurs
+    "overdue": Mark.OWED,
+    "soon": Mark.OPEN,
+    "open": Mark.OPEN,
+    "submitted": Mark.WAITING,
+    "explained": Mark.EXPLAINED,
+    "noted": Mark.EXPLAINED,
+    "ahead": Mark.NOT_YET,
+    "done": Mark.DONE,
+    "waived": Mark.WAIVED,
+}
 
 
-class Square(NamedTuple):
-    """One month: its mark, and the same in words."""
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """One or more months with the state of their duties; `day` is when a finished one was held, or one is due."""
 
+    first: int
+    last: int
     mark: Mark
-    words: str
+    day: date | None = None
+
+    @property
+    def months(self) -> int:
+        """Its length."""
+        return self.last - self.first + 1
+
+    @property
+    def sign(self) -> str:
+        """The sign of its mark; nothing where nothing is due."""
+        return "" if self.mark in EMPTY else str(SIGNS[self.mark])
+
+    @property
+    def detail(self) -> str:
+        """The day on which it was held or is due."""
+        if self.day is None:
+            return ""
+        day = format_day(self.day, "short")
+        return day if self.mark is Mark.DONE else gettext("by {day}").format(day=day)
+
+    @property
+    def words(self) -> str:
+        """All of this in words."""
+        months = "–".join(dict.fromkeys(map(name_month, (self.first, self.last))))
+        return f"{months} {MEANINGS[self.mark]} {self.detail}".strip()
 
 
 @dataclass(frozen=True, slots=True)
 class YearLine:
-    """An institution, the address of its duties, and its months."""
+    """A requirement, the address of its duties, and its cells from January to December."""
 
+    code: str
     name: str
     url: str
-    squares: Sequence[Square]
+    cells: Sequence[Cell]
 
     @property
     def words(self) -> str:
-        """The months in which something was due, for screen readers."""
-        due = (square for square in self.squares if square.mark not in (Mark.NOT_APPLICABLE, Mark.NOT_YET))
-        return gettext("; ").join(square.words for square in due)
+        """The periods in which something was due, for screen readers."""
+        return gettext("; ").join(cell.words for cell in self.cells if cell.mark not in EMPTY)
 
 
 @dataclass(frozen=True, slots=True)
@@ -56,34 +97,67 @@ class Year:
     lines: Sequence[YearLine]
 
     @property
-    def key(self) -> list[Square]:
-        """The marks to explain: the usual ones, and the rare ones that occur."""
-        shown = {*ALWAYS_EXPLAINED, *(square.mark for line in self.lines for square in line.squares)}
-        return [Square(mark, str(MEANINGS[mark])) for mark in Mark if mark in shown]
+    def key(self) -> list[tuple[Mark, str, str]]:
+        """The marks to explain, each with its sign and meaning: the usual ones, and the rare ones that occur."""
+        shown = {*ALWAYS_EXPLAINED, *(cell.mark for line in self.lines for cell in line.cells)} - set(EMPTY)
+        return [(mark, str(SIGNS[mark]), str(MEANINGS[mark])) for mark in Mark if mark in shown]
 
 
 def build_year(request: PageRequest, organization: Organization, rules: PackRules) -> Year:
-    """Mark each duty of the year in the month in which it is due, as the progress table does; one query."""
-    on, cells = request.on, _count_months(organization.pk, request.on)
+    """Lay out the duties that are due in the year; one query."""
+    on, cells = request.on, _read_cells(organization.pk, request.on)
     query = {"organization": organization.code, "period": str(on.year)}
     if on != request.today:
         query["on"] = str(on)
     lines = []
     for rule in rules.institutions:
-        if any((rule.code, month) in cells for month in MONTHS):
-            squares = [_build_square(cells.get((rule.code, month), Counts()), month, on) for month in MONTHS]
+        if rule.code in cells:
             url = f"/duties/?{urlencode({**query, 'institution': rule.code, 'also': LATER})}"
-            lines.append(YearLine(in_words(rule.short), url, squares))
+            lines.append(YearLine(rule.code, in_words(rule.short), url, lay_out(cells[rule.code], on.month)))
     return Year(lines)
 
 
-def _build_square(counts: Counts, month: int, on: date) -> Square:
-    mark = counts.choose_mark(is_ahead=month > on.month)
-    return Square(mark, f"{name_month(month)} {MEANINGS[mark]}")
+def lay_out(cells: Sequence[Cell], month: int) -> list[Cell]:
+    """Cover the twelve months with the cells of some duties; `month` is the running one."""
+    row: list[Cell] = []
+    for cell in sorted(cells, key=lambda cell: cell.first):
+        if row and cell.first <= row[-1].last:
+            row[-1] = _join(row[-1], cell)
+        else:
+            row += [*_fill(row[-1].last + 1 if row else 1, cell.first - 1, cell.months, month), cell]
+    return [*row, *_fill(row[-1].last + 1, DECEMBER, row[-1].months, month)]
+
+
+def _join(earlier: Cell, later: Cell) -> Cell:
+    """Join duties that share a month, such as weekly ones; the one that needs attention most gives the mark."""
+    order = list(MARKS.values())
+    shown = min(later, earlier, key=lambda cell: order.index(cell.mark))
+    return replace(shown, first=earlier.first, last=max(earlier.last, later.last))
+
+
+def _fill(first: int, last: int, length: int, month: int) -> Iterator[Cell]:
+    """Yield empty cells as long as their neighbour."""
+    for start in range(first, last + 1, length):
+        yield Cell(start, min(start + length - 1, last), Mark.NOT_YET if start > month else Mark.NOT_APPLICABLE)
 
 
 @cached
-def _count_months(organization_id: UUID, on: date) -> dict[tuple[Any, Any], Counts]:
-    duties = Duty.objects.filter(organization=organization_id, standard__isnull=False)
-    cells = count_cells(duties.in_period(Period.of_year(on.year)), on, F("institution"), ExtractMonth("due_on"))
-    return {key: counts for key, (counts, _first) in cells.items()}
+def _read_cells(organization_id: UUID, on: date) -> dict[str, list[Cell]]:
+    duties = find_known_duties(on).filter(organization=organization_id, standard__isnull=False)
+    cells = defaultdict(list)
+    for duty in duties.in_period(Period.of_year(on.year)).select_related(None).select_related("fulfilment"):
+        cells[duty.institution].append(_build_cell(duty, on))
+    return dict(cells)
+
+
+def _build_cell(duty: Duty, on: date) -> Cell:
+    """Span the months of a duty's period; one that is shorter than a month, or of another year, stands where due."""
+    mark = MARKS[describe_state(duty, on)[0]]
+    first, last = max(duty.first_on, date(on.year, 1, 1)), min(duty.last_on, date(on.year, DECEMBER, 31))
+    if last - first < SHORTEST_MONTH:
+        first = last = duty.due_on
+    held_on = duty.fulfilment.held_on if hasattr(duty, "fulfilment") else None  # a revoked one is not loaded
+    day = {Mark.DONE: held_on, Mark.OPEN: duty.due_on}.get(mark)
+    if mark is Mark.OPEN and duty.due_on.month > on.month:  # as on the to-do list, it is asked for in its last month
+        mark = Mark.NOT_YET
+    return Cell(first.month, last.month, mark, day)

@@ -22,7 +22,6 @@ from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Light
-from taizhang.web.duties.labels import describe_duty
 from taizhang.web.home.concerns import describe_gaps, describe_queues, find_queues
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.next_steps import has_no_duties, next_steps
@@ -52,11 +51,7 @@ def build_office_home(request: PageRequest, desk: Desk) -> dict[str, object]:
     place, on, rules = desk.place, request.on, find_pack(request.on)
     if rules is None:
         return {"rules": None}
-    duties = queries.find_current_duties(place.organization_id, on)
-    return {
-        **_build_overview(request, desk, rules, measures.tally_year(place.path, on)),
-        "own": [describe_duty(duty, rules, on, place) for duty in duties],
-    }
+    return _build_overview(request, desk, rules, measures.tally_year(place.path, on))
 
 
 def build_district_home(request: PageRequest, desk: Desk) -> dict[str, object]:
@@ -101,7 +96,8 @@ def _survey(organization_id: UUID, path: str, on: date, seen: date) -> tuple[lis
     """Return those right under a place, by name, and how many were at or below it on the day `seen`; one query."""
     places = Placement.objects.on(on).filter(Q(parent_id=organization_id) | Q(organization_id=organization_id))
     total = count_columns({"total": Placement.objects.on(seen).under(path)})["total"]
-    columns = ("path", "kind", "short_name", "organization__code", "organization__contact_phone")
+    contact = ("organization__contact_phone", "organization__contact_name")
+    columns = ("path", "kind", "short_name", "organization__code", *contact)
     rows = list(places.order_by(*names.BY_NAME).values_list(*columns, total))
     return [Part(*row[:-1]) for row in rows if row[0] != path], rows[0][-1] if rows else 0
 

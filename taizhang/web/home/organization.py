@@ -16,8 +16,9 @@ from taizhang.domain.points.rules import PointSource, calculate_awards
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.workflow import State
-from taizhang.web.duties.labels import DutyDetail, LightDetail, describe_duty, group_backlog
+from taizhang.web.duties.labels import DutyDetail, LightDetail
 from taizhang.web.home.desk import Desk
+from taizhang.web.home.duty_lines import list_duties
 from taizhang.web.home.months import build_year
 from taizhang.web.people.calls import list_contacts
 from taizhang.web.points.lists import find_balance_day
@@ -51,15 +52,14 @@ def build_organization_home(request: PageRequest, desk: Desk) -> dict[str, objec
     rules = packs.on(on)
     if rules is None:
         return {"rules": None}
-    duties = list(queries.find_current_duties(key, on))
+    listed = list_duties(request, desk)
+    duties = [detail.duty for detail in listed]
     entries = list(_entries(key, on.year, find_balance_day(request)))
     activities = _activities(key, duties, entries)
-    listed = [describe_duty(duty, rules, on, desk.place) for duty in duties]
     line = queries.calculate_light(duties, on, (rules.lights.green_up_to, rules.lights.yellow_up_to))
     return {
         "rules": rules,
         "lamp": LightDetail(line, rules, listed),
-        "todo": group_backlog((detail for detail in listed if not detail.finished and not detail.duty.source_id), on),
         "done": [_done(detail, activities, entries) for detail in listed if detail.finished],
         "year": build_year(request, desk.place.organization, rules),
         "balance": balances.organization_balance(key, on.year, find_balance_day(request)),

@@ -18,8 +18,7 @@ from taizhang.kernel.periods import Period, join_periods
 from taizhang.web.duties.lists import LATER
 from taizhang.web.ui.formats import format_number, format_period
 
-TONES = 4  # of the map; the classes tz-heat-0 (darkest) to tz-heat-3
-FEW = 4  # the darkest tone needs at least so many unrecorded duties
+FEW = 3  # unrecorded duties; a cell with no more is never among the strongly coloured ones
 
 
 class Part(NamedTuple):
@@ -30,14 +29,15 @@ class Part(NamedTuple):
     name: str
     code: str
     phone: str
+    contact: str
 
 
 class Cell(NamedTuple):
-    """The unrecorded duties of one part and institution."""
+    """The unrecorded duties of one part and institution; `are_many` from two thirds of the fullest cell."""
 
     unrecorded: int
     institution: str
-    tone: int
+    are_many: bool
 
 
 @dataclass(frozen=True, slots=True)
@@ -100,7 +100,7 @@ class MonthProgress:
             for code, name in self.columns.items()
             if any(self.count_unrecorded(part, code) for part in parts)
         }
-        most = max([FEW, *(tally.unrecorded for tally in self.cells.values())])
+        most = max((tally.unrecorded for tally in self.cells.values()), default=0)
         rows = [
             MapRow(part, self.by_part[part.path], self.build_url(part.code), self._list_cells(part, columns, most))
             for part in parts
@@ -109,7 +109,7 @@ class MonthProgress:
 
     def _list_cells(self, part: Part, institutions: Iterable[str], most: int) -> list[Cell]:
         counts = ((code, self.count_unrecorded(part, code)) for code in institutions)
-        return [Cell(count, code, TONES * (most - count) // most) for code, count in counts]
+        return [Cell(count, code, count > FEW and 3 * count >= 2 * most) for code, count in counts]
 
 
 def build_trend_chart(counted: Mapping[Period, Measure], on: date) -> Chart:
@@ -135,7 +135,7 @@ def build_trend_chart(counted: Mapping[Period, Measure], on: date) -> Chart:
 
 
 def _build_lines(shares: Sequence[float | None]) -> list[dict[str, Any]]:
-    line = {"type": "line", "name": gettext("Completion"), "color": "@bar"}
+    line = {"type": "line", "name": gettext("Completion"), "color": "@done"}
     running = [*(None for _share in shares[:-2]), *shares[-2:]]
     return [{**line, "data": shares[:-1]}, {**line, "data": running, "lineStyle": {"type": "dashed"}}]
 

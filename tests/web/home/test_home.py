@@ -12,7 +12,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.queries import find_current_duties
+from taizhang.domain.duties.queries import calculate_lights_of, find_current_duties
 from taizhang.domain.records.actions.drafts import save_draft
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.kernel.ids import uuid7
@@ -49,8 +49,7 @@ def test_a_secretary_sees_the_light_the_list_and_one_button_for_each_duty(signed
     assert 'href="/packs/erqi-2018/1/#lights"' in page
     for duty in left:
         assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" in page
-    # a button each, and the way that the light names
-    assert page.count("/records/new/?organization=HJ1&amp;duty=") == len(left) + 1 > 4
+    assert page.count("/records/new/?organization=HJ1&amp;duty=") == len(left) > 3
 
 
 @pytest.mark.parametrize("who", ["secretary", "street_officer", "district_officer"])
@@ -86,7 +85,7 @@ def test_what_was_sent_back_stands_first_and_leads_into_the_form(signed_in, cast
     sent = gathering(cast, "L05")
     send_back_record(submission_id=sent.submission_id, because="请补充主持人", by=actor(cast.street_officer))
     page = read(signed_in("secretary"))
-    above = page.split('class="tz-light')[0]
+    above = page.split('tz-to-do">')[1].split("</li>")[0]
     assert "请补充主持人" in above
     assert "5月17日由赵敏退回" in above
     assert f'href="/records/{sent.pk}/revision/"' in above
@@ -175,7 +174,7 @@ def test_a_person_of_two_posts_chooses_and_the_choice_is_kept(cast):
     assert "/?organization=JYJ" in read(client)
     assert "待审核" in read(client, "/?organization=JYJ")
     assert "待审核" in read(client)
-    assert "待办事项" in read(client, "/?organization=HJ1")
+    assert "要办的事" in read(client, "/?organization=HJ1")
     assert client.get("/?organization=DXL").status_code == 404
 
 
@@ -202,14 +201,14 @@ def test_before_the_first_pack_the_page_says_so(db, settings, part):
 def test_the_page_costs_the_same_however_much_there_is(cast, part, django_assert_max_num_queries):
     client = browser_of(Account.objects.get(pk=getattr(cast, part).pk))
     client.get("/")
-    with django_assert_max_num_queries(15) as few:
+    with django_assert_max_num_queries(16) as few:
         client.get("/")
     approve_records(submission_ids=[gathering(cast, "L05", "L01", "L04").submission_id], by=actor(cast.street_officer))
     for day in range(1, 12):
         gathering(cast, "L01", held_on=date(2018, 5, day), title=f"第{day}次")
         begin(cast, f"第{day}次")
     duties.people(duties.Placement.objects.get(organization=cast.first), 40)
-    with django_assert_max_num_queries(15) as many:
+    with django_assert_max_num_queries(16) as many:
         client.get("/")
     assert len(many) <= len(few) + 1  # one more the first time something was held: who was there
 
@@ -240,7 +239,7 @@ def test_a_record_handed_in_is_done_on_every_page_before_anybody_approved_it(sig
     assert "请补充学习内容" in read(client, f"/records/{record.pk}/").split('class="tz-line')[0]
     for page in pages[:3]:
         shown = read(client, page)
-        assert "退回：请补充学习内容" in shown, page
+        assert "请补充学习内容" in shown, page
         assert f"/records/{record.pk}/revision/" in shown, page
 
 
@@ -248,6 +247,24 @@ def test_the_light_says_what_would_turn_it_green_and_leads_there(signed_in, cast
     place = cast.first.placements.get()
     decided = duties.decision_duty(place, decided_on=date(2018, 5, 2), due_on=date(2018, 5, 10))
     left = sum(not duty.done for duty in find_current_duties(cast.first.pk, DAY))
-    light = read(signed_in("secretary")).split('class="tz-light-body"')[1].split("<details")[0]
-    assert f"再办成 {left - 2} 项就是绿灯" in light  # up to two unfinished are green
-    assert f'href="/duties/{decided.pk}/#close"' in light
+    page = read(signed_in("secretary"))
+    assert f"再办成{left - 2}项就是绿灯" in page  # up to two unfinished are green
+    assert page.count(f'href="/duties/{decided.pk}/#close"') == 1
+
+
+def test_the_month_counts_only_its_own_duties_and_the_tour_comes_after_the_sentence(signed_in, cast):
+    duties_of_branch = Duty.objects.filter(organization=cast.first)
+    of_may, earlier = duties_of_branch.filter(due_on__month=5), duties_of_branch.filter(due_on__month__lt=5)
+    approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
+    above_tour, _rest = read(signed_in("secretary")).split("data-tour ")
+    assert f"5月的{of_may.count()}项已办成1项。以前还欠{earlier.count()}项。" in above_tour
+
+
+def test_an_office_reads_its_own_light_first(signed_in, cast, settings):
+    for day in range(1, 8):
+        gathering(cast, "L14", held_on=date(2018, 5, day), title=f"第{day}次")
+    settings.TODAY = date(2018, 5, 31)
+    line = calculate_lights_of([cast.street.pk], settings.TODAY)[cast.street.pk]
+    first = read(signed_in("street_officer")).split("tz-standing")[0]
+    assert "本级红灯" in first
+    assert f"再审完或办成{line.unfinished - line.spared - 2}项就是绿灯" in first

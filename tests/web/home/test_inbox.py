@@ -1,8 +1,10 @@
-"""One inbox holds what waits for a person: what is late first, each thing with its act."""
+"""One list holds what waits for a person, today first, each thing with its act; the badge counts it."""
 
 import re
 from datetime import date
 from html import unescape
+
+import pytest
 
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.burden.models import Answer
@@ -10,24 +12,31 @@ from taizhang.domain.cases.models import Case, Reading
 from taizhang.domain.inspections.models import Rectification
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.actions.drafts import save_draft
+from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import DecisionEntry
+from taizhang.domain.records.planning import PlanEntry
 from taizhang.web.additions import ToDo, home_page
-from taizhang.web.home.inbox import FIRST_LINES, sort_by_urgency
+from taizhang.web.home.inbox import sort_by_day
 from tests.factories import burden, cases, inspections, notices
 from tests.web.cast import hold
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
-LINE = re.compile(
-    r'<li>.*?<div><a href="[^"]+">(.*?)</a>.*?<a class="tz-button[^>]*?href="([^"]+)"[^>]*>(.*?)</a></li>'
-)
+LINE = re.compile(r'class="tz-duty-name"[^>]*>(.*?)</a>.*?<a class="tz-button[^>]*?href="([^"]+)"[^>]*>(.*?)</a>', re.S)
+BADGE = re.compile(r'class="tz-bell-count"( data-badge="[^"]+")?>(\d*)<')
 
 
 def read_lines(client, address: str = "/inbox/") -> list[tuple[str, str, str]]:
     """Each line with the address and the word of its button."""
-    listed = client.get(address).text.split('<ul class="tz-waits">')[1].split("</ul>")[0]
-    lines = (LINE.search(item + "</li>") for item in listed.split("</li>"))
-    return [(line[1], unescape(line[2]), line[3]) for line in lines if line]
+    listed = client.get(address).text.split('tz-to-do">')[1].split("</ul>")[0]
+    return [(what, unescape(url), act) for what, url, act in LINE.findall(listed)]
+
+
+def read_badge(client, address: str) -> int | None:
+    """The number in the bar; None if the browser is to fetch it."""
+    is_fetched, count = BADGE.search(client.get(address).text).groups()
+    return None if is_fetched else int(count or 0)
 
 
 def send_circular(cast, title: str, to):
@@ -38,14 +47,61 @@ def send_circular(cast, title: str, to):
     return circular
 
 
-def test_late_things_come_first_then_those_that_hold_somebody_up_then_by_day():
+def test_today_comes_first_then_what_holds_somebody_up_then_the_rest_by_day():
     def line(what: str, day: int | None = None, urgent: bool = False) -> ToDo:
         return ToDo(what, "", "/", "flag", due_on=date(2018, 5, day) if day else None, urgent=urgent)
 
-    ordered = [line("long late", 1), line("late", 17), line("urgent", urgent=True), line("today", 18)]
+    ordered = [line("today", 18), line("urgent", urgent=True), line("long late", 1), line("late", 17)]
     ordered += [line("later", 30), line("undated"), line("also undated")]
     shuffled = [ordered[place] for place in (5, 4, 2, 6, 3, 1, 0)]
-    assert sort_by_urgency(shuffled, date(2018, 5, 18)) == ordered
+    assert sort_by_day(shuffled, date(2018, 5, 18)) == ordered
+
+
+@pytest.mark.slow
+def test_the_badge_counts_the_list_and_never_shows_an_old_number(signed_in, cast):
+    secretary, other_page = signed_in("secretary"), "/notices/"
+    assert read_badge(secretary, other_page) is None
+    count = len(read_lines(secretary))
+    assert read_badge(secretary, other_page) == read_badge(secretary, "/") == count > 0
+
+    def fetch() -> int:
+        assert read_badge(secretary, other_page) is None
+        fetched = int(secretary.get("/inbox/?badge").text)
+        assert read_badge(secretary, other_page) == fetched == len(read_lines(secretary))
+        return fetched
+
+    send_circular(cast, "六月提示", cast.secretary)
+    assert fetch() == count + 1
+    secretary.post("/notices/reading/")  # no action
+    assert fetch() == count
+    gathering(cast, "L05")
+    assert fetch() == count - 1
+
+
+def test_only_a_message_that_wants_an_act_is_listed_even_for_a_member(signed_in, cast):
+    member = signed_in("member")
+    notices.notice(cast.member.person, Kind.WAIVED)
+    assert "tz-bell" not in member.get("/notices/").text
+    notices.notice(cast.member.person, Kind.SIGN_IN_CHANGED, values={"name": "赵敏"})
+    [(what, _url, _act)] = read_lines(member)
+    assert "赵敏" in what
+    assert read_badge(member, "/notices/") == 1
+
+
+@pytest.mark.slow
+def test_nothing_stands_twice(signed_in, cast):
+    secretary = signed_in("secretary")
+    before = len(read_lines(secretary))
+    entry = PlanEntry(institutions=("L05",), day=date(2018, 5, 18), theme="重温入党誓词")
+    plan = plan_gathering(organization=cast.first, entry=entry, by=actor(cast.secretary))
+    save_draft(id=plan.reserved_id, organization=cast.first, person=cast.secretary.person, body={}, at=MOMENT)
+    record = gathering(cast, "L02")
+    send_back_record(submission_id=record.submission_id, because="补议题", by=actor(cast.street_officer))
+    lines = read_lines(secretary, "/")
+    assert [what for what, _url, _act in lines[:2]] == ["主题党日：重温入党誓词", "补议题"]
+    assert len(read_lines(secretary)) == before  # each stands for its duty, and the plan for its draft too
+    gathering(cast, "L14")
+    assert signed_in("street_officer").get("/").text.count(">1条记录等您审核<") == 1
 
 
 def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
@@ -56,10 +112,10 @@ def test_a_form_and_a_record_to_read_wait_until_they_are_done(signed_in, cast):
     Reading.objects.all().delete()
     Reading.objects.create(draw=sample.draw, sample=sample, person=cast.secretary.person, assigned_at=MOMENT)
     secretary = signed_in("secretary")
-    assert read_lines(secretary)[:2] == [
+    assert set(read_lines(secretary)) >= {
         ("困难党员摸底表", f"/forms/answers/{asked.pk}/", "填报"),
         ("待我评阅的记录", "/samples/mine/", "阅读"),
-    ]
+    }
     assert "待我评阅的记录" not in signed_in("other_secretary").get("/inbox/").text
     Answer.objects.filter(pk=asked.pk).update(submitted_at=MOMENT)
     Reading.objects.update(declined_at=MOMENT)
@@ -78,14 +134,11 @@ def test_a_secretary_finds_every_kind_in_one_list_and_each_act_opens(signed_in, 
     notices.recall(send_circular(cast, "已收回的", cast.secretary))
     secretary = signed_in("secretary")
     lines = read_lines(secretary)
-    assert [(what, act) for what, _url, act in lines[:3]] == [
-        ("党员大会缺少表决记录", "去整改"),
-        ("补议题", "修改"),
-        ("修缮活动室", "办结"),
-    ]
-    with django_assert_max_num_queries(8):
+    kinds = [("补议题", "修改"), ("党员大会缺少表决记录", "去整改"), ("修缮活动室", "办结")]
+    assert [(what, act) for what, _url, act in lines if (what, act) in kinds] == kinds
+    with django_assert_max_num_queries(9):
         page = secretary.get("/inbox/").text
-    assert "其中1件已逾期" in page
+    assert "已逾期" in page
     assert "六月提示" in page
     assert "已收回的" not in page
     assert all(secretary.get(url).status_code in {200, 302} for _what, url, _act in lines)
@@ -104,7 +157,8 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
     send_circular(cast, "六月提示", cast.secretary)
     both = browser_of(cast.secretary)
     lines = read_lines(both)
-    assert lines[:2] == [("1条记录等您审核", "/reviews/", "审核"), ("材料重复报送", f"/cases/{case.pk}/", "答复")]
+    assert lines[0] == ("1条记录等您审核", "/reviews/", "审核")
+    assert ("材料重复报送", f"/cases/{case.pk}/", "答复") in lines
     assert [what for what, _url, _act in lines].count("六月提示") == 1
     assert "五里堡街道 · 最早" in both.get("/inbox/").text
     Case.objects.update(subject="", organization=cast.first)  # as an offer of help
@@ -116,9 +170,10 @@ def test_two_posts_share_one_inbox_and_a_case_waits_only_for_its_office(signed_i
 
 
 def test_a_home_shows_the_first_lines_of_any_source_and_counts_the_rest(signed_in, monkeypatch):
-    things = [ToDo(f"事{n}", "", "/x/", "flag", "办", "/x/do/", {"n": str(n)}) for n in range(FIRST_LINES + 2)]
+    things = [ToDo(f"事{n}", "", "/x/", "flag", "办", "/x/do/", {"n": str(n)}, urgent=True) for n in range(14)]
     monkeypatch.setattr(home_page, "sources", {"things": (1, lambda _request, _desk: things)})
-    for part in ("secretary", "street_officer", "district_officer", "audit_admin"):
-        card = signed_in(part).get("/").text.split('id="waiting"')[1].split("</section>")[0]
-        assert card.count('method="post" action="/x/do/"') == FIRST_LINES, part
-        assert '<a href="/inbox/">另有2件' in card, part
+    for part, most in {"secretary": 12, "street_officer": 7, "district_officer": 7, "audit_admin": 12}.items():
+        page = signed_in(part).get("/").text
+        card = page.split('id="waiting"')[1].split("</section>")[0]
+        assert card.count('method="post" action="/x/do/"') == most, part
+        assert f'href="/inbox/">另有{int(BADGE.search(page)[2]) - most}件' in card, part

@@ -8,12 +8,14 @@ from html import unescape
 import pytest
 
 from taizhang.domain.duties.completion import Tally
-from taizhang.domain.duties.measures import completions, count_met_by_month, tally_year
+from taizhang.domain.duties.measures import completions, tally_year, trend
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.kernel.periods import Period
+from taizhang.web.home.months import Cell, lay_out
+from taizhang.web.ledger.grid.marks import Mark
 from taizhang.web.orgs.acts import build_phone_url
 from tests.factories import inspections
 from tests.web.district import actor, gathering
@@ -61,8 +63,8 @@ def test_one_count_gives_what_the_separate_counts_give(cast):
     gathering(cast, "L05", of=cast.second, by=cast.other_secretary)
     path, on = cast.street.placements.get().path, date(2018, 5, 18)
     year = tally_year(path, on)
-    months = count_met_by_month(path, 2018, on=on, due_so_far=False)
-    assert year.months == {month: met for month, met in months.items() if month.first <= on}
+    months = {month: cell.met for month, cell in trend(path, 2018, on=on, due_so_far=False).items()}
+    assert year.months == {month: met for month, met in months.items() if month.first <= on and met.denominator}
     assert {" ".join(key): tally for key, tally in year.running.items()} == {
         key: Tally(cell.met.numerator, cell.waiting, cell.unrecorded)
         for key, cell in completions(path, MAY, on=on, by="institution child").items()
@@ -70,7 +72,7 @@ def test_one_count_gives_what_the_separate_counts_give(cast):
 
 
 def test_a_leader_reads_whom_to_ask_and_each_statement_opens_its_rows(signed_in, cast, settings):
-    Organization.objects.filter(pk=cast.street.pk).update(contact_phone="0371-1234567")
+    Organization.objects.filter(pk=cast.street.pk).update(contact_phone="0371-1234567", contact_name="周建国")
     for day in (2, 3):
         gathering(cast, "L05", held_on=date(2018, 5, day), title=f"第{day}次")
     assert "没有等待超过一周的记录" in signed_in("leader").get("/").text
@@ -83,7 +85,7 @@ def test_a_leader_reads_whom_to_ask_and_each_statement_opens_its_rows(signed_in,
     assert next(iter(statements)) == "五里堡街道：2条记录等了一周以上"
     for statement, url in statements.items():
         assert count_rows(leader, url) == int(re.search(r"：(\d+)", statement)[1]), statement
-    assert links(page)["打电话 0371-1234567"] == "tel:03711234567"
+    assert links(page)["打电话给周建国 0371-1234567"] == "tel:03711234567"
     assert "安排走访" not in page
     assert "/ledger/table/?organization=410103" in page
     past, running = json.loads(cut(cut(page, "data-chart", "</figure>"), 'json">', "</script>"))["series"]
@@ -101,7 +103,7 @@ def test_a_branch_that_needs_help_has_its_acts_on_the_home_above_and_on_its_page
     page = office.get(address).text
     assert re.search(r"再办成 ?(\d+)", line)[1] == re.search(r"再办成 ?(\d+)", page)[1]
     for acts in (links(line), links(page)):
-        assert acts["打电话 0371-1234567"] == "tel:03711234567"
+        assert acts[f"打电话给{cast.secretary.person.name} 0371-1234567"] == "tel:03711234567"
         assert acts["安排走访"] == f"/visits/plans/{plan.pk}/visits/?organization=HJ1"
         assert count_rows(office, acts["审核它的1条"]) == 1
     assert "打电话" not in signed_in("secretary").get(address).text
@@ -130,7 +132,7 @@ def test_a_branch_finds_its_decisions_and_its_score_and_what_is_settled_is_folde
     assert secretary.get(links(page)["本级得分"]).status_code == 200
 
 
-def test_a_branch_sees_twelve_squares_a_line_and_its_office_sees_the_same(signed_in, cast):
+def test_a_branch_sees_its_months_in_a_line_and_its_office_sees_the_same(signed_in, cast):
     def squares(part: str, address: str) -> list[str]:
         line = cut(cut(signed_in(part).get(address).text, 'class="tz-year"', "</ul>"), "institution=L05", "</li>")
         return re.findall(r"tz-square-(\w+)", line)
@@ -146,3 +148,19 @@ def test_a_branch_sees_twelve_squares_a_line_and_its_office_sees_the_same(signed
     approve(cast, record)
     assert squares("secretary", "/")[4] == squares("street_officer", "/organizations/HJ1/")[4] == "done"
     assert "主题党日" in cut(signed_in("secretary").get("/organizations/HJ1/").text, "本月已办结1项", "</details>")
+
+
+def test_a_quarter_is_one_long_cell_with_the_day_on_which_it_was_held(signed_in, cast):
+    approve(cast, gathering(cast, "L01", held_on=date(2018, 5, 10)))
+    line = cut(cut(signed_in("secretary").get("/").text, 'class="tz-year"', "</ul>"), "institution=L01", "</li>")
+    cells = re.findall(r'tz-square-(\w+)" style="--months: (\d+)"', line)
+    assert [months for _mark, months in cells] == ["3"] * 4
+    assert cells[1][0] == "done"
+    assert ">5月10日<" in line
+
+
+def test_a_row_has_twelve_months_when_the_frequency_changes_or_duties_share_a_month():
+    cells = [Cell(2, 2, Mark.DONE), Cell(2, 2, Mark.OWED), Cell(4, 4, Mark.DONE), Cell(4, 6, Mark.OPEN)]
+    row = [(cell.months, cell.mark) for cell in lay_out(cells, 5)]
+    nothing, later = (1, Mark.NOT_APPLICABLE), (3, Mark.NOT_YET)
+    assert row == [nothing, (1, Mark.OWED), nothing, (3, Mark.OPEN), later, later]

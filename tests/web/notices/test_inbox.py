@@ -48,17 +48,12 @@ def test_each_reads_it_in_his_own_language(secretary):
     assert "The duty “5月主题党日” has been waived. You do not need to do it: 场地维修" in text_of(secretary.get(LIST))
 
 
-def test_the_bell_counts_what_waits_on_every_page(secretary):
-    told(secretary), told(secretary)
-    assert 'aria-label="2条未读消息"' in text_of(secretary.get("/me/"))
-
-
 def test_opening_reads_and_leads_to_the_noun(secretary):
     notice = told(secretary, link="/ledger/?institution=L05")
     answer = secretary.get(reverse("notices:notice", args=[notice.pk]))
     assert (answer.status_code, answer["Location"]) == (302, "/ledger/?institution=L05")
     assert Notice.objects.get().read_at is not None
-    assert "消息，没有未读" in text_of(secretary.get(LIST))
+    assert "/notices/reading/" not in text_of(secretary.get(LIST))
 
 
 def test_all_are_marked_and_taken_back(secretary):

@@ -47,13 +47,17 @@ def list_assigned_decisions(request: PageRequest, desk: Desk) -> Iterator[Additi
 def _describe(may_close: bool, duties: list[OpenDecision]) -> Iterator[ToDo]:
     for duty in duties:
         url, action = f"/duties/{duty.pk}/", gettext("Close it") if may_close else ""
-        yield ToDo(duty.title, _write_note(duty), url, "calendar", action, f"{url}#close", due_on=duty.due_on)
+        yield ToDo(
+            duty.title, _write_note(duty), url, "calendar", action, f"{url}#close", due_on=duty.due_on, about=duty.pk
+        )
 
 
 def _describe_assigned(duties: list[OpenDecision]) -> Iterator[ToDo]:
     for duty in duties:
         url = reverse("duties:assigned", args=[duty.pk])
-        yield ToDo(duty.title, _write_note(duty), url, "calendar", gettext("Close it"), due_on=duty.due_on)
+        yield ToDo(
+            duty.title, _write_note(duty), url, "calendar", gettext("Close it"), due_on=duty.due_on, about=duty.pk
+        )
 
 
 def _write_note(duty: OpenDecision) -> str:

@@ -1,42 +1,47 @@
-"""Circulars that the reader has not opened."""
+"""Unread messages that ask for something which no other line of the to-do list stands for."""
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime, timedelta
+from datetime import datetime
+from typing import Any
 from uuid import UUID
 
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.notices.models.notice import Notice, Recall
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.queries import find_notices_to_act_on, write_sentence
+from taizhang.domain.notices.wording import RULES
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.home.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
-OFFERED_FOR = timedelta(days=30)  # nobody has to read one; older ones stay behind the bell
-
 
 @dataclass(frozen=True, slots=True)
 class Unread:
-    """The notice of a circular."""
+    """A notice that was not opened."""
 
     pk: UUID
+    kind: Kind
     about_label: str
+    values: dict[str, Any]
     at: datetime
 
 
-def list_unread_circulars(request: PageRequest, _desk: Desk) -> Iterator[Addition]:
-    """Yield the recent circulars that are still in force."""
+def list_messages(request: PageRequest, _desk: Desk | None = None) -> Iterator[Addition]:
+    """Yield the reader's recent messages that want an act; each leaves the list when it is opened."""
     if request.on == request.today:
-        notices = Notice.objects.of(request.account.person_id).unread().since(request.by.at - OFFERED_FOR)
-        standing = notices.filter(kind=Kind.CIRCULAR).exclude(about_id__in=Recall.objects.values("circular"))
-        yield Lookup(standing, Unread, _describe)
+        notices = find_notices_to_act_on(request.account.person_id, request.by.at)
+        yield Lookup(notices, Unread, lambda rows: map(_describe, rows))
 
 
-def _describe(notices: list[Unread]) -> Iterator[ToDo]:
-    for notice in notices:
-        note = gettext("Circular of %(day)s") % {"day": format_day(notice.at, "short")}
-        url = reverse("notices:notice", args=[notice.pk])
-        yield ToDo(notice.about_label, note, url, "mail", pgettext("inbox", "Read"))
+def _describe(row: Unread) -> ToDo:
+    if row.kind is Kind.CIRCULAR:
+        what, note = row.about_label, gettext("Circular of %(day)s")
+    else:
+        what = write_sentence(Notice(kind=row.kind, about_label=row.about_label, values=row.values))
+        note = gettext("Message of %(day)s")
+    url, note = reverse("notices:notice", args=[row.pk]), note % {"day": format_day(row.at, "short")}
+    return ToDo(what, note, url, "mail", pgettext("inbox", "Read"), urgent=RULES[row.kind].urgent)

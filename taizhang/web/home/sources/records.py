@@ -70,7 +70,7 @@ def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
             "day": format_day(record.submission__decided_at, "short"),
         }
         why, url = record.because or record.title, f"/records/{record.pk}/revision/"
-        yield ToDo(why, note, url, "undo", gettext("Fix it"), urgent=True, section=Section.ALERT)
+        yield ToDo(why, note, url, "undo", gettext("Fix it"), urgent=True, section=Section.ALERT, about=record.pk)
 
 
 def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -85,7 +85,7 @@ def _describe_drafts(desk: Desk, drafts: list[Begun]) -> Iterator[ToDo]:
         what = _read_title(draft.body.get("title")) or gettext("A record without a title yet")
         note = gettext("Started but not submitted; saved %(at)s") % {"at": format_moment(draft.updated_at, "short")}
         url = f"/records/new/?organization={quote(desk.code)}&draft={draft.pk}"
-        yield ToDo(what, note, url, "edit", gettext("Go on filling in"))
+        yield ToDo(what, note, url, "edit", gettext("Go on filling in"), about=draft.pk)
 
 
 def _read_title(title: object) -> str:

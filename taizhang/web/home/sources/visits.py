@@ -57,7 +57,7 @@ def _describe_own(visit: ComingVisit) -> ToDo:
         "day": format_day(visit.visits_on, "week"),
     }
     what, action = gettext("You are going on a visit"), pgettext("inbox", "Checklist")
-    return ToDo(what, note, f"/field/#{visit.pk}", "inspect", action, due_on=visit.visits_on)
+    return ToDo(what, note, f"/field/#{visit.pk}", "inspect", action, due_on=visit.visits_on, is_appointment=True)
 
 
 def _describe_awaited(visit: ComingVisit) -> ToDo:
@@ -67,4 +67,4 @@ def _describe_awaited(visit: ComingVisit) -> ToDo:
         "purpose": visit.purpose,
     }
     what, action = gettext("A visit is scheduled"), pgettext("inbox", "View")
-    return ToDo(what, note, f"/visits/{visit.pk}/", "inspect", action, due_on=visit.visits_on)
+    return ToDo(what, note, f"/visits/{visit.pk}/", "inspect", action, due_on=visit.visits_on, is_appointment=True)

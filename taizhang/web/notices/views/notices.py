@@ -1,4 +1,4 @@
-"""Pages of the inbox."""
+"""Pages of a person's notices."""
 
 from datetime import datetime
 from urllib.parse import urlencode
@@ -12,7 +12,7 @@ from django.utils.translation import ngettext
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.notices.queries import find_kind_name, mark_all_read, mark_unread, open_notice
+from taizhang.domain.notices.queries import count_unread, find_kind_name, mark_all_read, mark_unread, open_notice
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.notices.wording import RULES
 from taizhang.web.notices.lists import INBOX_LISTING, InboxFilter
@@ -26,9 +26,8 @@ def notice_list(request: PageRequest) -> HttpResponseBase:
     """List the user's own notices, newest first; read ones too, as long as they are kept."""
     rows = Notice.objects.of(request.account.person_id)
     may_issue = policy.may(request.account, Permission.NOTICES_SEND, on=request.today)
-    return render_list(
-        request, INBOX_LISTING, InboxFilter.from_query(request.GET), rows, context={"may_issue": may_issue}
-    )
+    context = {"may_issue": may_issue, "unread": count_unread(request.account.person_id)}
+    return render_list(request, INBOX_LISTING, InboxFilter.from_query(request.GET), rows, context=context)
 
 
 @page(signed_in=True)

@@ -1,0 +1,117 @@
+"""Read the current duties of the reader's own organisation, and turn them into lines of the to-do list."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from datetime import date
+
+from django.utils.http import urlencode
+from django.utils.translation import gettext
+
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.queries import calculate_lights_of, find_current_duties
+from taizhang.web.additions import ToDo
+from taizhang.web.duties.labels import Backlog, DutyDetail, LightDetail, describe_duty, group_backlog
+from taizhang.web.home.desk import Desk, View
+from taizhang.web.home.sources.records import may_record
+from taizhang.web.orgs.acts import Act
+from taizhang.web.ui.pages import PageRequest, cached_for_user
+
+ICON = "record"
+
+
+def list_duties(request: PageRequest, desk: Desk) -> list[DutyDetail]:
+    """List the current duties of a desk's organisation, finished ones too."""
+
+    def read() -> list[DutyDetail]:
+        rules = find_pack(request.on)
+        if rules is None:
+            return []
+        duties = find_current_duties(desk.place.organization_id, request.on)
+        return [describe_duty(duty, rules, request.on, desk.place) for duty in duties]
+
+    return cached_for_user(request, ("own duties", desk.code), read)
+
+
+def find_office_light(request: PageRequest, desk: Desk) -> LightDetail | None:
+    """Find an office's own light of the day, in which the reviews that it lets wait count too; None without rules."""
+    key, rules = desk.place.organization_id, find_pack(request.on)
+    if rules is None:
+        return None
+    line = cached_for_user(request, ("own light", key), lambda: calculate_lights_of([key], request.on)[key])
+    return LightDetail(line, rules, ())
+
+
+def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[ToDo]:
+    """Add the unfinished duties to the lines of the sources, except those that one of the lines will meet."""
+    owed, on = _list_unfinished(request, desk), request.on
+    left = [detail for detail in owed if not any(_meets(line, detail.duty, on) for line in lines)]
+    code, may_act = desk.code, may_record(request, desk)
+    added = [
+        _describe_backlog(row, code, may_act) if isinstance(row, Backlog) else _describe(row, code, may_act, on)
+        for row in group_backlog(left, on)
+    ]
+    return [*_take_due_days(lines, owed, on), *added]
+
+
+def _list_unfinished(request: PageRequest, desk: Desk) -> list[DutyDetail]:
+    """List what is still to do. Most offices have nothing, which their light tells without another query."""
+    light = None if desk.view is View.OWN else find_office_light(request, desk)
+    if light and light.line.unfinished == light.line.reviews:
+        return []
+    return [detail for detail in list_duties(request, desk) if not detail.finished]
+
+
+def _meets(line: ToDo, duty: Duty, on: date) -> bool:
+    return duty.institution in line.meets and (line.due_on or on) in duty.span
+
+
+def _take_due_days(lines: Sequence[ToDo], owed: Sequence[DutyDetail], on: date) -> Iterator[ToDo]:
+    """Give a line that has no day of its own that of the duty for which it stands."""
+    for line in lines:
+        days = (_find_last_day(detail, on) for detail in owed if _meets(line, detail.duty, on))
+        yield line if line.due_on else replace(line, due_on=min(days, default=None))
+
+
+def _find_last_day(detail: DutyDetail, on: date) -> date:
+    """Return the day on which a duty is due; within its days of grace the last of them, as it is not late yet."""
+    duty = detail.duty
+    return duty.grace_until if duty.due_on < on <= duty.grace_until else duty.due_on
+
+
+def _describe(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:
+    action, action_url = (detail.way(code) if may_act else None) or ("", "")
+    is_missed = detail.state == "overdue" and not detail.duty.source_id
+    return ToDo(
+        detail.name,
+        detail.remark,
+        detail.url,
+        ICON,
+        action,
+        action_url,
+        due_on=_find_last_day(detail, on),
+        when=detail.when if is_missed or detail.duty.due_on < on <= detail.duty.grace_until else "",
+        about=detail.mends or detail.duty.pk,
+        links=(_offer_explanation(detail),) if is_missed and may_act else (),
+    )
+
+
+def _describe_backlog(backlog: Backlog, code: str, may_act: bool) -> ToDo:
+    """Describe the missed periods of one requirement as one line, whose button records the oldest."""
+    oldest = backlog.each[0][1]
+    ways = [Act(period, way[1]) for period, detail in backlog.each if may_act and (way := detail.way(code))]
+    query = {"organization": code, "institution": str(oldest.duty.institution), "state": "overdue"}
+    return ToDo(
+        backlog.name + gettext(": ") + backlog.periods,
+        gettext("Each can be recorded late"),
+        f"/duties/?{urlencode({**query, 'period': str(oldest.duty.due_on.year)})}",
+        ICON,
+        gettext("Record") if ways else "",
+        ways[0].url if ways else "",
+        due_on=oldest.duty.due_on,
+        links=(*ways, _offer_explanation(oldest)) if ways else (),
+    )
+
+
+def _offer_explanation(detail: DutyDetail) -> Act:
+    return Act(gettext("Can no longer be done"), f"{detail.url}#explain")

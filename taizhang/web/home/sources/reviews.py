@@ -1,0 +1,65 @@
+"""The records that the reader is to review, as one line."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import datetime
+
+from django.db.models import Count, Min, Q, Value
+from django.utils import timezone
+from django.utils.translation import gettext, ngettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.staffing import find_unstaffed_offices
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reviews.models import LATE_AFTER, Submission
+from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.home.desk import Desk
+from taizhang.web.ui.formats import format_day, format_number
+from taizhang.web.ui.pages import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class OwnQueue:
+    """How many records the reader is to review, how many of them are late, and since when the oldest waits."""
+
+    count: int
+    late: int
+    oldest: datetime | None
+
+
+def is_reviewed_by(request: PageRequest, desk: Desk) -> Q:
+    """Build the condition, on the offices at and below a desk, that it is its own or one that has no staff."""
+    return Q(pk=desk.place.pk) | Q(organization__in=find_unstaffed_offices(request.today).values("organization"))
+
+
+def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the records to review; the line is late when the oldest has waited for over a week."""
+    if desk.may(Permission.RECORDS_REVIEW):
+        offices = Placement.objects.on(request.on).under(desk.place.path).filter(is_reviewed_by(request, desk))
+        waiting = Submission.objects.waiting().of_records().known_on(request.on)
+        rows = waiting.filter(reviewer__in=offices.values("organization")).order_by().values(all=Value(1))
+        late = Count("pk", filter=Q(submitted_at__date__lt=request.on - LATE_AFTER))
+        yield Lookup(rows.annotate(count=Count("pk"), late=late, oldest=Min("submitted_at")), OwnQueue, _describe)
+
+
+def _describe(queues: list[OwnQueue]) -> Iterator[ToDo]:
+    for queue in queues:
+        if queue.oldest:
+            what = ngettext(
+                "%(count)s record is waiting for your review",
+                "%(count)s records are waiting for your review",
+                queue.count,
+            ) % {"count": format_number(queue.count)}
+            note = _choose_note(queue.late) % {"day": format_day(queue.oldest, "short"), "count": queue.late}
+            due_on = timezone.localdate(queue.oldest) + LATE_AFTER
+            yield ToDo(what, note, "/reviews/", "review", gettext("Review"), due_on=due_on, urgent=True)
+
+
+def _choose_note(late: int) -> str:
+    if not late:
+        return gettext("The oldest was submitted on %(day)s.")
+    return ngettext(
+        "The oldest was submitted on %(day)s. %(count)s has waited for over a week and counts towards the light.",
+        "The oldest was submitted on %(day)s. %(count)s have waited for over a week and count towards the light.",
+        late,
+    )
