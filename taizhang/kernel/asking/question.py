@@ -1,32 +1,67 @@
 """What was understood of a question."""
 
-from dataclasses import dataclass, field
-from datetime import date
+from dataclasses import dataclass
+from typing import Any
 
-from taizhang.kernel.periods import Span, days_in_month
+from taizhang.kernel.asking.periods import merge_spans
+from taizhang.kernel.asking.tokens import Token
+from taizhang.kernel.asking.vocabulary import Role
+from taizhang.kernel.periods import Span
+
+SILENT = (Role.FILLER, Role.WHETHER, Role.UNKNOWN)
 
 
-@dataclass
+@dataclass(frozen=True)
 class Question:
-    """The parts of a question, each in the order in which it was typed; `rest` may name an organisation."""
+    """The words of a text as one subject reads them. Each is either understood or among `unknown`."""
 
-    requirements: list[str] = field(default_factory=list)
-    states: list[str] = field(default_factory=list)
-    years: list[int] = field(default_factory=list)
-    months: list[tuple[int, int]] = field(default_factory=list)  # the first and the last
-    rest: str = ""
+    subject: str  # empty if no word names one
+    tokens: tuple[Token, ...]
+    conditions: tuple[str, ...] = ()
 
     @property
-    def is_asked(self) -> bool:
-        """Whether it is more than one word to be looked up, as a requirement's name or a month alone is."""
-        return bool(self.states or (self.requirements and (self.years or self.months or self.rest)))
+    def unknown(self) -> list[str]:
+        """The words that are not in the vocabulary, or with which the subject can do nothing."""
+        return [token.text for token in self.tokens if token.role is Role.UNKNOWN]
 
-    def list_spans(self, today: date) -> list[Span]:
-        """Return the periods that it names: more than one where it names several, none where it names none."""
-        if not self.years and not self.months:
-            return []
-        return [
-            Span(date(year, first, 1), date(year, last, days_in_month(year, last)))
-            for year in dict.fromkeys(self.years or [today.year])
-            for first, last in dict.fromkeys(self.months or [(1, 12)])
-        ]
+    @property
+    def is_understood(self) -> bool:
+        """Whether it has a subject, and no word is left over."""
+        return bool(self.subject) and not self.unknown
+
+    @property
+    def is_name(self) -> bool:
+        """Whether it is only the name of something, which is looked up instead of answered."""
+        is_one_word = len(self.tokens) == 1 and not self.has(Role.CONDITION)
+        return is_one_word or self.has_only(Role.PLACE, Role.TIER)
+
+    @property
+    def has_meaning(self) -> bool:
+        """Whether any word of it was understood that says something."""
+        return any(token.role not in SILENT for token in self.tokens)
+
+    @property
+    def spans(self) -> list[Span]:
+        """The periods that it names; those that follow each other are one."""
+        return merge_spans(self.list_values(Role.PERIOD))
+
+    @property
+    def items(self) -> list[Any]:
+        """The items that its words can mean."""
+        return list(dict.fromkeys(key for keys in self.list_values(Role.ITEM) for key in keys))
+
+    def has(self, role: Role) -> bool:
+        """Check whether a word has a role."""
+        return any(token.role is role for token in self.tokens)
+
+    def has_only(self, *roles: Role) -> bool:
+        """Check whether every word has one of some roles."""
+        return all(token.role in roles for token in self.tokens)
+
+    def list_values(self, role: Role) -> list[Any]:
+        """List what the words of a role name, each once."""
+        return list(dict.fromkeys(token.value for token in self.tokens if token.role is role))
+
+    def reword(self, without: tuple[Role, ...], added: str = "") -> str:
+        """Return the text without the words of some roles, and with another word."""
+        return " ".join(filter(None, (*(token.text for token in self.tokens if token.role not in without), added)))

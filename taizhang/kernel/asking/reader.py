@@ -1,103 +1,120 @@
-"""Take a question apart from left to right, with or without spaces between its words."""
+"""Read a question in the words of each subject, and choose the reading that leaves least unexplained."""
 
-import re
-import tomllib
-import unicodedata
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections import ChainMap
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
-from functools import partial
-from pathlib import Path
+from functools import cache
+from itertools import permutations
 
+from taizhang.kernel.asking.periods import PeriodReader
 from taizhang.kernel.asking.question import Question
-from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.asking.tokens import Matcher, Token, cut_words
+from taizhang.kernel.asking.vocabulary import (
+    SHARED,
+    Meaning,
+    Role,
+    Vocabulary,
+    load_shared_words,
+    negate,
+    normalize,
+    split_words,
+)
 
-VOCABULARY = tomllib.loads(Path(__file__).with_name("vocabulary.toml").read_text("utf-8"))
-NUMERALS: list[str] = VOCABULARY["numerals"]
-NUMBER = "|".join([r"\d\d?", *reversed(NUMERALS)])
-PATTERNS = tuple(re.compile(pattern.replace("N", NUMBER)) for pattern in VOCABULARY["patterns"].values())
-MARKS = re.compile(r"[?!,;:。、]")
-LATIN = re.compile(r"[a-z0-9]{2}")
-
-Note = Callable[[Question], None]
-
-
-def read_question(text: str, requirements: Mapping[str, Sequence[str]], today: date) -> Question:
-    """Read a text; `requirements` gives the names of each requirement by its code."""
-    text = MARKS.sub(" ", unicodedata.normalize("NFKC", text).casefold())
-    words = list(_list_words(requirements, today))
-    question, place = Question(), 0
-    while place < len(text):
-        matches = [] if _is_within_word(text, place) else list(_match(text, place, words))
-        end = max((end for end, _note in matches), default=place)
-        for note in (note for own_end, note in matches if own_end == end):
-            note(question)
-        question.rest += " " if matches else text[place]
-        place = max(end, place + 1)
-    question.rest = " ".join(question.rest.split())
-    question.requirements, question.states = [*dict.fromkeys(question.requirements)], [*dict.fromkeys(question.states)]
-    return question
+DONE = "done"  # what a negation denies where no condition follows it
+LACKING = frozenset(split_words(SHARED["lacking"]))
+ALWAYS_TAKEN = frozenset({Role.FILLER, Role.SUBJECT, Role.CONDITION, Role.ITEM, Role.WHETHER, Role.UNKNOWN})
+NO_SUBJECT = Vocabulary({}, takes=frozenset({Role.PLACE, Role.OWN_PLACE, Role.PERIOD, Role.TIER}))
 
 
-def name_state(state: str, *, chinese: bool) -> str:
-    """Return a word that is read as this state."""
-    return str(next(word for word in VOCABULARY["states"][state] if word.isascii() != chinese))
+def read_question(
+    text: str, subjects: Mapping[str, Vocabulary], places: Mapping[str, Meaning], today: date
+) -> Question:
+    """Read a text. Fewer unknown characters win, then longer words, then the first subject."""
+    text = normalize(text)
+    matchers = {lean: _build_matcher(PeriodReader(text, today, lean)) for lean in (-1, 0, 1)}
+
+    def read(code: str, vocabulary: Vocabulary) -> Question:
+        words = ChainMap(vocabulary.words, load_shared_words(), places)  # type: ignore[arg-type]  # it only reads them
+        return _interpret(code, vocabulary, cut_words(text, words, matchers[vocabulary.lean]))
+
+    readings = [read(code, vocabulary) for code, vocabulary in subjects.items() if _may_mean(text, vocabulary)]
+    meant = [question for question in readings if _is_meant(question, subjects[question.subject])]
+    return min(meant, key=_weigh, default=None) or read("", NO_SUBJECT)
 
 
-def write_span(span: Span) -> str:
-    """Return words that are read as this span of whole months of one year."""
-    form = "month" if span.first.month == span.last.month else "months"
-    return str(VOCABULARY["written"][form].format(year=span.first.year, first=span.first.month, last=span.last.month))
+def _build_matcher(reader: PeriodReader) -> Matcher:
+    return cache(lambda start: list(reader.match(start)))
 
 
-def _match(text: str, place: int, words: Sequence[tuple[str, Note]]) -> Iterator[tuple[int, Note]]:
-    """Yield the end and the meaning of each word and period that begins at a place."""
-    for word, note in words:
-        if text.startswith(word, place) and not _is_within_word(text, place + len(word)):
-            yield place + len(word), note
-    for match in filter(None, (pattern.match(text, place) for pattern in PATTERNS)):
-        numbers = {name: _read_number(written) for name, written in match.groupdict().items()}
-        if quarter := numbers.get("quarter"):
-            numbers |= {"first": quarter * 3 - 2, "last": quarter * 3}
-        months = (numbers["first"], numbers.get("last", numbers["first"])) if "first" in numbers else None
-        if all(numbers.values()) and (months is None or months[0] <= months[1] <= len(NUMERALS)):
-            yield match.end(), partial(_note_period, numbers.get("year"), months)
+def _may_mean(text: str, vocabulary: Vocabulary) -> bool:
+    """Check whether a subject is worth a reading."""
+    naming = (word for word, meaning in vocabulary.words.items() if meaning.role is not Role.FILLER)
+    return bool(vocabulary.implied_by) or any(word in text for word in naming)
 
 
-def _is_within_word(text: str, place: int) -> bool:
-    """Check whether a place is between two Latin letters or digits, as in pinyin or a code."""
-    return place > 0 and LATIN.match(text, place - 1) is not None
+def _is_meant(question: Question, vocabulary: Vocabulary) -> bool:
+    """Check whether a word implies the subject, or is one of its own."""
+    if vocabulary.implied_by & {*question.conditions, *(token.role for token in question.tokens)}:
+        return True
+    if vocabulary.needs_name:
+        return question.has(Role.SUBJECT)
+    own = (vocabulary.words.get(token.text) for token in question.tokens)
+    return any(meaning and meaning.role is not Role.FILLER for meaning in own)
 
 
-def _read_number(written: str) -> int:
-    return int(written) if written.isdecimal() else NUMERALS.index(written) + 1
+def _weigh(question: Question) -> tuple[int, int]:
+    return sum(map(len, question.unknown)), len(question.tokens)
 
 
-def _list_words(requirements: Mapping[str, Sequence[str]], today: date) -> Iterator[tuple[str, Note]]:
-    yield from ((word, lambda _question: None) for word in VOCABULARY["fillers"])
-    for state, words in VOCABULARY["states"].items():
-        yield from ((word, partial(_note_state, state)) for word in words)
-    for code, names in requirements.items():
-        others = (other for name in names for other in VOCABULARY["requirements"].get(name, ()))
-        for name in filter(None, (*names, *others)):
-            yield unicodedata.normalize("NFKC", name).casefold(), partial(_note_requirement, code)
-    for kind, words in VOCABULARY["relative"].items():
-        for word, step in words.items():
-            now = Period.containing(today, Kind(kind))
-            period = {-1: now.previous, 0: now, 1: now.next}[step]
-            months = None if period.kind is Kind.YEAR else (period.first.month, period.last.month)
-            yield word, partial(_note_period, period.first.year, months)
-    yield from ((word, partial(_note_period, None, tuple(months))) for word, months in VOCABULARY["parts"].items())
+def _interpret(code: str, vocabulary: Vocabulary, words: Sequence[Token]) -> Question:
+    """Apply the negations, join conditions, and mark every word that the subject cannot use as unknown."""
+    tokens = _bind_negations(words)
+    said = [token.value for token in tokens if token.role is Role.CONDITION]
+    conditions = _join_conditions(said, vocabulary.joined)
+    refused = [condition for condition in conditions if condition not in vocabulary.accepts]
+
+    def is_usable(token: Token) -> bool:
+        if token.role in (Role.CONDITION, Role.NEGATION):
+            return not refused or (token.value in conditions and token.value not in refused)
+        return token.role in ALWAYS_TAKEN or token.role in vocabulary.takes
+
+    marked = (token if is_usable(token) else token._replace(role=Role.UNKNOWN) for token in tokens)
+    return Question(code, tuple(marked), tuple(condition for condition in conditions if condition not in refused))
 
 
-def _note_state(state: str, question: Question) -> None:
-    question.states.append(state)
+def _bind_negations(words: Sequence[Token]) -> list[Token]:
+    """Give each negation the condition that it denies."""
+    tokens = list(words)
+    for place in [place for place, token in enumerate(tokens) if token.role is Role.NEGATION]:
+        for changed, token in _bind_negation(tokens, place):
+            tokens[changed] = token
+    return tokens
 
 
-def _note_requirement(code: str, question: Question) -> None:
-    question.requirements.append(code)
+def _bind_negation(tokens: Sequence[Token], place: int) -> Iterator[tuple[int, Token]]:
+    """Yield the words that a negation changes, by their places."""
+    negation, before = tokens[place], [token for token in tokens[:place] if token.role is Role.CONDITION]
+    after = (index for index in range(place + 1, len(tokens)) if tokens[index].role not in (Role.FILLER, Role.PERIOD))
+    index = next(after, None)
+    following = None if index is None else tokens[index]
+    if index is not None and following and following.role is Role.CONDITION:
+        if before and before[-1] == following == tokens[place - 1]:  # 开没开
+            yield place, Token(negation.text, Role.WHETHER)
+        else:
+            yield place, negation._replace(value=negate(following.value))
+            yield index, following._replace(value=negate(following.value))
+    elif following is None and before:  # 开了没有
+        yield place, Token(negation.text, Role.WHETHER)
+    elif negation.text in LACKING and (following is None or following.role in (Role.ITEM, Role.SUBJECT)):
+        yield place, Token(negation.text, Role.CONDITION, negate(DONE))
+    else:
+        yield place, Token(negation.text, Role.UNKNOWN)
 
 
-def _note_period(year: int | None, months: tuple[int, int] | None, question: Question) -> None:
-    question.years += [year] if year else []
-    question.months += [months] if months else []
+def _join_conditions(said: Sequence[str], joined: Mapping[str, str]) -> list[str]:
+    """Replace two conditions by the one that they make together, as often as possible."""
+    conditions = list(dict.fromkeys(said))
+    for pair in permutations(conditions, 2):
+        if whole := joined.get(" + ".join(pair)):
+            return _join_conditions([whole, *(condition for condition in conditions if condition not in pair)], joined)
+    return conditions

@@ -1,162 +1,174 @@
-"""Answer a question of the search box with rows of the ledger, and say what was understood."""
+"""Read what was typed into the search box as a question, and have its subject answer it."""
 
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
-from datetime import date
-from typing import Any, NamedTuple
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import cached_property
 from urllib.parse import urlencode
 
-from django.db.models import Count
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.language import active_language, in_words
 from taizhang.domain.access import policy
-from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.orgs.search import search_organizations
-from taizhang.kernel import trees
-from taizhang.kernel.asking.reader import VOCABULARY, name_state, read_question, write_span
-from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period, Span
-from taizhang.web.ledger.forms import ALL, STATES, LedgerFilter
-from taizhang.web.ledger.ledger import VIEW, Ledger
-from taizhang.web.ui.formats import format_period
+from taizhang.kernel.asking.question import Question
+from taizhang.kernel.asking.reader import read_question
+from taizhang.kernel.asking.vocabulary import Role, normalize
+from taizhang.kernel.errors import Refused
+from taizhang.web.orgs.context import organization_url
+from taizhang.web.search.how_to import Advice, find_advice
+from taizhang.web.search.places import Gazetteer, Place, load_gazetteer
+from taizhang.web.search.registry import Subject, subject_sources
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.search.subjects import pages
+from taizhang.web.search.understanding import MOST_PLACES, Choice, Part, describe_parts, describe_places
+from taizhang.web.ui import navigation
+from taizhang.web.ui.formats import format_refusal
 from taizhang.web.ui.pages import PageRequest
 
-CANDIDATES = 200  # organisations compared, to see whether one of them contains all the others
-OFFERED = 8
-SHOWN_ROWS = 10
+EXAMPLES = 3
 
 
-class Choice(NamedTuple):
-    """One value of a part of a question: as the ledger takes it, as it is shown, and as it is typed."""
-
-    value: Any
-    label: str
-    typed: str
-
-
-@dataclass(frozen=True)
-class Part:
-    """A part of a question with the values that were named; more than one is asked back."""
-
-    label: str
-    named: Sequence[Choice]
-    others: Sequence[Choice]
-    unnamed: str  # what holds when the question does not say
-    asked: str = ""  # the words that named it, where they stand for all its values
-
-    @property
-    def typed(self) -> str:
-        """Words that are read as this part again."""
-        return self.asked or " ".join(choice.typed for choice in self.named)
-
-    @property
-    def value(self) -> Any:
-        """The value named, None without one."""
-        return self.named[0].value if self.named else None
-
-    @property
-    def words(self) -> str:
-        """What its chip says."""
-        return " / ".join(choice.label for choice in self.named) or self.unnamed
-
-
-@dataclass(frozen=True)
+@dataclass
 class Answer:
-    """What was understood and, if nothing is left open, the duties that it means."""
+    """The answer to one text. Nothing is read from the database before it is needed."""
 
-    parts: Sequence[Part]
-    url: str = ""
-    count: int = 0
-    organizations: int = 0
-    rows: Sequence[Any] = ()
+    request: PageRequest
+    text: str
+
+    @cached_property
+    def subjects(self) -> dict[str, Subject]:
+        """All subjects by their codes; those that the user may ask about come first."""
+        sources = (source for _order, source in sorted(subject_sources.items()))
+        subjects = [subject for source in sources for subject in source(self.request, normalize(self.text))]
+        return {subject.code: subject for subject in sorted(subjects, key=lambda subject: not self._may_ask(subject))}
+
+    @cached_property
+    def gazetteer(self) -> Gazetteer:
+        """The organisations that the user can name."""
+        return load_gazetteer(self.request)
+
+    @cached_property
+    def question(self) -> Question:
+        """What the words mean; one character means nothing."""
+        if len(self.text) <= 1:
+            return Question("", ())
+        vocabularies = {code: subject.vocabulary for code, subject in self.subjects.items()}
+        return read_question(self.text, vocabularies, self.gazetteer.names, self.request.today)
+
+    @cached_property
+    def subject(self) -> Subject | None:
+        """What the question is about."""
+        return self.subjects[self.question.subject] if self.question.subject else None
+
+    @cached_property
+    def places(self) -> list[Place]:
+        """The organisations that it can be about."""
+        posts = (held.organization_id for held in policy.held(self.request.account, self.request.today))
+        return self.gazetteer.choose(self.question, posts)
+
+    @cached_property
+    def parts(self) -> list[Part]:
+        """What was understood."""
+        question, subject = self.question, self.subject
+        parts = [Part(gettext("Asked about"), [Choice(str(subject.label))])] if subject else []
+        if self._is_personal:
+            return parts
+        is_named = question.has(Role.PLACE) or question.has(Role.OWN_PLACE)
+        if is_named or (subject and Role.PLACE in subject.vocabulary.takes):
+            is_open = len(self.places) > 1 and (is_named or bool(subject and subject.needs_place))
+            parts.append(describe_places(self.places, self.gazetteer, is_open=is_open))
+        return [part for part in (*parts, *describe_parts(question, subject, self.request.today)) if part.named]
+
+    @cached_property
+    def reply(self) -> Reply | None:
+        """The reply, if every word was understood and nothing is left open."""
+        if self.subject is None or self.question.unknown or any(part.is_open for part in self.parts):
+            return None
+        try:
+            reply = self._ask(self.subject)
+        except Refused as refusal:
+            too_early = gettext("Nothing on this was recorded at that time.")  # no such organisation or register yet
+            return Reply(too_early if self.question.spans else format_refusal(refusal))
+        unranked = gettext("Nobody is ranked here; the rows are in their usual order.")
+        return reply._replace(note=f"{unranked} {reply.note}") if self.question.has(Role.RANKING) else reply
+
+    @cached_property
+    def advice(self) -> Advice | None:
+        """The topic of the help that answers what no subject does."""
+        return None if self.question.is_understood else find_advice(self.text)
 
     @property
-    def open_parts(self) -> list[Part]:
-        """The parts for which the question names several values."""
-        return [part for part in self.parts if len(part.named) > 1]
+    def pages(self) -> list[str]:
+        """The addresses of the pages that its words name."""
+        return self.question.items if self.question.subject == pages.CODE else []
 
     @property
-    def title(self) -> str:
-        """The question as it was understood."""
-        return " · ".join(part.words for part in self.parts if part.named)
+    def links(self) -> list[Result]:
+        """The links to those pages; without a subject, to the organisations that were named."""
+        if self.subject is None and self.question.has(Role.PLACE):
+            return [Result(place.name, "", organization_url(place.code)) for place in self.places[:MOST_PLACES]]
+        listed = pages.list_pages(self.request)
+        return [link for url in self.pages for link in pages.describe_page(self.request, listed[url])]
 
-    def change(self, changed: Part, choice: Choice | None) -> str:
-        """Return the address of the same question with another value in one part, or with none."""
-        words = [(choice.typed if choice else "") if part is changed else part.typed for part in self.parts]
-        return f"{reverse('search')}?{urlencode({'q': ' '.join(filter(None, words))})}"
+    @property
+    def examples(self) -> list[Choice]:
+        """Questions that work for this user: about the place that was named, and about the subject first."""
+        return [Choice(text, link_question(text)) for text in dict.fromkeys(self._list_examples()) if text][:EXAMPLES]
 
+    @property
+    def understood_url(self) -> str:
+        """The address of the question without the words that were not understood, if that can be answered."""
+        return link_question(self.question.reword((Role.UNKNOWN,))) if self.subject and not self.pages else ""
 
-def answer_question(request: PageRequest, text: str, *, with_rows: bool) -> Answer | None:
-    """Answer a text; None unless it is a question of which every word was understood."""
-    pack = find_pack(request.on) if text and policy.may(request.account, VIEW, on=request.today) else None
-    rules = pack.institutions if pack else ()
-    names = {
-        rule.code: [name.words(lang) for name in (rule.short, rule.name) for lang in ("zh", "en")] for rule in rules
-    }
-    question = read_question(text, {code: [code, *words] for code, words in names.items()}, request.on)
-    if not rules or not question.is_asked:
-        return None
-    places = _find_places(request, question.rest) if question.rest else []
-    if question.rest and not places:
-        return None
-    requirements = {rule.code: Choice(rule.code, in_words(rule.short), _type(rule.short)) for rule in rules}
-    states = {code: _choose_state(code) for code in VOCABULARY["states"]}
-    spans = [_choose_span(span) for span in question.list_spans(request.on)]
-    parts = (
-        Part(gettext("Organisation"), places, (), gettext("All that I can see"), question.rest),
-        Part(gettext("Period"), spans, list(_offer_spans(request.on)), gettext("From the start of the year")),
-        Part(
-            gettext("Institution"),
-            [requirements[code] for code in question.requirements],
-            [*requirements.values()],
-            gettext("All requirements"),
-        ),
-        Part(gettext("State"), [states[code] for code in question.states], [*states.values()], gettext("Any state")),
-    )
-    answer = Answer(parts)
-    return answer if answer.open_parts else _count(request, answer, with_rows=with_rows)
+    def change(self, part: Part, choice: Choice) -> str:
+        """Return the address of the same question with another value in one part."""
+        return link_question(self.question.reword(part.roles, choice.typed))
 
+    @property
+    def _is_personal(self) -> bool:
+        subject = self.subject
+        return bool(subject and subject.own and (self.question.has(Role.SELF) or not self._is_permitted(subject)))
 
-def _count(request: PageRequest, answer: Answer, *, with_rows: bool) -> Answer:
-    code, span, requirement, state = (part.value for part in answer.parts)
-    asked = LedgerFilter(organization=code or "", institution=requirement or ALL, state=state or "")
-    asked = replace(asked, since=span.first, until=span.last) if span else asked
-    rows = Ledger(request, asked).rows
-    counts = rows.order_by().aggregate(count=Count("pk"), organizations=Count("organization_id", distinct=True))
-    shown = (
-        list(rows.order_by("due_on", "organization__code", "pk")[:SHOWN_ROWS]) if with_rows and counts["count"] else []
-    )
-    return replace(answer, url=f"{reverse('ledger:ledger')}{asked.query_string()}#rows", rows=shown, **counts)
+    def _is_permitted(self, subject: Subject) -> bool:
+        return subject.permission is None or policy.may(self.request.account, subject.permission, on=self.request.today)
 
+    def _may_ask(self, subject: Subject) -> bool:
+        return subject.own is not None or self._is_permitted(subject)
 
-def _find_places(request: PageRequest, words: str) -> list[Choice]:
-    """Return the organisations that words can mean: one called exactly so, else those not within another such."""
-    paths = policy.scope(request.account, VIEW, on=request.today).paths
-    hits = search_organizations(words, paths=paths, on=request.on, limit=CANDIDATES)
-    hits = [hit for hit in hits if words in (hit.name.casefold(), hit.code.casefold())] or hits
-    highest = [hit for hit in hits if not any(trees.under(hit.path, other.path, strict=True) for other in hits)]
-    return [Choice(hit.code, hit.name, hit.code) for hit in highest[:OFFERED]]
+    def _ask(self, subject: Subject) -> Reply:
+        question, span = self.question, next(iter(self.question.spans), None)
+        if subject.own and self._is_personal:
+            return _tell_own(self.request, subject)
+        if not self._is_permitted(subject):
+            return Reply(gettext("Another post looks after this. Your branch secretary or the office above can help."))
+        if span and span.first > self.request.today and not subject.vocabulary.lean:
+            return Reply(gettext("That period has not begun yet."))
+        conditions = {
+            condition.parameter: condition.value
+            for condition in map(subject.conditions.__getitem__, question.conditions)
+        }
+        place = self.places[0] if len(self.places) == 1 else None
+        return subject.answer(
+            Asked(self.request, question, subject.permission, self.gazetteer, place, span, conditions)
+        )
+
+    def _list_examples(self) -> Iterator[str]:
+        roles = set(policy.roles(self.request.account, self.request.today))
+        audience = "member" if not roles else "branch" if roles <= navigation.BRANCH_ROLES else "office"
+        subjects = sorted(filter(self._may_ask, self.subjects.values()), key=lambda other: other is not self.subject)
+        if self.question.has(Role.PLACE) and len(self.places) == 1:
+            yield from (str(subject.examples.place).format(place=self.places[0].name) for subject in subjects)
+        yield from (str(getattr(subject.examples, audience)) for subject in subjects)
 
 
-def _type(name: Any) -> str:
-    return str(name.words("en" if active_language() == "en" else "zh"))
+def link_question(text: str) -> str:
+    """Return the address that asks a question."""
+    return f"{reverse('search')}?{urlencode({'q': text})}"
 
 
-def _choose_state(code: str) -> Choice:
-    return Choice(code, str(STATES[code].word), name_state(code, chinese=active_language() != "en"))
-
-
-def _choose_span(span: Span) -> Choice:
-    periods = (Period.containing(span.first, kind) for kind in (Kind.MONTH, Kind.QUARTER, Kind.HALF, Kind.YEAR))
-    first, last = (format_period(Period.containing(day, Kind.MONTH)) for day in (span.first, span.last))
-    label = next((format_period(period) for period in periods if period.span == span), f"{first} – {last}")
-    return Choice(span, label, write_span(span))
-
-
-def _offer_spans(today: date) -> Iterable[Choice]:
-    month, year = Period.containing(today, Kind.MONTH), Period.containing(today, Kind.YEAR)
-    quarter = Period.containing(today, Kind.QUARTER)
-    periods = month, month.previous, month.previous.previous, quarter, quarter.previous, year, year.previous
-    return (_choose_span(period.span) for period in periods)
+def _tell_own(request: PageRequest, subject: Subject) -> Reply:
+    """Tell users what their own page says about a subject."""
+    line = next(iter(subject.own(request)), None) if subject.own else None
+    if line is None:
+        return Reply(gettext("This does not apply to you at present."))
+    sentence = gettext("%(subject)s, your own: %(value)s") % {"subject": line.label, "value": line.value}
+    return Reply(sentence, line.url, note=line.note)

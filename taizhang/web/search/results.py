@@ -1,7 +1,7 @@
 """Search each kind of page, person and record, and build the results."""
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
@@ -28,7 +28,7 @@ from taizhang.domain.orgs.search import search_organizations, search_people
 from taizhang.domain.orgs.spelling import plain_words, search_text
 from taizhang.domain.preferences.models import SavedFilter
 from taizhang.domain.records.models import Activity
-from taizhang.domain.registers.models import Entry, Register
+from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.web.cases.views.office import find_visible_cases
 from taizhang.web.cases.views.office import search_cases as saying_cases
@@ -39,8 +39,9 @@ from taizhang.web.orgs.context import organization_url, url_on_day
 from taizhang.web.people.endings import find_ending_pages
 from taizhang.web.registers.lookups import find_readable_entries, note_look
 from taizhang.web.review_meetings.lookups import find_visible_meetings
-from taizhang.web.search.further_pages import list_further_pages
-from taizhang.web.ui import navigation
+from taizhang.web.search.replies import Result
+from taizhang.web.search.subjects.entries import list_registers
+from taizhang.web.search.subjects.pages import describe_page, list_pages
 from taizhang.web.ui.formats import format_day, format_period
 from taizhang.web.ui.pages import PageRequest, within
 
@@ -48,15 +49,6 @@ SCHEMES = 200  # versions looked through
 _NONE = Value(0)  # a kind without numbers
 _DAY = re.compile(r"(?:(?P<year>\d{4})[-/.年]?)?(?P<month>\d{1,2})[-/.月](?P<day>\d{1,2})日?|(?P<whole>\d{8})")
 P = Permission
-
-
-@dataclass(frozen=True, slots=True)
-class Result:
-    """One thing found."""
-
-    title: str
-    note: str
-    url: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +69,7 @@ class SearchRequest:
     request: PageRequest
     words: str
     limit: int
+    pages: Sequence[str] = ()  # the addresses of those that the text names in other words
 
     @cached_property
     def sought(self) -> list[str]:
@@ -158,17 +151,14 @@ def _search_tables(search_request: SearchRequest, answers: dict[str, ResultRows]
 
 
 def pages(asked: SearchRequest) -> Iterator[Result]:
-    """Find pages of the user's own menu, and further ones that the user may open."""
-    account, today = asked.request.account, asked.request.today
-    results = {
-        item.url: Result(item.title or item.label, "", item.url)
-        for item in navigation.build_menu(account, "", on=today)
-        if asked.fits(item.label) or (item.title and asked.fits(item.title))
+    """Find the pages that the user may open: those that the text names, then those that have a part of it."""
+    listed = list_pages(asked.request)
+    spellings = {
+        url: (str(page.title), *(word for word in page.words if "|" not in word)) for url, page in listed.items()
     }
-    for further in list_further_pages():
-        if any(map(asked.fits, further.words)) and policy.may(account, further.permission, on=today):
-            results[further.url] = Result(str(further.title), str(further.note), further.url)
-    yield from results.values()
+    fitting = (url for url, words in spellings.items() if any(map(asked.fits, words)))
+    for url in dict.fromkeys([*asked.pages, *fitting]):
+        yield from describe_page(asked.request, listed[url])
     yield from (Result(*page) for page in find_ending_pages(asked.request, asked.sought))
 
 
@@ -221,7 +211,7 @@ def cases(asked: SearchRequest) -> ResultRows:
 
 def registers(asked: SearchRequest) -> Iterator[Result]:
     """Registers by their titles, with pinyin and initials."""
-    for register in Register.objects.begun(asked.request.on):
+    for register in list_registers(asked.request.on):
         if asked.fits(register.title_zh) or asked.fits(register.title_en):
             yield Result(in_words(register.title), "", f"/registers/{register.code}/")
 

@@ -1,44 +1,67 @@
-"""Finding anything within one's reach: the page, and what the palette shows while one types."""
+"""Find anything within one's reach and answer questions: the page, and what the palette shows while one types."""
 
 from django.http import HttpResponse
 
+from taizhang.core.cache import request_cache
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.search import is_private_query
-from taizhang.web.duties.labels import duty_name
-from taizhang.web.search.answers import answer_question
-from taizhang.web.search.results import SearchRequest, group_results, list_result_kinds
+from taizhang.kernel.asking.vocabulary import Role
+from taizhang.web.help.views import list_own_posts
+from taizhang.web.search.answers import Answer
+from taizhang.web.search.results import ResultGroup, SearchRequest, group_results, list_result_kinds
+from taizhang.web.ui.http import forbidden_response
+from taizhang.web.ui.navigation import may_search
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 ON_THE_PAGE, AS_YOU_TYPE = 30, 5  # of each kind
 LONGEST = 60
 
 
-@page(Permission.ORGS_VIEW, methods=("GET", "POST"))
+@page(signed_in=True, methods=("GET", "POST"))
 def search(request: PageRequest) -> HttpResponse:
     """Show everything that contains the words; sent by POST they appear in no URL and no log."""
     return _answer(request, "search/search.html", ON_THE_PAGE)
 
 
-@page(Permission.ORGS_VIEW, methods=("GET", "POST"))
+@page(signed_in=True, methods=("GET", "POST"))
 def suggestions(request: PageRequest) -> HttpResponse:
     """Return the first few of each kind, while typing."""
     return _answer(request, "search/suggestions.html", AS_YOU_TYPE)
 
 
 def _answer(request: PageRequest, template: str, limit: int) -> HttpResponse:
+    if not may_search(request.account, request.today):
+        return forbidden_response(request, Permission.ORGS_VIEW)
     words = (request.POST if request.method == "POST" else request.GET).get("q", "").strip()[:LONGEST]
-    groups = group_results(SearchRequest(request, words, limit), list_result_kinds())
-    answer = answer_question(request, words, with_rows=limit == ON_THE_PAGE)
-    context = {
-        "answer": answer,
-        "duty_name": lambda duty: duty_name(duty, find_pack(request.on)),
-        "words": words,
-        "groups": groups,
-        "limit": limit,
-        "private": is_private_query(words),
-    }
-    response = render_page(request, template, context, block="hits")
+    with request_cache(getattr(request.account, "cache_states", None)):  # a POST only reads here
+        answer = Answer(request, words)
+        groups = _find_names(answer, limit)
+        context = {
+            "answer": answer,
+            "words": words,
+            "groups": groups,
+            "people": [] if groups else _find_mentioned_people(answer, limit),
+            "posts": list_own_posts(request),
+            "private": is_private_query(words),
+        }
+        response = render_page(request, template, context, block="hits")
     if request.method == "POST":
         response.headers["Cache-Control"] = "no-store"
     return response
+
+
+def _find_names(answer: Answer, limit: int) -> list[ResultGroup]:
+    """Find what is called as the whole text is, unless the text is a question."""
+    question = answer.question
+    are_keywords = " " in answer.text and question.has_only(Role.PLACE, Role.ITEM, Role.SUBJECT)
+    if question.is_understood and not question.is_name and not are_keywords:
+        return []
+    pages = answer.pages if question.is_understood else []
+    return group_results(SearchRequest(answer.request, answer.text, limit, pages), list_result_kinds())
+
+
+def _find_mentioned_people(answer: Answer, limit: int) -> list[ResultGroup]:
+    """Find the people who are called as a word of a question that was not understood."""
+    names = [word for word in answer.question.unknown if len(word) > 1 and len(answer.question.tokens) > 1]
+    kinds = [kind for kind in list_result_kinds() if kind.key == "people"]
+    return group_results(SearchRequest(answer.request, names[0], limit), kinds) if names else []

@@ -1,28 +1,76 @@
-"""The search box answers a question with the rows of the ledger, and asks back where it names several things."""
+"""The search box answers with the number of the list that it opens, and says what it did not understand."""
 
 import re
+from datetime import date
 from html import unescape
 
 import pytest
+from lxml import html
 
+from taizhang.domain.orgs.models import Organization, Person
+from tests.factories import dues, inspections, registers
 from tests.web.district import browser_of, gathering
 
 
 @pytest.fixture
-def office(cast):
-    gathering(cast)  # the first branch's theme day of May waits for its review
-    return browser_of(cast.street_officer)
+def office(town):
+    gathering(town)  # the first branch's theme day of May waits for its review
+    return browser_of(town.street_officer)
 
 
 def ask(client, words, page="/search/"):
     return unescape(client.get(page, {"q": words}).content.decode())
 
 
-def test_a_question_opens_the_list_with_its_count(office):
-    offered = ask(office, "汇金社区 5月 主题党日 没开", "/search/suggestions/")
-    address, count = re.search(r'id="hit-answer".*?href="([^"]*)".*?<small>共(\d+)项', offered).groups()
-    rows = office.get(address).content.decode().split('id="rows"')[1]
-    assert (count, "汇金社区第二支部" in rows, "汇金社区第一支部" in rows) == ("1", True, False)
+def count_both(client, words) -> tuple[int, int]:
+    """The number in the answer's sentence, and the rows of the list that its button opens."""
+    hits = html.fromstring(client.get("/search/", {"q": words}).text).get_element_by_id("hits")
+    number = re.search(r"有(\d+)", hits.findtext(".//h2"))
+    listed = client.get(hits.xpath(".//p[@class='tz-answer-more']/a/@href")[0])
+    return int(number[1]) if number else 0, len(html.fromstring(listed.text).xpath("(//main//tbody)[last()]/tr"))
+
+
+def test_a_question_opens_the_list_with_its_count(town, office):
+    Person.objects.update(born_on=date(1980, 1, 1))
+    Person.objects.filter(name="王师傅").update(born_on=date(1948, 5, 31))
+    Person.objects.filter(name="李小川").update(born_on=date(1948, 6, 1))
+    Organization.objects.update(elected_on=date(2017, 1, 1))
+    Organization.objects.filter(code__in=("HJ1", "JYJ1")).update(elected_on=date(2015, 9, 1))
+    inspections.finding(inspections.visited(town.first))
+    inspections.finding(inspections.visited(town.unit_branch))
+    registers.step_taken(registers.entry(registers.register(), town.street, date(2018, 1, 1)), on=date(2018, 1, 5))
+    expected = {
+        "汇金社区 5月 主题党日 没开": 1,
+        "汇金社区5月主题党日没按时开的支部": 1,
+        "有多少记录待审核": 1,
+        "咱们街道有几个支部": 3,
+        "哪些支部不是绿灯": 3,
+        "70岁以上的党员": 1,
+        "今年哪些支部要换届": 1,
+        "哪些问题还没整改": 1,
+        "重大项目哪些超期了": 1,
+    }
+    assert {words: count_both(office, words) for words in expected} == {words: (n, n) for words, n in expected.items()}
+
+
+@pytest.mark.slow
+def test_only_the_branch_learns_who_owes_dues_and_a_member_only_their_own(town):
+    dues.assessment(town.member.person)
+    secretary = browser_of(town.secretary)
+    assert count_both(secretary, "谁还没交党费") == (1, 1)
+    assert "王师傅" in ask(secretary, "谁还没交党费")
+    offices = ask(browser_of(town.street_officer), "汇金一支部谁还没交党费")
+    assert "王师傅" not in offices and "只有本支部看得到" in offices
+    assert "您的党费：待交" in ask(browser_of(town.member), "我交党费了吗")
+
+
+@pytest.mark.slow
+def test_a_branch_learns_its_light_hours_talks_and_score(town):
+    secretary = browser_of(town.secretary)
+    assert re.search("汇金社区第一支部是[红黄]灯", ask(secretary, "我们支部是什么灯"))
+    assert "9名还没达到" in ask(secretary, "谁学时不够")
+    assert count_both(secretary, "谁还没谈心") == (9, 9)
+    assert "2018年第2季度还没有得分" in ask(secretary, "我们支部得分多少")
 
 
 def test_a_chip_changes_one_part_and_keeps_the_others(office):
@@ -31,12 +79,39 @@ def test_a_chip_changes_one_part_and_keeps_the_others(office):
 
 
 def test_several_organisations_of_a_name_are_offered_and_none_is_counted(office):
-    page = ask(office, "支部 5月 主题党日 没开")
+    page = ask(office, "一支部和二支部5月主题党日没开")
     assert "您指的是哪一个" in page and "打开完整清单" not in page
     address = re.search(r'href="([^"]*)">汇金社区第二支部<', page)[1]
-    assert "共1项" in office.get(address).content.decode()
+    assert "任务有1项" in office.get(address).content.decode()
 
 
-@pytest.mark.parametrize("words", ["教育局 5月 没开", "火星 5月 没开", "主题党日", "不 逾期"])
-def test_what_is_out_of_reach_or_not_understood_gets_no_answer(office, words):
-    assert "tz-understood" not in ask(office, words)
+def test_what_is_out_of_reach_or_not_understood_gets_no_answer(office):
+    for words, unknown in {
+        "教育局 5月 没开": "教育局",
+        "除了汇金社区哪些支部没开党课": "除了",
+        "不是汇金社区的党员": "不是",
+    }.items():
+        page = ask(office, words).split('id="hits"')[1].split("</main>")[0]
+        assert f"没看懂： <b>“{unknown}”" in page and page.split("tz-examples")[1].count("<li>") == 3
+        assert not re.search("打开完整清单|没有符合条件|权限", page)
+    assert "查过了，没有符合条件的" in ask(office, "哪些问题还没整改")
+
+
+@pytest.mark.slow
+def test_actions_and_help_are_offered_to_those_who_can_use_them(town, office):
+    member = browser_of(town.member)
+    assert 'href="/reports/new/?kind=monthly-report"' in ask(office, "我要写月报", "/search/suggestions/")
+    assert "/reports/new/" not in ask(member, "写月报")
+    assert 'href="/dues/accounts/HJ1/roll/"' in ask(browser_of(town.secretary), "收党费")
+    assert 'href="/me/leave/"' in ask(member, "请假")
+    assert "把日期改成实际开会的那一天" in ask(office, "怎么补录上个月的会")
+    assert "汇金" not in ask(member, "哪些支部是红灯").split('id="hits"')[1].split("</main>")[0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "words", ["哪些支部4月没开支委会", "哪些支部是红灯", "70岁以上的党员", "怎么补录", "火星的党员"]
+)
+def test_an_answer_stays_within_the_queries_of_a_page(office, words, django_assert_max_num_queries):
+    with django_assert_max_num_queries(16):
+        ask(office, words)

@@ -125,7 +125,7 @@ def test_no_words_say_what_can_be_found(sign_in, members):
 )
 def test_strange_words_find_nothing_and_harm_nothing(sign_in, members, words):
     page = find(sign_in(Role.DISTRICT_OFFICE), words)
-    assert "tz-empty" in page and "<script>" not in page.split("<main")[1]
+    assert "tz-examples" in page and "<script>" not in page.split("<main")[1]
 
 
 def test_a_whole_number_in_an_address_is_answered_with_a_warning_and_not_written_back(sign_in, members):

@@ -1,0 +1,59 @@
+"""Find the texts that a how-to question is about, by the pairs of characters that they share with it."""
+
+import re
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from taizhang.kernel.asking.vocabulary import SHARED, normalize, split_words
+
+ASKING, FILLERS = (
+    re.compile("|".join(rf"\b{word}\b" if word.isascii() else word for word in sorted(words, key=len, reverse=True)))
+    for words in (split_words(SHARED["help"]["asking"]), split_words(SHARED["help"]["fillers"]))
+)
+PIECE = re.compile(r"\b[a-z0-9]+\b|(?=([^\x00-\x7f]{2}))", re.ASCII)  # a Latin word, or two characters
+HEADING_WEIGHT = 4
+MOST_MISSING = 0.6  # of the characters of a question
+
+
+class Text(NamedTuple):
+    """A normalised text; its heading has the words by which people ask for it."""
+
+    heading: str
+    body: str
+
+
+class Likeness(NamedTuple):
+    """A text that fits a question, and the words of the question that it lacks."""
+
+    position: int
+    weight: float
+    missing: list[str]
+
+
+def asks_how(question: str) -> bool:
+    """Check whether a question asks how something is done or what it means."""
+    return ASKING.search(normalize(question)) is not None
+
+
+def match_texts(question: str, texts: Sequence[Text]) -> list[Likeness]:
+    """List the texts whose heading shares a word with a question, the closest first. Rare words weigh most."""
+    rest = ASKING.sub(" ", normalize(question))
+    pieces = {match[1] or match[0] for match in PIECE.finditer(FILLERS.sub(" ", rest))}
+    spread = {piece: sum(piece in text.heading or piece in text.body for text in texts) for piece in pieces}
+    matches = []
+    for position, text in enumerate(texts):
+        shared = {piece for piece in pieces if piece in text.heading or piece in text.body}
+        if any(piece in text.heading for piece in shared):
+            weights = ((HEADING_WEIGHT if piece in text.heading else 1) / spread[piece] ** 0.5 for piece in shared)
+            matches.append(Likeness(position, round(sum(sorted(weights)), 6), _list_missing(rest, shared)))
+    length = len("".join(FILLERS.sub("", rest).split()))
+    matches = [match for match in matches if len("".join(match.missing)) <= MOST_MISSING * length]
+    return sorted(matches, key=lambda likeness: -likeness.weight)
+
+
+def _list_missing(question: str, shared: set[str]) -> list[str]:
+    covered = {
+        place for piece in shared for match in re.finditer(re.escape(piece), question) for place in range(*match.span())
+    }
+    left = "".join(" " if place in covered else character for place, character in enumerate(question))
+    return FILLERS.sub(" ", left).split()

@@ -1,0 +1,63 @@
+"""Cut a text into words, with or without spaces between them, so that as little as possible is left over."""
+
+import re
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+from taizhang.kernel.asking.vocabulary import SHARED, Meaning, Role
+
+LONGEST_WORD = 40
+# Pinyin, codes and numbers are never cut, so that 13月 does not become 1 and 3月.
+UNCUT = re.compile(SHARED["uncut"])
+
+Matcher = Callable[[int], Iterable[tuple[int, Meaning]]]
+
+
+class Token(NamedTuple):
+    """A word of a text with its meaning."""
+
+    text: str
+    role: Role
+    value: Any = None
+
+
+class _Cut(NamedTuple):
+    """The best way to cut the rest of a text: fewest unknown characters, then fewest words."""
+
+    unknown: int
+    words: int
+    tokens: tuple[Token, ...]
+
+
+def cut_words(text: str, words: Mapping[str, Meaning], match: Matcher) -> list[Token]:
+    """Cut a normalised text; `match` yields what patterns find at a place. Unknown characters in a row are one word."""
+    best = {len(text): _Cut(0, 0, ())}
+    for start in reversed(range(len(text))):
+        cuts = (
+            _prepend(Token(text[start:end], *meaning), best[end]) for end, meaning in _read(text, start, words, match)
+        )
+        best[start] = min(cuts, key=lambda cut: (cut.unknown, cut.words, -len(cut.tokens[0].text)))
+    return [token for token in best[0].tokens if token.text != " "]
+
+
+def _read(text: str, start: int, words: Mapping[str, Meaning], match: Matcher) -> Iterator[tuple[int, Meaning]]:
+    """Yield the end and the meaning of all that can begin at a place."""
+    if not _is_within_word(text, start):
+        ends = range(start + 1, min(start + LONGEST_WORD, len(text)) + 1)
+        known = [(end, words[text[start:end]]) for end in ends if text[start:end] in words]
+        yield from ((end, meaning) for end, meaning in (*known, *match(start)) if not _is_within_word(text, end))
+    yield start + 1, Meaning(Role.FILLER if text[start] == " " else Role.UNKNOWN)
+
+
+def _prepend(token: Token, rest: _Cut) -> _Cut:
+    if token.role is not Role.UNKNOWN:
+        return _Cut(rest.unknown, rest.words + 1, (token, *rest.tokens))
+    if rest.tokens and rest.tokens[0].role is Role.UNKNOWN:
+        return _Cut(
+            rest.unknown + 1, rest.words, (Token(token.text + rest.tokens[0].text, token.role), *rest.tokens[1:])
+        )
+    return _Cut(rest.unknown + 1, rest.words + 1, (token, *rest.tokens))
+
+
+def _is_within_word(text: str, place: int) -> bool:
+    return place > 0 and UNCUT.match(text, place - 1) is not None

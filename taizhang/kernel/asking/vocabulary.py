@@ -1,0 +1,124 @@
+"""The words of questions: those that all subjects share, and those of one subject."""
+
+import re
+import tomllib
+import unicodedata
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from enum import StrEnum, auto
+from functools import cache
+from itertools import product
+from pathlib import Path
+from typing import Any, NamedTuple, Self
+
+from taizhang.kernel.language import simplified
+
+SHARED = tomllib.loads(Path(__file__).with_name("vocabulary.toml").read_text("utf-8"))
+NOT = "not "  # begins the code of a negated condition
+MARKS = re.compile(r"[?!,;:。、…“”‘’\"「」《》()\s]+")
+
+
+class Role(StrEnum):
+    """What a word does in a question."""
+
+    FILLER = auto()  # nothing that narrows the answer
+    SUBJECT = auto()
+    CONDITION = auto()
+    NEGATION = auto()
+    ITEM = auto()  # one of the things that a subject is about, such as a requirement or a page
+    PLACE = auto()
+    OWN_PLACE = auto()
+    TIER = auto()  # a kind of organisation
+    PERIOD = auto()
+    AGE = auto()
+    SENIORITY = auto()  # years in the Party
+    SELF = auto()
+    WHETHER = auto()  # asks for yes or no
+    RANKING = auto()
+    UNKNOWN = auto()
+
+
+class Meaning(NamedTuple):
+    """The role of a word, and what it names."""
+
+    role: Role
+    value: Any = None
+
+
+@dataclass(frozen=True)
+class Vocabulary:
+    """The words of a subject, and what it can do with the shared ones."""
+
+    words: Mapping[str, Meaning]
+    accepts: frozenset[str] = frozenset()  # codes of conditions
+    takes: frozenset[Role] = frozenset()
+    implied_by: frozenset[str] = frozenset()  # roles and codes that mean this subject although no word names it
+    joined: Mapping[str, str] = field(default_factory=dict)  # "a + b": the one condition that two make
+    lean: int = 0  # a month without a year: -1 prefers the past, 1 the future
+    needs_name: bool = False  # its items and conditions alone do not mean it
+
+    @classmethod
+    def read(cls, table: Mapping[str, Any]) -> Self:
+        """Build it from the table of a subject, whose keys are explained in vocabulary.toml."""
+        words = dict(_list_words(table))
+        own = {meaning.value for meaning in words.values() if meaning.role is Role.CONDITION}
+        return cls(
+            words,
+            frozenset({*own, *table.get("accepts", ()), *table.get("joined", {}).values()}),
+            frozenset(map(Role, table.get("takes", ()))),
+            frozenset(table.get("implied_by", ())),
+            {**SHARED["joined"], **table.get("joined", {})},
+            table.get("lean", 0),
+            table.get("needs_name", False),
+        )
+
+    def with_items(self, names: Mapping[Any, Iterable[str]]) -> Self:
+        """Return the same with the names of further items; a name that several share means them all."""
+        return replace(self, words={**self.words, **index_names(Role.ITEM, names)})
+
+    def spell(self, condition: str) -> str:
+        """Return a word that is read as a condition; nothing if there is none."""
+        words = {**self.words, **load_shared_words()}
+        spellings = {meaning.value: word for word, meaning in reversed(words.items()) if meaning.role is Role.CONDITION}
+        opposite = spellings.get(negate(condition))
+        return spellings.get(condition) or (SHARED["words"]["negation"][0] + opposite if opposite else "")
+
+
+def normalize(text: str) -> str:
+    """Return a text as words are stored: simplified, in half width and lower case, with a space for punctuation."""
+    return MARKS.sub(" ", simplified(unicodedata.normalize("NFKC", text).casefold())).strip()
+
+
+def negate(condition: str) -> str:
+    """Return the code of the opposite condition."""
+    return condition.removeprefix(NOT) if condition.startswith(NOT) else NOT + condition
+
+
+def index_names(role: Role, names: Mapping[Any, Iterable[str]]) -> dict[str, Meaning]:
+    """Map each name to all the keys that bear it. One character is never a name."""
+    keys: dict[str, dict[Any, None]] = {}
+    for key, spellings in names.items():
+        for name in map(normalize, spellings):
+            keys.setdefault(name, {})[key] = None
+    return {name: Meaning(role, tuple(bearers)) for name, bearers in keys.items() if len(name) > 1}
+
+
+@cache
+def load_shared_words() -> dict[str, Meaning]:
+    """Load the words that mean the same in every subject."""
+    plain = {word: Meaning(Role(role)) for role, words in SHARED["words"].items() for word in split_words(words)}
+    tiers = {word: Meaning(Role.TIER, tier) for tier, words in SHARED["tiers"].items() for word in split_words(words)}
+    return plain | tiers | dict(_list_words({"conditions": SHARED["conditions"]}))
+
+
+def split_words(entries: Iterable[str]) -> Iterator[str]:
+    """Yield the words of a list; “a|b+c|d” stands for ac, ad, bc and bd."""
+    for entry in entries:
+        yield from map("".join, product(*(part.split("|") for part in entry.split("+"))))
+
+
+def _list_words(table: Mapping[str, Any]) -> Iterator[tuple[str, Meaning]]:
+    yield from ((word, Meaning(Role.FILLER)) for word in split_words(table.get("fillers", ())))
+    yield from ((word, Meaning(Role.SUBJECT)) for word in split_words(table.get("names", ())))
+    for code, words in table.get("conditions", {}).items():
+        yield from ((word, Meaning(Role.CONDITION, code)) for word in split_words(words))

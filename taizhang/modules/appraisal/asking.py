@@ -1,0 +1,46 @@
+"""Answer the search box's question who has had a talk this year."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.modules.appraisal.lists import TalkFilter
+from taizhang.modules.appraisal.lookups import VIEW
+from taizhang.modules.appraisal.queries import find_talk_status
+from taizhang.web.search.registry import Condition, Subject, load_vocabulary, register_subjects
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest, within
+
+CONDITIONS = {
+    "talked": Condition(_("has had a talk"), "state", "talked"),
+    "not talked": Condition(_("no talk yet"), "state", "waiting"),
+}
+
+
+def register() -> None:
+    """Add the talks to the search box."""
+    register_subjects(_list_subjects, order=23)
+
+
+def count_talks(asked: Asked) -> Reply:
+    """Count the members who have had a talk in a year, or have not."""
+    page, url = asked.open(reverse("appraisal:talks"), organization=asked.code, on=asked.past_day)
+    members = within(page, find_talk_status(page.on)).select_related("person")
+    rows = TalkFilter.from_query(page.GET).apply(members.under(asked.place.path) if asked.place else members)
+    count = rows.count()
+
+    def describe(membership: Any) -> Result:
+        return Result(membership.person.name, membership.org_name, f"/people/{membership.person_id}/")
+
+    sentence = ngettext("There is %(count)s such member.", "There are %(count)s such members.", count)
+    note = gettext("Talks count from the start of the year.")
+    shown = asked.list_rows(rows.order_by("org_path", "person__sort_key"), describe, url)
+    return Reply(sentence % {"count": format_number(count)}, url, shown, count, note)
+
+
+def _list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
+    yield Subject("talks", _("Talks"), load_vocabulary(__file__, "talks"), count_talks, VIEW, CONDITIONS)

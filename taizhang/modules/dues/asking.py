@@ -1,0 +1,86 @@
+"""Answer the search box's questions about dues. Only those who collect them learn names; offices learn branches."""
+
+from collections.abc import Iterator
+
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.periods import Period
+from taizhang.modules.dues.accounts import load_accounts
+from taizhang.modules.dues.actions.payments import find_dues_requirement
+from taizhang.modules.dues.additions import list_own_lines
+from taizhang.modules.dues.lookups import COLLECT, REMIT, VIEW, may
+from taizhang.modules.dues.views.members import MEMBER_STATES, list_member_rows
+from taizhang.web.search.registry import (
+    Condition,
+    Examples,
+    Subject,
+    load_vocabulary,
+    register_pages,
+    register_subjects,
+)
+from taizhang.web.search.replies import SHOWN_ROWS, Asked, Reply, Result
+from taizhang.web.search.subjects.duties import count_duties
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest, find_organization
+
+STATES = {"not done": "owing", "late": "owing", "not on_time": "owing", "done": "paid", "unassessed": "unassessed"}
+CONDITIONS = {code: Condition(MEMBER_STATES[state], "state", state) for code, state in STATES.items()}
+DUTY_STATES = {"not done": "unfinished", "late": "overdue", "not on_time": "not_on_time", "done": "met"}
+EXAMPLES = Examples(branch=_("Who has not paid dues?"), member=_("My dues"))
+PAGES = {
+    "/dues/accounts/{code}/roll/": (_("Tick who paid"), COLLECT),
+    "/dues/accounts/{code}/assessment/": (_("Assess dues"), COLLECT),
+    "/dues/accounts/{code}/passing-on/": (_("Pass on dues"), REMIT),
+    "/dues/accounts/{code}/ledger/": (_("Ledger of dues"), VIEW),
+}
+
+
+def register() -> None:
+    """Add the dues and their pages to the search box."""
+    register_subjects(_list_subjects, order=21)
+    register_pages(__file__, PAGES)
+
+
+def answer_dues(asked: Asked) -> Reply:
+    """Tell who has paid, or without a condition how much came in."""
+    place = find_organization(asked.request, asked.code, VIEW)
+    if not asked.conditions:
+        return _tell_sum(asked, place)
+    if asked.is_about_branch and may(asked.request, COLLECT, place):
+        return _count_members(asked, place)
+    note = gettext("Only a branch sees who has paid. Offices see which branches have recorded their dues.")
+    state, requirement = DUTY_STATES.get(asked.question.conditions[0]), find_dues_requirement(asked.request.today)
+    if not state or not requirement:
+        return Reply(note, reverse("dues:account", args=[asked.code]))
+    reply = count_duties(asked, requirement, state)
+    return reply._replace(note=f"{note} {reply.note}")
+
+
+def _list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
+    vocabulary, label = load_vocabulary(__file__, "dues"), _("Party dues")
+    yield Subject(
+        "dues", label, vocabulary, answer_dues, VIEW, CONDITIONS, EXAMPLES, own=list_own_lines, needs_place=True
+    )
+
+
+def _count_members(asked: Asked, place: Placement) -> Reply:
+    state, url = asked.conditions["state"], asked.open(reverse("dues:members", args=[asked.code]))[1]
+    members = list_member_rows(place, asked.request.today, state=state)
+    sentence = ngettext("%(state)s: %(count)s member.", "%(state)s: %(count)s members.", len(members))
+    rows = [Result(member.name, member.standing, member.url or url) for member in members[:SHOWN_ROWS]]
+    note = gettext("This is how things stand today, for all months together.") if asked.span else ""
+    return Reply(sentence % {"state": MEMBER_STATES[state], "count": len(members)}, url, rows, len(members), note)
+
+
+def _tell_sum(asked: Asked, place: Placement) -> Reply:
+    today = asked.request.today
+    year = Period.of_year(min(asked.span.last, today).year if asked.span else today.year)
+    sums = load_accounts([place.organization_id], min(year.last, today))[place.organization_id].year
+    sentence = gettext("In {year}, {taken} yuan came in and {passed} yuan were passed on.").format(
+        year=year.year, taken=format_number(sums.taken_in, 2), passed=format_number(sums.passed_on, 2)
+    )
+    note = gettext("These numbers are for the whole year.") if asked.span not in (None, year.span) else ""
+    return Reply(sentence, asked.open(reverse("dues:account", args=[asked.code]), year=year.year)[1], note=note)

@@ -1,0 +1,74 @@
+"""The organisations that a user's question can name."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+from uuid import UUID
+
+from taizhang.core.cache import cached_by_table
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kinds import TREE_TABLES
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+from taizhang.kernel.asking.places import list_spoken_names
+from taizhang.kernel.asking.question import Question
+from taizhang.kernel.asking.vocabulary import Meaning, Role, index_names
+from taizhang.web.ui.pages import PageRequest
+
+
+class Place(NamedTuple):
+    """An organisation on the day of the question."""
+
+    id: UUID
+    code: str
+    name: str
+    short_name: str
+    path: str
+    kind: str
+
+
+@dataclass(frozen=True)
+class Gazetteer:
+    """The organisations in a user's scope by path, in the order of the tree, and all the names that they go by."""
+
+    places: Mapping[str, Place]
+    names: Mapping[str, Meaning]
+
+    def choose(self, question: Question, posts: Iterable[UUID]) -> list[Place]:
+        """List the places that a question can mean; without a name, the highest. A later name narrows an earlier."""
+        own = set(posts) if question.has(Role.OWN_PLACE) else set()
+        paths = [place.path for place in self.places.values() if place.id in own]
+        for named in question.list_values(Role.PLACE):
+            below = [path for path in named if any(trees.under(path, above) for above in paths)]
+            paths = below or [*paths, *named]
+        return [self.places[path] for path in _keep_highest(paths or list(self.places))]
+
+    def spell(self, place: Place) -> str:
+        """Return a word that names only this place."""
+        is_unique = sum(other.name == place.name for other in self.places.values()) == 1
+        return place.name if is_unique else place.code
+
+
+def load_gazetteer(request: PageRequest) -> Gazetteer:
+    """Load the organisations that a user may see."""
+    scope = policy.scope(request.account, Permission.ORGS_VIEW, on=request.today)
+    return _load(scope, request.today) if scope else Gazetteer({}, {})
+
+
+@cached_by_table(*TREE_TABLES)
+def _load(scope: policy.Scope, on: date) -> Gazetteer:
+    rows = Placement.objects.on(on).filter(scope.condition()).order_by("path")
+    columns = ("search", "organization_id", "organization__code", "name", "short_name", "path", "kind")
+    spelled = {Place(*row): search for search, *row in rows.values_list(*columns)}
+    names = {
+        place.path: {place.code, *search.split(), *list_spoken_names((place.name, place.short_name))}
+        for place, search in spelled.items()
+    }
+    return Gazetteer({place.path: place for place in spelled}, index_names(Role.PLACE, names))
+
+
+def _keep_highest(paths: Sequence[str]) -> list[str]:
+    among = set(paths)
+    return sorted(path for path in among if among.isdisjoint(trees.above(path)))

@@ -1,0 +1,118 @@
+"""What the answering function of a subject is given, and what it returns."""
+
+from collections import Counter
+from collections.abc import Callable, Sequence
+from copy import copy
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+from django.db.models import Count, QuerySet
+from django.http import QueryDict
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.kernel import trees
+from taizhang.kernel.asking.question import Question
+from taizhang.kernel.asking.vocabulary import Role
+from taizhang.kernel.periods import Span
+from taizhang.web.search.places import Gazetteer, Place
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.periods import read_period_end
+
+SHOWN_ROWS = 10
+BRANCH_TIER = "branch"
+
+
+@dataclass(frozen=True, slots=True)
+class Result:
+    """One thing found."""
+
+    title: str
+    note: str
+    url: str
+
+
+class Reply(NamedTuple):
+    """A sentence, the list that shows its number, and the first rows of that list."""
+
+    sentence: str
+    url: str = ""
+    rows: Sequence[Result] = ()
+    total: int | None = None  # the rows of the list, if the sentence counts them
+    note: str = ""
+
+
+@dataclass(frozen=True)
+class Asked:
+    """A question of which every word was understood and nothing is left open."""
+
+    request: PageRequest
+    question: Question
+    permission: Permission | None
+    gazetteer: Gazetteer
+    place: Place | None  # None for all the posts of a user together
+    span: Span | None
+    conditions: dict[str, str]  # as parameters of the subject's list
+
+    @property
+    def code(self) -> str:
+        """The code of the organisation, if there is one."""
+        return self.place.code if self.place else ""
+
+    @property
+    def tier(self) -> str:
+        """The kind of organisation that is asked for; of 各街道的支部 it is the last."""
+        return str(next(reversed(self.question.list_values(Role.TIER)), ""))
+
+    @property
+    def kind_parameters(self) -> dict[str, str]:
+        """That kind as the parameter of a list of organisations."""
+        return {"branches": "1"} if self.tier == BRANCH_TIER else {"kind": self.tier}
+
+    @property
+    def is_about_branch(self) -> bool:
+        """Whether the organisation is a branch."""
+        return self.place is not None and self.place.kind in BRANCHES
+
+    @property
+    def past_day(self) -> date | None:
+        """The last day of the period, if that has passed."""
+        return self.span.last if self.span and self.span.last < self.request.today else None
+
+    def open(self, path: str, **parameters: Any) -> tuple[PageRequest, str]:
+        """Return the request with which the user would open a list, and its address.
+
+        An answer counts with this request and the list's own filter, so that both show the same number.
+        """
+        given = {name: value for name, value in (self.conditions | parameters).items() if value not in (None, "")}
+        query = urlencode(given or {"show": "all"})  # without any parameter a list opens a saved filter
+        page = copy(self.request)
+        page.method, page.GET, page.permission = "GET", QueryDict(query), self.permission
+        page.on, page.period_end = given.get("on", page.today), read_period_end(page.GET)
+        return page, f"{path}?{query}"
+
+    def list_rows(self, rows: QuerySet[Any], describe: Callable[[Any], Result], url: str) -> list[Result]:
+        """Describe the first placed rows; if streets, units or communities are asked for, count the rows of each."""
+        if self.tier in ("", BRANCH_TIER):
+            return [describe(row) for row in rows[:SHOWN_ROWS]]
+        return self.count_by_tier(rows, url)
+
+    def count_by_tier(self, rows: QuerySet[Any], url: str) -> list[Result]:
+        """Count placed rows for each organisation of the kind that is asked for, in the order of the tree."""
+        counts: Counter[str] = Counter()
+        for path, count in rows.order_by().values_list("org_path").annotate(count=Count("pk")):
+            counts.update(dict.fromkeys((path, *trees.above(path)), count))
+        kinds, (address, query) = BRANCHES if self.tier == BRANCH_TIER else (self.tier,), url.split("?")
+        parameters = QueryDict(query).dict()
+        return [
+            Result(
+                place.name,
+                format_number(counts[place.path]),
+                f"{address}?{urlencode(parameters | {'organization': place.code})}",
+            )
+            for place in self.gazetteer.places.values()
+            if place.kind in kinds and counts[place.path]
+        ]

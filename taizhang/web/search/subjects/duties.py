@@ -1,0 +1,146 @@
+"""Answer questions about duties and about records that wait for review, and lead to the form of a record."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
+from django.db.models import Count
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.models import met
+from taizhang.domain.duties.packs import find_pack
+from taizhang.kernel.asking.vocabulary import Role, split_words
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
+from taizhang.web.duties.labels import duty_name
+from taizhang.web.ledger.forms import ALL, STATES, LedgerFilter, describe_state
+from taizhang.web.ledger.ledger import Ledger
+from taizhang.web.reviews.lists import QueueFilter, find_waiting
+from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary, load_words
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.ui.formats import format_day, format_number, format_period
+from taizhang.web.ui.pages import PageRequest
+
+LEDGER_STATES = {
+    "not held": "unrecorded",
+    "not done": "unfinished",
+    "late": "overdue",
+    "not on_time": "not_on_time",
+    "waiting": "review",
+    "held": "met",
+    "done": "met",
+    "on_time": "on_time",
+    "met_late": "met_late",
+    "explained": "explained",
+    "waived": "waived",
+}
+CONDITIONS = {code: Condition(STATES[state].word, "state", state) for code, state in LEDGER_STATES.items()}
+QUEUE_CONDITIONS = {"waiting": Condition(STATES["review"].word, "state", "")}
+EXAMPLES = Examples(office=_("Which branches have overdue duties?"), branch=_("Which duties are not done this month?"))
+QUEUE_EXAMPLES = Examples(office=_("How many records are waiting?"))
+
+
+def list_subjects(request: PageRequest, _text: str) -> Iterator[Subject]:
+    """Yield the subjects whose items are the requirements in force."""
+    pack = find_pack(request.today)
+    rules, others = pack.institutions if pack else (), load_words(__file__)["requirements"]
+    items = {rule.code: in_words(rule.short) for rule in rules}
+    names = {
+        rule.code: [
+            rule.code,
+            *(name.words(lang) for name in (rule.short, rule.name) for lang in ("zh", "en")),
+            *split_words(others.get(rule.short.words("zh"), ())),
+        ]
+        for rule in rules
+    }
+    recording, queue, duties = (
+        load_vocabulary(__file__, code).with_items(names) for code in ("recording", "queue", "duties")
+    )
+    yield Subject("recording", _("Record a gathering"), recording, lead_to_form, Permission.RECORDS_WRITE, items=items)
+    review = Permission.RECORDS_REVIEW
+    yield Subject("queue", _("Reviews"), queue, answer_queue, review, QUEUE_CONDITIONS, QUEUE_EXAMPLES, items)
+    yield Subject("duties", _("Duties"), duties, answer_duties, Permission.RECORDS_VIEW, CONDITIONS, EXAMPLES, items)
+
+
+def answer_duties(asked: Asked) -> Reply:
+    """Count the duties of the ledger; to “has it been held?” show them in whichever state."""
+    state = asked.conditions.get("state", "")
+    is_whether = asked.question.has(Role.WHETHER) and state == "met"
+    return count_duties(asked, next(iter(asked.question.items), ALL), "" if is_whether else state)
+
+
+def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
+    """Count the duties of a requirement in a state of the ledger."""
+    days = _choose_days(asked, requirement)
+    page, url = asked.open(
+        reverse("ledger:ledger"),
+        organization=asked.code,
+        institution=requirement,
+        state=state,
+        since=days.first,
+        until=days.last,
+    )
+    rows, pack = Ledger(page, LedgerFilter.from_query(page.GET)).rows, find_pack(page.today)
+    counts = rows.order_by().aggregate(
+        count=Count("pk"), places=Count("organization_id", distinct=True), met=Count("pk", filter=met(page.on))
+    )
+
+    def describe(duty: Any) -> Result:
+        note = f"{duty_name(duty, pack)} · {format_period(duty.occurrence)} · {describe_state(duty, page.on)['word']}"
+        return Result(duty.org_name, note, reverse("duties:duty", args=[duty.pk]))
+
+    ordered = rows.order_by("due_on", "org_path", "pk")  # type: ignore[misc]  # an annotation
+    note = gettext("This counts the duties that fall due from %(first)s to %(last)s.")
+    return Reply(
+        _tell_duties(state, counts),
+        f"{url}#rows",
+        asked.list_rows(ordered, describe, url) if counts["count"] else (),
+        counts["count"],
+        note % {"first": format_day(days.first), "last": format_day(days.last)},
+    )
+
+
+def answer_queue(asked: Asked) -> Reply:
+    """Count the records that wait for the user's office."""
+    requirement = next(iter(asked.question.items), "")
+    page, url = asked.open(reverse("reviews:queue"), organization=asked.code, institution=requirement)
+    rows = find_waiting(page, QueueFilter.from_query(page.GET)).order_by("submission__submitted_at", "id")
+    count = rows.count()
+
+    def describe(record: Any) -> Result:
+        return Result(record.title, f"{record.org_name} · {format_day(record.held_on)}", f"/records/{record.pk}/")
+
+    sentence = ngettext("%(count)s record waits for your review.", "%(count)s records wait for your review.", count)
+    return Reply(sentence % {"count": format_number(count)}, url, asked.list_rows(rows, describe, url), count)
+
+
+def lead_to_form(asked: Asked) -> Reply:
+    """Lead to the form of a record, with the requirement ticked."""
+    url = asked.open(reverse("records:new"), institution=next(iter(asked.question.items), ""))[1]
+    note = gettext("Choose the day in the form.") if asked.span else ""
+    return Reply("", rows=[Result(gettext("Record a gathering"), note, url)])
+
+
+def _tell_duties(state: str, counts: dict[str, int]) -> str:
+    numbers = {name: format_number(number) for name, number in counts.items()}
+    if not state:
+        return gettext("Duties: %(count)s, of which %(met)s are met.") % numbers
+    sentence = ngettext("%(state)s: %(count)s duty.", "%(state)s: %(count)s duties.", counts["count"])
+    if counts["places"] > 1:
+        sentence = gettext("%(state)s: %(count)s duties of %(places)s organisations.")
+    return sentence % {"state": STATES[state].word, **numbers}
+
+
+def _choose_days(asked: Asked, requirement: str) -> Span:
+    """Choose the due days: up to the end of the requirement's own period, and of a running period only so far."""
+    today, pack = asked.request.today, find_pack(asked.request.today)
+    span = asked.span or Span(date(today.year, 1, 1), today)
+    rhythms = (
+        [rule.rhythm.every.kind or Kind.YEAR for rule in pack.institutions if rule.code == requirement] if pack else []
+    )
+    last = today if today in span else span.last
+    return Span(span.first, Period.containing(last, next(iter(rhythms), Kind.MONTH)).last)

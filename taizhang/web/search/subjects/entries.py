@@ -1,0 +1,90 @@
+"""Count the entries of registers. Each register is a subject, whose words come from its own definition."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+
+from taizhang.core.cache import per_request
+from taizhang.core.language import in_words
+from taizhang.domain.access import policy
+from taizhang.domain.registers.definitions.register import RegisterDefinition
+from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.outlook import has_deadlines
+from taizhang.kernel.asking.vocabulary import Meaning, Role, normalize, split_words
+from taizhang.web.registers.filters import COLOURS, DEADLINES, PREFIX, list_stages
+from taizhang.web.registers.lookups import VIEW, find_visible_entries, get_register, note_look
+from taizhang.web.registers.selection import BY_NUMBER, EntrySelection
+from taizhang.web.search.registry import Condition, Subject, load_vocabulary, load_words
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest
+
+
+def list_subjects(request: PageRequest, text: str) -> Iterator[Subject]:
+    """Yield the registers that a text names; the definitions of the others are not read."""
+    if not policy.may(request.account, VIEW, on=request.today):
+        return
+    registers = {register: _list_names(register) for register in list_registers(request.today)}
+    for noun in load_words(__file__)["entries"]["nouns"]:
+        bearers = [names for register, names in registers.items() if noun in register.title_zh]
+        if len(bearers) == 1 and not any(noun in names for names in registers.values()):
+            bearers[0].append(noun)
+    for register, names in registers.items():
+        if any(name in text for name in names) and (definition := register.readable):
+            yield _build_subject(register, definition, names)
+
+
+@per_request
+def list_registers(on: date) -> list[Register]:
+    """List the registers that had begun by a day."""
+    return list(Register.objects.begun(on))
+
+
+def count_entries(code: str, asked: Asked) -> Reply:
+    """Count the entries that the register's list shows."""
+    page, url = asked.open(reverse("registers:entries", args=[code]), organization=asked.code, on=asked.past_day)
+    selection = EntrySelection(page, get_register(page, code).definition, find_visible_entries(page, code))
+    count, listed = selection.rows.count(), []
+
+    def describe(entry: Any) -> Result:
+        listed.append(entry)
+        return Result(entry.name, entry.org_name, f"/registers/entries/{entry.pk}/")
+
+    rows = asked.list_rows(selection.rows.order_by(*BY_NUMBER), describe, url)
+    note_look(page, listed)
+    sentence = ngettext("There is %(count)s such entry.", "There are %(count)s such entries.", count)
+    return Reply(sentence % {"count": format_number(count)}, url, rows, count)
+
+
+def _list_names(register: Register) -> list[str]:
+    words = load_words(__file__)["entries"]
+    title = normalize(register.title_zh)
+    names = {title, normalize(register.title_en), *(title.removesuffix(ending) for ending in words["endings"])}
+    return [name for name in (*names, *split_words(words["other_names"].get(register.code, ()))) if len(name) > 1]
+
+
+def _build_subject(register: Register, definition: RegisterDefinition, names: list[str]) -> Subject:
+    """Build the subject; its conditions are deadlines, lights, steps, measures and the options of its choices."""
+    shared = load_vocabulary(__file__, "entries")
+    general = {code: Condition(label, "due", code) for code, label in DEADLINES if has_deadlines(definition)}
+    general |= {code: Condition(label, "light", code) for code, label in COLOURS if definition.lights}
+    own = {f"step {code}": Condition(label, "step", code) for code, label in list_stages(definition).items() if code}
+    counted = {code: measure for code, measure in definition.measures.items() if measure.where}
+    own |= {f"measure {code}": Condition(in_words(row.label), "measure", code) for code, row in counted.items()}
+    for code, field in definition.typed_fields.items():
+        options = field.options.items()
+        own |= {f"{code} {key}": Condition(in_words(label), PREFIX + code, key) for key, label in options}
+    labels = {normalize(str(condition.label)): code for code, condition in own.items()}
+    others = load_words(__file__)["entries"]["other_labels"]
+    labels |= {other: code for label, code in labels.items() for other in others.get(label, ())}
+    words = dict.fromkeys(names, Meaning(Role.SUBJECT))
+    words |= {label: Meaning(Role.CONDITION, code) for label, code in labels.items() if len(label) > 1}
+    words |= shared.words
+    vocabulary = replace(shared, words=words, accepts=frozenset({*general, *own}))
+    label = gettext("Register “%(title)s”") % {"title": in_words(register.title)}
+    return Subject(register.code, label, vocabulary, partial(count_entries, register.code), VIEW, general | own)

@@ -1,0 +1,55 @@
+"""Count findings."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.inspections.models import FindingState
+from taizhang.web.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
+from taizhang.web.findings.lookups import VIEW
+from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest
+
+STATES = {
+    "done": FindingState.CLOSED,
+    "waiting": FindingState.HANDED_IN,
+    "under_way": FindingState.UNDER_WAY,
+    "returned": FindingState.RETURNED,
+}
+CONDITIONS = {
+    **{code: Condition(state.label, "state", state.value) for code, state in STATES.items()},
+    "not done": Condition(_("Still to be corrected"), "open"),
+    "late": Condition(_("Overdue"), "overdue"),
+    "not on_time": Condition(_("Overdue"), "overdue"),
+    "recheck": Condition(_("To be re-checked"), "recheck"),
+    "back": Condition(_("Came back"), "back"),
+}
+EXAMPLE = _("Which findings are not corrected?")
+
+
+def list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
+    """Yield the findings."""
+    vocabulary, examples = load_vocabulary(__file__, "findings"), Examples(office=EXAMPLE, branch=EXAMPLE)
+    yield Subject("findings", _("Findings"), vocabulary, count_findings, VIEW, CONDITIONS, examples)
+
+
+def count_findings(asked: Asked) -> Reply:
+    """Count the findings that were seen in the period, or at any time."""
+    days = {"since": asked.span.first, "through": asked.span.last} if asked.span else {}
+    page, url = asked.open("/findings/", organization=asked.code, **days)
+    chosen = FindingFilter.from_query(page.GET)
+    rows = chosen.apply(find_findings_below(page, find_chosen_organization(page, chosen))).order_by(*ORDER)
+    count = rows.count()
+    sentence = ngettext("There is %(count)s such finding.", "There are %(count)s such findings.", count)
+    note = ""
+    if count and not asked.conditions:
+        note = gettext("Corrected so far: %(count)s.") % {"count": rows.in_state(FindingState.CLOSED).count()}
+    return Reply(sentence % {"count": format_number(count)}, url, asked.list_rows(rows, _describe, url), count, note)
+
+
+def _describe(finding: Any) -> Result:
+    return Result(finding.words, f"{finding.org_name} · {finding.state.label}", f"/findings/{finding.pk}/")

@@ -1,0 +1,73 @@
+"""Answer questions about lights, and count organisations."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.queries import calculate_lights_of
+from taizhang.web.orgs.context import organization_url, url_on_day, visible_light_day
+from taizhang.web.orgs.figures import OrganizationFigures
+from taizhang.web.orgs.lists import LIGHTS, OrganizationFilter, filter_placements, find_scope_paths
+from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
+from taizhang.web.search.replies import BRANCH_TIER, SHOWN_ROWS, Asked, Reply, Result
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past
+
+VIEW = Permission.ORGS_VIEW
+CONDITIONS = {
+    **{colour: Condition(label, "light", colour) for colour, label in LIGHTS},
+    "not green": Condition(_("Red or yellow light"), "not_green"),
+}
+EXAMPLES = Examples(
+    office=_("Which branches have a red light?"),
+    branch=_("What is our light?"),
+    place=_("Which lights are not green in {place}?"),
+)
+
+
+def list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
+    """Yield the lights, and the organisations themselves."""
+    label = pgettext_lazy("search", "Lights")
+    yield Subject("lights", label, load_vocabulary(__file__, "lights"), answer_lights, VIEW, CONDITIONS, EXAMPLES)
+    yield Subject("organizations", _("Organisations"), load_vocabulary(__file__, "organizations"), count_places, VIEW)
+
+
+def answer_lights(asked: Asked) -> Reply:
+    """Count the organisations of a colour; of a branch, or without a colour, tell the organisation's own light."""
+    if asked.place is None or (not asked.is_about_branch and (asked.conditions or asked.tier)):
+        return count_places(asked)
+    page = asked.open("", on=asked.past_day)[0]
+    place = find_organization_or_past(page, asked.code)
+    light = calculate_lights_of([place.organization_id], visible_light_day(page, place))[place.organization_id].light
+    sentence = gettext("The light of %(name)s is: %(light)s.") % {"name": place.name, "light": dict(LIGHTS)[light]}
+    return Reply(sentence, url_on_day(organization_url(asked.code), page))
+
+
+def count_places(asked: Asked) -> Reply:
+    """Count the organisations of the kind and colour that are asked for."""
+    page, url = asked.open(reverse("organizations"), street=asked.code, on=asked.past_day, **asked.kind_parameters)
+    chosen, figures = OrganizationFilter.from_query(page.GET), OrganizationFigures(find_scope_paths(page), page.on)
+    places = filter_placements(page, chosen, figures)
+    rows = chosen.apply(places).order_by("path")
+    count = rows.count()
+    others = places.count() - count if asked.conditions and asked.tier else 0
+
+    def describe(place: Any) -> Result:
+        light = dict(LIGHTS)[figures.light(place.organization_id).light] if asked.question.subject == "lights" else ""
+        return Result(place.name, str(light), url_on_day(organization_url(place.organization.code), page))
+
+    note = gettext("Organisations of other kinds with such a light: %(count)s.") % {"count": others} if others else ""
+    shown = [describe(place) for place in rows[:SHOWN_ROWS]]
+    return Reply(tell_count(asked, count), url, shown, count, note)
+
+
+def tell_count(asked: Asked, count: int) -> str:
+    """Say how many organisations, or branches, fit a question."""
+    sentence = ngettext("There is %(count)s such organisation.", "There are %(count)s such organisations.", count)
+    if asked.tier == BRANCH_TIER:
+        sentence = ngettext("There is %(count)s such branch.", "There are %(count)s such branches.", count)
+    return sentence % {"count": format_number(count)}

@@ -1,0 +1,74 @@
+"""Lead to actions and pages: those of the menu, and further ones."""
+
+from collections.abc import Iterator
+
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.kernel.asking.vocabulary import split_words
+from taizhang.web.duties.lookups import list_own_places
+from taizhang.web.search.registry import Examples, FurtherPage, Subject, further_pages, load_vocabulary, load_words
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.ui import navigation
+from taizhang.web.ui.pages import PageRequest
+
+CODE = "pages"
+PAGES = {
+    "/statistics/": (_("Annual Party statistics return"), Permission.PEOPLE_VIEW),
+    "/reports/new/?kind=yearly-report": (pgettext_lazy("year end", "Yearly report"), Permission.REPORTS_WRITE),
+    "/reports/new/?kind=monthly-report": (_("Write the monthly report"), Permission.REPORTS_WRITE),
+    "/reports/new/?kind=weekly-bulletin": (_("Write the weekly bulletin"), Permission.REPORTS_WRITE),
+    "/reports/new/": (_("Write a report"), Permission.REPORTS_WRITE),
+    "/archives/": (_("Archive of a year"), Permission.PEOPLE_VIEW),
+    "/findings/new/": (_("Enter a finding"), Permission.FINDINGS_RAISE),
+    "/findings/self-check/": (_("Enter a finding of a self-check"), Permission.FINDINGS_RECTIFY),
+    "/calendar/plans/new/": (_("Plan a gathering"), Permission.RECORDS_WRITE),
+    "/records/?state=returned": (_("Records that were sent back"), Permission.RECORDS_VIEW),
+    "/records/drafts/": (_("My drafts"), Permission.RECORDS_WRITE),
+    "/people/new/": (_("Register a member"), Permission.PEOPLE_EDIT),
+    "/organizations/new/": (_("Found an organisation"), Permission.ORGS_EDIT),
+    "/visits/new/": (_("Plan a visit"), Permission.VISITS_PLAN),
+    "/circulars/new/": (_("Send a circular"), Permission.NOTICES_SEND),
+    "/cases/new/": (_("Complain or make a suggestion"), None),
+    "/me/leave/": (_("Ask for leave"), None),
+    "/me/": (_("My next gathering"), None),
+    "/me/points/": (_("My points"), None),
+    "/me/attendances/": (_("My attendance"), None),
+    "/me/data/": (_("My data"), None),
+    "/me/data/phone/": (_("Change my number"), None),
+    "/accounts/password/change/": (_("Change password"), None),
+}
+
+
+def list_subjects(request: PageRequest, _text: str) -> Iterator[Subject]:
+    """Yield the subject whose items are the pages that the user may open."""
+    pages = list_pages(request)
+    names = {url: [str(page.title), *split_words(page.words)] for url, page in pages.items()}
+    vocabulary = load_vocabulary(__file__, "opening").with_items(names)
+    yield Subject(CODE, _("Pages"), vocabulary, lead_to_pages, None, examples=Examples(member=_("Ask for leave")))
+
+
+def list_pages(request: PageRequest) -> dict[str, FurtherPage]:
+    """List the pages that a user may open, by their addresses."""
+    words, permissions = load_words(__file__)["pages"], policy.permissions(request.account, request.today)
+    listed = navigation.list_pages(request.account, on=request.today)
+    menu = [FurtherPage(page.url, page.title, None, [page.tab, *words.get(page.url, ())]) for page in listed]
+    further = [page for page in further_pages if page.permission is None or page.permission in permissions]
+    return {page.url: page for page in (*menu, *further)}
+
+
+def describe_page(request: PageRequest, page: FurtherPage) -> Iterator[Result]:
+    """Yield the link to a page; to a page of an organisation, one for each of the user's posts."""
+    if page.permission is None or "{code}" not in page.url:
+        yield Result(str(page.title), "", page.url)
+        return
+    for place in list_own_places(request, page.permission):
+        yield Result(str(page.title), place.name, page.url.format(code=place.organization.code))
+
+
+def lead_to_pages(asked: Asked) -> Reply:
+    """Lead to the pages that a question names."""
+    pages = list_pages(asked.request)
+    return Reply("", rows=[link for url in asked.question.items for link in describe_page(asked.request, pages[url])])

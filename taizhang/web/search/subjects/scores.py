@@ -1,0 +1,73 @@
+"""Tell the score of an organisation, or the average of those below it. Nobody is ranked."""
+
+from collections.abc import Iterator
+
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.assessments.scores import find_score, summarize_scores
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.periods import Period
+from taizhang.web.duties.locked_periods import find_shown_day
+from taizhang.web.scores.labels import mark
+from taizhang.web.scores.lookups import VIEW
+from taizhang.web.scores.navigation import PERIOD_KINDS, running_quarter, score_url
+from taizhang.web.search.registry import Examples, Subject, load_vocabulary
+from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.ui.formats import format_number, format_period
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past
+
+EXAMPLES = Examples(branch=_("What is our score?"), place=_("What is the score of {place}?"))
+
+
+def list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
+    """Yield the scores."""
+    vocabulary = load_vocabulary(__file__, "scores")
+    yield Subject("scores", _("Scores"), vocabulary, tell_score, VIEW, examples=EXAMPLES, needs_place=True)
+
+
+def tell_score(asked: Asked) -> Reply:
+    """Tell the score of a period, by default of the running quarter."""
+    span = asked.span or running_quarter(asked.request.today).span
+    periods = (Period.containing(span.first, kind) for kind in PERIOD_KINDS)
+    period = next((period for period in periods if period.span == span), None)
+    if period is None:
+        return Reply(gettext("Scores are given for a month, a quarter, a half-year or a year. Ask about one of these."))
+    page, url = asked.open(reverse("scores:below"), organization=asked.code, period=period)
+    place = find_organization_or_past(page, asked.code, VIEW, until=period.last)
+    is_own = asked.is_about_branch or not (asked.tier or place.kind == Kind.DISTRICT)
+    score = find_score(place, period, page.on) if is_own else None
+    counted = (score.result or score.score) if score else None
+    units = counted.units if counted else None
+    if score is None or units is None:
+        return _tell_scores_below(asked, page, place, period)._replace(url=url)
+    values = {"name": place.name, "period": format_period(period), "mark": mark(units)}
+    sentence = gettext("The score of %(name)s for %(period)s is %(mark)s.") % values
+    note = gettext("The period has not been assessed yet, so the score can still change.") if score.live else ""
+    below = [] if asked.is_about_branch else [Result(gettext("Scores of organisations below"), "", url)]
+    return Reply(sentence, score_url(asked.code, period), below, note=note)
+
+
+def _tell_scores_below(asked: Asked, page: PageRequest, place: Placement, period: Period) -> Reply:
+    summary = summarize_scores(place.path, period, find_shown_day(page, place, period), "")
+    values = {"name": place.name, "period": format_period(period)}
+    if summary is None or not summary.marked:
+        return Reply(gettext("%(name)s has no score for %(period)s.") % values)
+    children = (child for child in asked.gazetteer.places.values() if child.path in summary.means)
+    rows = [
+        Result(child.name, mark(summary.means[child.path].units), _link_below(asked, child.code, period))
+        for child in children
+        if child.kind == asked.tier or asked.tier not in (Kind.STREET, Kind.UNIT)
+    ]
+    sentence = gettext("In %(name)s, %(count)s organisations have a score for %(period)s.")
+    if summary.quartiles:
+        sentence = gettext("In %(name)s, the median of %(count)s scores for %(period)s is %(median)s.")
+        values["median"] = mark(summary.quartiles.median)
+    note = gettext("The rows show the average score within each organisation below.")
+    return Reply(sentence % (values | {"count": format_number(summary.marked)}), rows=rows, note=note)
+
+
+def _link_below(asked: Asked, code: str, period: Period) -> str:
+    return asked.open(reverse("scores:below"), organization=code, period=period)[1]

@@ -1,0 +1,100 @@
+"""Say what was understood of a question, part by part, with the other values that each part can have."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.kernel.asking.periods import Bounds, write_span
+from taizhang.kernel.asking.question import Question
+from taizhang.kernel.asking.vocabulary import Role
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
+from taizhang.web.search.places import Gazetteer, Place
+from taizhang.web.search.registry import Subject
+from taizhang.web.search.replies import BRANCH_TIER
+from taizhang.web.ui.formats import format_day, format_period
+
+MOST_PLACES = 8
+
+
+class Choice(NamedTuple):
+    """A value as it is shown, and a word that is read as it."""
+
+    label: str
+    typed: str = ""
+
+
+@dataclass(frozen=True)
+class Part:
+    """A part of a question with the values that were named; if they exclude each other, the user is asked back."""
+
+    label: str
+    named: Sequence[Choice]
+    roles: tuple[Role, ...] = ()  # of the words that another value replaces
+    others: Sequence[Choice] = ()
+    is_open: bool = False
+
+    @property
+    def words(self) -> str:
+        """What its chip says."""
+        return " · ".join(choice.label for choice in self.named)
+
+
+def describe_places(places: Sequence[Place], gazetteer: Gazetteer, *, is_open: bool) -> Part:
+    """Describe the organisations that a question can mean."""
+    named = [Choice(place.name, gazetteer.spell(place)) for place in places[:MOST_PLACES]]
+    return Part(gettext("Organisation"), named, (Role.PLACE, Role.OWN_PLACE), is_open=is_open)
+
+
+def describe_parts(question: Question, subject: Subject | None, today: date) -> Iterator[Part]:
+    """Describe the period, the item, the conditions and the ranges of a question."""
+    spans = [_choose_span(span) for span in question.spans]
+    yield Part(gettext("Period"), spans, (Role.PERIOD,), list(_offer_spans(today)), len(spans) > 1)
+    if subject is None:
+        return
+    items = {key: Choice(name, name) for key, name in subject.items.items()}
+    named = [items[key] for key in question.items if key in items]
+    yield Part(gettext("Institution"), named, (Role.ITEM,), list(items.values()), len(named) > 1)
+    yield _describe_conditions(question, subject)
+    tiers = [token for token in question.tokens if token.role is Role.TIER]
+    yield Part(gettext("Kind"), [Choice(token.text) for token in tiers[-1:] if token.value != BRANCH_TIER])
+    for role, label in ((Role.AGE, gettext("Age")), (Role.SENIORITY, gettext("Years in the Party"))):
+        if ranges := question.list_values(role):
+            yield Part(label, [Choice(_describe_bounds(Bounds.meet(ranges)))])
+
+
+def _describe_conditions(question: Question, subject: Subject) -> Part:
+    def choose(code: str) -> Choice:
+        return Choice(str(subject.conditions[code].label), subject.vocabulary.spell(code))
+
+    named = {subject.conditions[code]: choose(code) for code in question.conditions}
+    parameters = {condition.parameter for condition in named}
+    alike = {
+        condition: choose(code) for code, condition in subject.conditions.items() if condition.parameter in parameters
+    }
+    others = [choice for choice in alike.values() if choice.typed] if len(named) == 1 else []
+    roles = (Role.CONDITION, Role.NEGATION)
+    return Part(gettext("Condition"), list(named.values()), roles, others, len(parameters) < len(named))
+
+
+def _describe_bounds(bounds: Bounds) -> str:
+    if bounds.most is None:
+        return gettext("%(years)s or more") % {"years": bounds.least}
+    if bounds.least is None:
+        return gettext("%(years)s or less") % {"years": bounds.most}
+    return "–".join(map(str, dict.fromkeys(bounds)))
+
+
+def _choose_span(span: Span) -> Choice:
+    periods = (Period.containing(span.first, kind) for kind in (Kind.MONTH, Kind.QUARTER, Kind.HALF, Kind.YEAR))
+    days = f"{format_day(span.first)} – {format_day(span.last)}"
+    return Choice(next((format_period(period) for period in periods if period.span == span), days), write_span(span))
+
+
+def _offer_spans(today: date) -> Iterator[Choice]:
+    month, quarter, year = (Period.containing(today, kind) for kind in (Kind.MONTH, Kind.QUARTER, Kind.YEAR))
+    periods = month, month.previous, month.previous.previous, quarter, quarter.previous, year, year.previous
+    return (_choose_span(period.span) for period in periods)

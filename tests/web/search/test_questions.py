@@ -1,0 +1,82 @@
+"""Questions worded as clerks speak are read with the words of all subjects and modules."""
+
+from pathlib import Path
+
+import pytest
+from django.test import RequestFactory
+from django.utils import translation
+
+from taizhang.core.cache import request_cache
+from taizhang.kernel.asking.reader import read_question
+from taizhang.kernel.asking.vocabulary import Role
+from taizhang.web.search.answers import Answer
+from taizhang.web.search.how_to import find_advice
+from taizhang.web.ui.pages import Gate, prepare_request
+from tests.factories.registers import register
+
+QUESTIONS = Path(__file__).with_name("questions.txt")
+
+
+def load_questions(part: str) -> dict[str, str]:
+    section = QUESTIONS.read_text("utf-8").split(f"[{part}]\n")[1].split("\n\n")[0]
+    return dict(line.split(" = ") for line in section.splitlines())
+
+
+def open_box(account, text="项目") -> Answer:
+    request = RequestFactory().get("/search/")
+    request.user = account
+    return Answer(prepare_request(request, Gate()), text)
+
+
+def describe(box: Answer, text: str) -> str:
+    vocabularies = {code: subject.vocabulary for code, subject in box.subjects.items()}
+    question = read_question(text, vocabularies, box.gazetteer.names, box.request.today)
+    posts = [box.request.account.person.memberships.get().organization_id] if question.has(Role.OWN_PLACE) else []
+    places = box.gazetteer.choose(question, posts) if posts or question.has(Role.PLACE) else []
+    ranges = [*question.list_values(Role.AGE), *question.list_values(Role.SENIORITY)]
+    words = [
+        question.subject,
+        *(place.code for place in places),
+        *("-".join(dict.fromkeys((f"{span.first:%y%m}", f"{span.last:%y%m}"))) for span in question.spans),
+        *question.items,
+        *(condition.replace(" ", "-") for condition in question.conditions),
+        *(f"{least or ''}..{most or ''}" for least, most in ranges),
+        *(f"?{word}" for word in question.unknown),
+    ]
+    return " ".join(filter(None, words))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("part", ["district_officer", "secretary", "member"])
+def test_questions_are_read_as_they_are_meant(town, part):
+    register()
+    box, expected = open_box(getattr(town, part)), load_questions(part)
+    readings = {text: describe(box, text) for text in expected}
+    assert {text: reading for text, reading in readings.items() if reading != expected[text]} == {}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("language", ["zh-hans", "zh-hant", "en"])
+def test_every_example_is_understood_and_each_user_is_offered_three(town, language):
+    with translation.override(language), request_cache():
+        box = open_box(town.district_officer)
+        texts = [str(text).format(place="五里堡街道") for one in box.subjects.values() for text in one.examples if text]
+        assert [text for text in texts if not open_box(town.district_officer, text).question.is_understood] == []
+        assert [len(open_box(account, "").examples) for account in (town.leader, town.recorder, town.member)] == [3] * 3
+
+
+@pytest.mark.slow
+def test_how_to_questions_find_their_topics():
+    expected = {
+        "怎么补录上个月的会": "late-record",
+        "忘记密码怎么办": "sign-in",
+        "党员转走了咋办": "endings",
+        "如何批量审核": "review",
+        "会议记录填错了怎么改": "returned",
+        "党费多交了怎么办": "dues-credit",
+        "怎么改手机号": "mine",
+        "红灯是什么意思": "light",
+        "怎么给支部开账号": "accounts",
+        "怎么做红烧肉": None,
+    }
+    assert {text: (advice := find_advice(text)) and advice.topic.code for text in expected} == expected
