@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from functools import partial
 from urllib.parse import urlencode
 from uuid import UUID
@@ -16,13 +16,11 @@ from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.talks import list_talk_codes
 from taizhang.modules.appraisal.lookups import KEEP, VIEW, keeps
 from taizhang.modules.appraisal.models import Appraisal, DiscardedSheet, MemberScore, ScoreRound
-from taizhang.modules.appraisal.queries import find_talk_status
-from taizhang.modules.appraisal.rules import find_appraisal_shares, is_appraisal
+from taizhang.modules.appraisal.queries import find_talk_status, find_ungraded_gatherings
+from taizhang.modules.appraisal.rules import is_appraisal
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.home.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
-
-REMINDED_FOR = timedelta(days=120)  # after a gathering whose grades are not announced
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,16 +52,13 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.view is not View.OWN or not desk.may(KEEP):
         return
     branch, day = desk.place.organization_id, request.on
-    gatherings = Activity.objects.standing().filter(organization=branch, held_on__range=(day - REMINDED_FOR, day))
-    gatherings = gatherings.filter(institutions__overlap=list(find_appraisal_shares(day)))
-    announced = Appraisal.objects.standing().filter(organization=branch, announced_at__date__gte=OuterRef("held_on"))
-    yield Lookup(gatherings.filter(~Exists(announced))[:1], Key, _describe_ungraded)
+    yield Lookup(find_ungraded_gatherings(branch, day)[:1], Key, _describe_ungraded)
     disputed = Exists(MemberScore.objects.disputed().filter(round=OuterRef("pk")))
     rounds = ScoreRound.objects.filter(organization=branch, closed_at=None).annotate(is_disputed=disputed)
     yield Lookup(rounds, OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
-    if list_talk_codes(day):
+    if codes := tuple(list_talk_codes(day)):
         waiting = find_talk_status(day).filter(organization=branch, has_talked=False)
-        yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), desk.code))
+        yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), desk.code, codes))
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
@@ -120,8 +115,9 @@ def _describe_rounds(rounds: list[OpenRound], code: str, day: date) -> Iterator[
             yield ToDo(gettext("The members' scores can be closed"), "", url, "score")
 
 
-def _describe_talks(waiting: int, code: str) -> Iterator[ToDo]:
+def _describe_talks(waiting: int, code: str, institutions: tuple[str, ...]) -> Iterator[ToDo]:
     if waiting:
         url = f"{reverse('people')}?{urlencode({'view': 'branch', 'concern': 'no_talk', 'organization': code})}"
         label = gettext("Members without a talk this year: {count}").format(count=waiting)
-        yield ToDo(label, "", url, "heart", section=Section.SHORTCUT)
+        note = gettext("It counts as done once talks are recorded, even if not with everybody.")
+        yield ToDo(label, note, url, "heart", section=Section.REMARK, meets=institutions)

@@ -13,13 +13,17 @@ class AppraisalConfig(AppConfig):
 
     def ready(self) -> None:
         """Add lines to the homes, to a gathering's page and to a person's own page and data."""
-        from taizhang.modules.appraisal import additions, columns, own
+        from taizhang.modules.appraisal import additions, asking, columns, own
+        from taizhang.modules.appraisal.views.own import render_score
         from taizhang.web.additions import FACTS, gathering_page, home_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.people.columns import ModuleColumn, register_column
+        from taizhang.web.points.member_scores import Scorer, register_scorer
 
         home_page.register("appraisal", additions.add_to_home, order=50, reads=FACTS)
         gathering_page.register("appraisal", additions.add_to_gathering, order=50)
         register_lines("appraisal", own.list_lines, order=50)
         register_sheets("appraisal", own.list_sheets)
+        register_scorer(Scorer(own.describe_score, render_score))
         register_column(ModuleColumn("last_talk", _("Last talk"), columns.read_talks, order=10))
+        asking.register()

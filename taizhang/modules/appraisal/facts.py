@@ -8,7 +8,7 @@ from datetime import date
 from typing import Any, Self
 from uuid import UUID
 
-from django.db.models import OuterRef, QuerySet, Subquery
+from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
 from taizhang.domain.ballots.queries import read_all_results
@@ -112,19 +112,28 @@ def find_marks(people: Collection[UUID], period: Period, on: date) -> list[Membe
     return [mark for mark in latest.values() if period.contains(Period.parse(mark.period))]
 
 
-def _list_attendance(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:
-    """Yield approved gatherings. One at which a member need not have been counts only if they came."""
-    lines = Attendance.objects.filter(
+def find_counted_attendances(people: Collection[UUID], period: Period, on: date) -> QuerySet[Attendance]:
+    """Find the lines of approved gatherings. One at which a member need not have been counts only if they came."""
+    return Attendance.objects.filter(
+        Q(counts=True) | Q(presence=Presence.PRESENT),
         person__in=people,
         activity__held_on__range=(period.first, min(period.last, on)),
         activity__submission__state=State.APPROVED,
     )
-    columns = ("person", "presence", "counts", "activity__held_on", "activity__institutions")
-    for person_id, presence, counts, held_on, institutions in lines.values_list(*columns):
+
+
+def list_attendance_measures(institutions: Iterable[str]) -> list[str]:
+    """List the measures to which a gathering for some institutions adds."""
+    suffixes = ("", *(f":{code}" for code in institutions))
+    return [f"{name}{suffix}" for suffix in suffixes for name in ("attendance", "attended")]
+
+
+def _list_attendance(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:
+    columns = ("person", "presence", "activity__held_on", "activity__institutions")
+    for person_id, presence, held_on, codes in find_counted_attendances(people, period, on).values_list(*columns):
         came, month = presence == Presence.PRESENT, Period.containing(held_on, Kind.MONTH)
-        for suffix in ("", *(f":{code}" for code in institutions)) if came or counts else ():
-            yield person_id, f"attendance{suffix}", month, Measure(int(came), 1)
-            yield person_id, f"attended{suffix}", month, Measure(int(came), 1)
+        for measure in list_attendance_measures(codes):
+            yield person_id, measure, month, Measure(int(came), 1)
 
 
 def _list_points(people: Collection[UUID], period: Period, on: date) -> Iterator[Row]:

@@ -1,59 +1,83 @@
 """What this module adds to a person's own page and data."""
 
 from collections.abc import Iterator
+from uuid import UUID
 
 from django.db.models import Exists, Q, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
-from taizhang.domain.assessments.models import SchemeVersion
-from taizhang.domain.assessments.schemefile.leaves import MEMBERS
-from taizhang.domain.orgs.merges.survivors import map_records
-from taizhang.domain.orgs.models import Membership
+from taizhang.core.language import in_words
+from taizhang.domain.assessments.member_points import find_scored_period
+from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
+from taizhang.domain.ballots.models import BallotStage
+from taizhang.domain.orgs.models import Membership, PersonMerge
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import shown
+from taizhang.modules.appraisal.actions.scores import OWN_PAGE
 from taizhang.modules.appraisal.lists import describe_grade
-from taizhang.modules.appraisal.lookups import find_own_notes
-from taizhang.modules.appraisal.models import AppraisalLine, GradeCorrection, MemberMark, MemberScore
+from taizhang.modules.appraisal.lookups import find_own_notes, keeps
+from taizhang.modules.appraisal.member_scores import calculate_running_score, find_shown_score
+from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, GradeCorrection, MemberMark, MemberScore
 from taizhang.web.me.cards import Line, Sheet
+from taizhang.web.orgs.context import url_on_day
+from taizhang.web.scores.labels import mark
+from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
 
 
 def list_lines(request: PageRequest) -> Iterator[Line]:
-    """Yield the latest grade and the way to the own score; one query."""
+    """Yield a running ballot, the latest grade, and earlier points while they can be objected to; one query."""
     person_id, day = request.account.person_id, request.on
     latest = AppraisalLine.objects.announced().filter(
         person=person_id, takes_part=True, appraisal__announced_at__date__lte=day
     )
     scores = MemberScore.objects.filter(person=person_id, round__objections_until__gte=day, round__shown_on__lte=day)
-    schemes = SchemeVersion.objects.standing().filter(Q(valid_to=None) | Q(valid_to__gte=day), valid_from__lte=day)
+    voting = Appraisal.objects.standing().filter(ballot__stage=BallotStage.OPEN)
     columns = (
-        Subquery(latest.values("appraisal__year")[:1]),
-        Subquery(latest.values("grade")[:1]),
-        Subquery(scores.values("round__period")[:1]),
-        Exists(schemes.filter(content__judges=MEMBERS)),
+        *(Subquery(latest.values(name)[:1]) for name in ("appraisal__year", "grade", "appraisal__announced_at__date")),
+        *(Subquery(scores.values(name)[:1]) for name in ("round__period", "round__objections_until")),
         Exists(find_own_notes(request)),
+        Exists(voting.filter(lines__person=person_id, lines__takes_part=True)),
     )
-    url = reverse("appraisal:own")
-    for year, grade, period, is_scored, has_notes in (
-        Membership.objects.on(day).filter(person=person_id).values_list(*columns)
-    ):
+    url, rows = reverse("appraisal:own"), Membership.objects.on(day).filter(person=person_id).values_list(*columns)
+    for year, grade, announced_on, period, until, has_notes, is_voting in rows:
+        if is_voting and day == request.today:
+            note = gettext("Codes are handed out in the meeting room. Each votes once.")
+            subject, action = gettext("Appraisal of members"), gettext("Enter the voting code")
+            yield Line(gettext("Voting now"), subject, reverse("ballots:code"), note, action, is_urgent=True)
         if year:
             value = describe_grade(AppraisalLine(grade=grade, takes_part=True, is_probationary=not grade))
-            yield Line(pgettext("my page", "Appraisal"), value, url, gettext("for {year}").format(year=year))
+            note = gettext("for {year}").format(year=year)
+            yield Line(pgettext("my page", "Appraisal"), value, url, note, day=announced_on)
         elif has_notes:
             yield Line(pgettext("my page", "Talks"), gettext("There is a sealed note"), url)
-        if period:
-            address = f"{reverse('appraisal:own_score')}?period={period}"
-            yield Line(pgettext("my page", "Score"), gettext("Please check it"), address, action=gettext("Check it"))
-        elif is_scored:
-            yield Line(pgettext("my page", "Score"), gettext("See how it stands"), reverse("appraisal:own_score"))
+        if period and (ended := Period.parse(period)).last < day:
+            label = gettext("Points of {period}").format(period=format_period(ended))
+            address = OWN_PAGE.format(period=period)
+            yield Line(label, gettext("Please check it"), address, action=gettext("Check it"), day=until)
+
+
+def describe_score(request: PageRequest, person_id: UUID, period: Period) -> Line:
+    """Say what a member's points are: always to the member, and to the branch after an objection or the close."""
+    is_year = period.kind is Kind.YEAR
+    label = gettext("Points") if is_year else gettext("Points of {period}").format(period=format_period(period))
+    stored = find_shown_score(person_id, period, request.on)
+    if person_id == request.account.person_id:
+        return _describe_own_score(request, label, period, stored)
+    if stored and (stored.objection or stored.round.closed_at) and keeps(request, stored.round.organization_id):
+        return Line(label, mark(stored.units), reverse("appraisal:member_score", args=[stored.pk]))
+    note = gettext("Members see their own score first, the branch after the close, offices only totals.")
+    return Line(label, "", "", note)
 
 
 def list_sheets(request: PageRequest) -> Iterator[Sheet]:
     """Yield the person's grades, marks, scores and talks; what was said opens only by a logged look."""
     yield from _list_grade_sheets(request)
     person_id, reason = request.account.person_id, gettext("Reason")
-    marks = MemberMark.objects.filter(person__in=map_records([person_id]))
+    merged = PersonMerge.objects.standing().filter(survivor=person_id).values("duplicate")
+    marks = MemberMark.objects.filter(Q(person=person_id) | Q(person__in=merged))
     yield Sheet(
         gettext("Marks given"),
         [
@@ -64,19 +88,48 @@ def list_sheets(request: PageRequest) -> Iterator[Sheet]:
             reason,
             gettext("Name of the person"),
         ],
-        list(marks.values_list("period", "measure", "numerator", "denominator", "because", "by_name")),
+        [_describe_mark(given) for given in marks],
     )
-    scores = MemberScore.objects.filter(person=person_id).values_list("round__period", "units", "objection", "answer")
     yield Sheet(
         gettext("My score"),
         [gettext("Period"), gettext("Score"), gettext("Objection"), reason],
-        [(period, "" if units is None else shown(units), *texts) for period, units, *texts in scores],
+        _list_score_rows(request),
     )
     yield Sheet(
         gettext("Sealed notes of talks"),
         [gettext("Day"), gettext("Who led the talk"), gettext("With whom")],
         list(find_own_notes(request).values_list("activity__held_on", "author__name", "person__name")),
     )
+
+
+def _describe_own_score(request: PageRequest, label: str, period: Period, stored: MemberScore | None) -> Line:
+    score = stored or calculate_running_score(request.account.person_id, period, request.on)
+    url = url_on_day(reverse("points:mine"), request, period=str(period))
+    if score is None or score.units is None:
+        return Line(label, gettext("Not scored so far"), url)
+    if stored and not stored.objection and request.on <= stored.round.objections_until:
+        return Line(label, shown(score.units), url, gettext("Please check it"), gettext("Check it"))
+    return Line(label, shown(score.units), url)
+
+
+def _describe_mark(given: MemberMark) -> tuple[str | int, ...]:
+    """Describe a mark by the name that its scheme gives it."""
+    period = Period.parse(given.period)
+    version = find_member_version(period.first)
+    requested = load_scheme_file(version).marks.get(given.measure) if version else None
+    name = in_words(requested.name) if requested else given.measure
+    return format_period(period), name, given.numerator, given.denominator, given.because, given.by_name
+
+
+def _list_score_rows(request: PageRequest) -> list[tuple[str, str, str, str]]:
+    """List the scores that were shown, and the one of the running period as it stands."""
+    person_id, period = request.account.person_id, find_scored_period(request.on.year, request.on)
+    scores = MemberScore.objects.filter(person=person_id, round__shown_on__lte=request.on)
+    rows = list(scores.values_list("round__period", "units", "objection", "answer"))
+    is_running = period is not None and all(row[0] != str(period) for row in rows)
+    if period and is_running and (score := calculate_running_score(person_id, period, request.on)):
+        rows.append((str(period), score.units, "", ""))
+    return [(name, "" if units is None else shown(units), objection, answer) for name, units, objection, answer in rows]
 
 
 def _list_grade_sheets(request: PageRequest) -> Iterator[Sheet]:
@@ -90,7 +143,7 @@ def _list_grade_sheets(request: PageRequest) -> Iterator[Sheet]:
             for line in lines
         ],
     )
-    corrections = GradeCorrection.objects.filter(line__person=person_id)
+    corrections = GradeCorrection.objects.filter(line__in=[line.pk for line in lines])
     yield Sheet(
         gettext("Corrected grades"),
         [gettext("Day"), gettext("Earlier grade"), gettext("Correct grade"), gettext("Reason")],

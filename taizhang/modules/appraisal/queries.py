@@ -1,25 +1,38 @@
-"""Find the talks of members, and explain their scores."""
+"""Find gatherings that wait for grades and the talks of members, and explain their scores."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, QuerySet
 
 from taizhang.core.language import active_language, in_words
 from taizhang.domain.orgs.models import Membership
+from taizhang.domain.records.models import Activity, Attendance
 from taizhang.domain.records.talks import OWED_A_TALK, select_talk_status
+from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Effect, Score, shown
+from taizhang.kernel.scoring.nodes import measures
 from taizhang.kernel.scoring.telling import sentence
+from taizhang.modules.appraisal.facts import list_attendance_measures
+from taizhang.modules.appraisal.models import Appraisal
+from taizhang.modules.appraisal.rules import find_appraisal_shares
+
+GRADED_WITHIN = timedelta(days=120)  # after that, a gathering no longer waits for its grades
 
 
 @dataclass(frozen=True, slots=True)
 class ScoreLine:
-    """One part of a score, with the sentence that explains it."""
+    """One part of a score, with the sentence that explains it; a leaf names what it reads, and its gatherings."""
 
     depth: int
     name: str
     mark: str
     reason: str
+    source: str  # the kind of its measure: "attended", "mark", "appraisal", "points", …
+    attendances: Sequence[Attendance]
 
 
 def find_talk_status(on: date) -> Any:
@@ -27,13 +40,31 @@ def find_talk_status(on: date) -> Any:
     return Membership.objects.on(on).filter(OWED_A_TALK).annotate(**select_talk_status(on))
 
 
-def explain(score: Score, above: Score | None = None, depth: int = 0) -> Iterator[ScoreLine]:
+def find_ungraded_gatherings(organization_id: UUID, on: date) -> QuerySet[Activity]:
+    """Find a branch's recent appraisal gatherings since which it has announced no grades."""
+    recent = Activity.objects.standing().filter(organization=organization_id, held_on__range=(on - GRADED_WITHIN, on))
+    sheets = Appraisal.objects.standing().filter(organization=organization_id)
+    is_graded = Exists(sheets.filter(announced_at__date__gte=OuterRef("held_on")))
+    return recent.filter(~is_graded, institutions__overlap=list(find_appraisal_shares(on)))
+
+
+def explain(
+    score: Score, attendances: Iterable[Attendance] = (), above: Score | None = None, depth: int = 0
+) -> Iterator[ScoreLine]:
     """Yield a score and all its parts, from the top down."""
     name = in_words(score.node.name)
     if above and above.period != score.period:
         name = f"{name} · {in_words(score.period)}"
     sign = {Effect.BONUS: "+", Effect.DEDUCTION: "\u2212"}.get(score.effect, "")
     mark = "" if score.units is None else sign + shown(score.units)
-    yield ScoreLine(depth, name, mark, sentence(score, active_language()))
+    read = frozenset() if score.parts else measures(score.node)
+    source = min(read, default="").partition(":")[0]
+    rows = [line for line in attendances if _is_read(line, read, score.period)] if source.startswith("attend") else []
+    yield ScoreLine(depth, name, mark, sentence(score, active_language()), source, rows)
     for part in score.parts:
-        yield from explain(part, score, depth + 1)
+        yield from explain(part, attendances, score, depth + 1)
+
+
+def _is_read(line: Attendance, read: frozenset[str], period: Period) -> bool:
+    is_within = period.first <= line.activity.held_on <= period.last
+    return is_within and not read.isdisjoint(list_attendance_measures(line.activity.institutions))

@@ -2,20 +2,24 @@
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date, timedelta
 from typing import Any, NamedTuple
-from unicodedata import east_asian_width
 
 from taizhang.web.ui.pages import PageRequest
 
-TILE_WIDTH = 22  # Latin letters in half a phone; a Chinese character takes two
+NEAR = timedelta(weeks=3)  # before and after its day, an event is news
 
-_line_sources: dict[str, tuple[int, "LineSource"]] = {}
+_line_sources: dict[str, tuple[int, bool, "LineSource"]] = {}
 _sheet_sources: dict[str, "SheetSource"] = {}
 
 
 @dataclass(frozen=True, slots=True)
 class Line:
-    """One line of the page: a subject, where it stands, and the page behind it."""
+    """One line of the page: a subject, where it stands, and the page behind it.
+
+    Lines with an `action` come first. The others appear only while their `day` is near and there is room. All of them
+    are listed at /me/more/.
+    """
 
     label: str  # a few characters: "Dues"
     value: str  # a number or a short sentence: "paid until May"
@@ -24,12 +28,8 @@ class Line:
     action: str = ""  # the text of a button to `url`, if something waits for the person: "Start"
     is_done: bool = False  # shows a tick
     progress: tuple[float, float] | None = None  # so much of so much, shown as a bar
-
-    @property
-    def is_tile(self) -> bool:
-        """Whether it asks nothing and is short, so that two share a row and the page stays on one screen."""
-        width = sum(2 if east_asian_width(character) in "WF" else 1 for character in self.value)
-        return not (self.action or self.progress) and width <= TILE_WIDTH
+    day: date | None = None  # the last day for the action, or else the day of the event
+    is_urgent: bool = False  # wants an answer at this moment, as a running vote does; stands above everything
 
 
 class Sheet(NamedTuple):
@@ -44,13 +44,13 @@ LineSource = Callable[[PageRequest], Iterable[Line]]
 SheetSource = Callable[[PageRequest], Iterable[Sheet]]
 
 
-def register_lines(name: str, source: LineSource, *, order: int) -> None:
+def register_lines(name: str, source: LineSource, *, order: int, is_permanent: bool = False) -> None:
     """Add lines to the page, lower orders first.
 
     `source` yields the lines of `request.account.person` as of `request.on` by one query, and none if the subject
-    does not concern the person.
+    does not concern the person. A permanent line stands on the page all year, as hours and dues do.
     """
-    _line_sources[name] = (order, source)
+    _line_sources[name] = (order, is_permanent, source)
 
 
 def register_sheets(name: str, source: SheetSource) -> None:
@@ -58,10 +58,15 @@ def register_sheets(name: str, source: SheetSource) -> None:
     _sheet_sources[name] = source
 
 
-def list_lines(request: PageRequest, own_sources: Iterable[tuple[int, LineSource]] = ()) -> list[Line]:
-    """List the lines of all modules and of the page itself, in their order."""
-    sources = sorted([*own_sources, *_line_sources.values()], key=lambda entry: entry[0])
-    return [line for _order, source in sources for line in source(request)]
+def list_lines(request: PageRequest, *, permanent: bool) -> list[Line]:
+    """List either the permanent lines of all modules or the others, in their order."""
+    sources = sorted(_line_sources.values(), key=lambda entry: entry[0])
+    return [line for _order, is_permanent, source in sources if is_permanent == permanent for line in source(request)]
+
+
+def is_near(day: date | None, on: date) -> bool:
+    """Check whether an event is in its weeks."""
+    return day is not None and abs(day - on) <= NEAR
 
 
 def list_module_sheets(request: PageRequest) -> Iterator[Sheet]:

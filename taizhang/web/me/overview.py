@@ -13,9 +13,11 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.points.balances import person_balance
-from taizhang.web.calendar.next_gatherings import select_gathering_columns
-from taizhang.web.me.cards import Line
+from taizhang.web.calendar.next_gatherings import NextGathering, select_gathering_columns
+from taizhang.web.me.cards import Line, list_lines
+from taizhang.web.me.column import Column, choose_lines
 from taizhang.web.points.lists import find_balance_day
+from taizhang.web.points.member_scores import find_score
 from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.pages import PageRequest
 
@@ -31,24 +33,34 @@ def find_membership(request: PageRequest) -> Any:
         duties.values(task=JSONObject(id="id", title="title", due_on="due_on"))[:MAX_TASKS]
     )
     memberships = Membership.objects.on(on).filter(person=request.account.person_id).placed(on)
-    return memberships.select_related("organization").annotate(**columns).first()
+    return memberships.select_related("organization", "group").annotate(**columns).first()
 
 
 def list_point_lines(request: PageRequest) -> Iterator[Line]:
-    """Yield the points of the year."""
-    if find_pack(request.on):
-        balance = person_balance(request.account.person_id, request.on.year, find_balance_day(request))
-        yield Line(gettext("Points"), format_number(balance.total), "/me/points/", gettext("the reason for each"))
+    """Yield the points of the year: the score of the scheme in force, or else the sum of the ledger."""
+    person_id, year = request.account.person_id, request.on.year
+    if score := find_score(request, person_id, year):
+        yield score.line
+    elif find_pack(request.on):
+        balance = person_balance(person_id, year, find_balance_day(request))
+        yield Line(gettext("Points"), format_number(balance.total), reverse("points:mine"))
 
 
 def list_task_lines(membership: Any) -> Iterator[Line]:
     """Yield the most urgent decisions that were given to a member and are not carried out."""
     for task in membership.tasks if membership else ():
-        label = gettext("Assigned to me")
-        note = gettext("by %(day)s") % {"day": format_day(date.fromisoformat(task["due_on"]), "short")}
-        yield Line(
-            label,
-            f"{task['title']} · {note}",
-            reverse("duties:assigned", args=[task["id"]]),
-            action=gettext("Close it"),
-        )
+        due_on, url = date.fromisoformat(task["due_on"]), reverse("duties:assigned", args=[task["id"]])
+        note = gettext("by %(day)s") % {"day": format_day(due_on, "short")}
+        yield Line(gettext("Assigned to me"), task["title"], url, note, gettext("Close it"), day=due_on)
+
+
+def build_column(request: PageRequest, membership: Any) -> Column:
+    """Build the column of the reader's page; only members have points."""
+    permanent = [*list_lines(request, permanent=True), *(list_point_lines(request) if membership else ())]
+    return choose_lines(permanent, [*list_task_lines(membership), *list_lines(request, permanent=False)], request.on)
+
+
+def split_gatherings(gatherings: list[NextGathering]) -> tuple[list[NextGathering], list[NextGathering]]:
+    """Split off the next gathering that takes place, with the cancellations before it, from the later ones."""
+    count = next((number for number, one in enumerate(gatherings, 1) if not one.is_cancelled), len(gatherings))
+    return gatherings[:count], gatherings[count:]

@@ -30,6 +30,7 @@ from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.people.past_members import find_person_as_of
 from taizhang.web.points import labels
+from taizhang.web.points.member_scores import ShownScore
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
@@ -38,6 +39,7 @@ from taizhang.web.ui.pages import PageRequest, page, within, within_then
 
 EMPTY = Book(())  # before the first pack
 VIEW = Permission.POINTS_VIEW
+ENTRIES = "entries"  # the view of a member's ledger, where a scheme's score would be shown
 
 
 def _within(rows: Any, period: Period) -> Any:
@@ -57,14 +59,21 @@ class EntryFilter(Filter):
     on: str = condition(_("As of"), applied_by_view, default="", type="hidden")
 
 
+@dataclass(frozen=True)
+class MemberEntryFilter(EntryFilter):
+    """The same for a member, whose ledger stays open while it is filtered."""
+
+    view: str = condition(_("Views"), applied_by_view, default="", type="carried")
+
+
 def with_titles(entries: EntryQuerySet) -> EntryQuerySet:
     """Add the title of the gathering behind each entry, in the same query."""
     titles = Activity.objects.filter(pk=OuterRef("source_id")).values("title")[:1]
     return entries.annotate(source_title=Subquery(titles))
 
 
-def entry_table(book: Book, institutions: dict[str, str]) -> Table:
-    """Build the columns of entries by the rules of a book."""
+def entry_table(book: Book, institutions: dict[str, str], unit: str) -> Table:
+    """Build the columns of entries by the rules of a book; `unit` is the heading of the amounts."""
 
     def institution(entry: PointEntry) -> str:
         return institutions.get(entry.institution, entry.institution)
@@ -86,7 +95,7 @@ def entry_table(book: Book, institutions: dict[str, str]) -> Table:
                 lambda entry: labels.KINDS.get(entry.kind, entry.kind),
                 by=("kind",),
             ),
-            Column("amount", _("Points"), by=("amount",), align="end"),
+            Column("amount", unit, by=("amount",), align="end"),
             Column("state", _("State"), labels.standing),
         ),
         order=("-happened_on", "-id"),
@@ -111,6 +120,7 @@ class Account:
     entries: EntryQuerySet
     balance: Callable[[], Balance]
     awards: Callable[[], Sequence[Award]]
+    score: ShownScore | None = None  # if it is set, the entries are a member's activity points
 
 
 def find_balance_day(request: PageRequest) -> date | None:
@@ -139,11 +149,10 @@ def answer_account(
         awards = account.awards() if request.on == request.today else ()  # what waited then is not known any more
         waits = balances.with_pending(balance, awards, account.year)
     institutions = list(short_names(rules).items())
-    listing = Listing(
-        gettext("Points") + " " + account.name,
-        entry_table(balance.book, dict(institutions)),
-        "points/points.html",
-    )
+    keeps_headings = request.GET.get("format") == "xlsx"  # other programs read them
+    unit = gettext("Activity points") if account.score and not keeps_headings else gettext("Points")
+    table, note = entry_table(balance.book, dict(institutions), unit), account.score.relation if account.score else ""
+    listing = Listing(f"{unit} {account.name}", table, "points/points.html", note=note)
     rule_choices = [(part.rule, part.item.name(active_language())) for part in balance.parts]
     options = {**names, "institution": institutions, "period": month_choices(account.year), "rule": rule_choices}
     context = {"holding": account, "balance": balance, "waits": waits, "rules": rules}

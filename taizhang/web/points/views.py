@@ -13,6 +13,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.member_points import explain_activity_points, find_scored_period, is_scored
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.points import balances
@@ -30,7 +31,16 @@ from taizhang.web.orgs.context import may_act_on
 from taizhang.web.people.past_members import show_member_as_locked
 from taizhang.web.points import labels
 from taizhang.web.points.forms import ManualEntryForm
-from taizhang.web.points.lists import Account, EntryFilter, answer_account, find_balance_day, find_holder, with_titles
+from taizhang.web.points.lists import (
+    Account,
+    EntryFilter,
+    MemberEntryFilter,
+    answer_account,
+    find_balance_day,
+    find_holder,
+    with_titles,
+)
+from taizhang.web.points.member_scores import find_score, render_own_score
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within, within_or_past
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
@@ -64,7 +74,7 @@ def points(request: PageRequest) -> HttpResponseBase:
 @page(VIEW)
 def person_points(request: PageRequest, key: UUID) -> HttpResponseBase:
     """Show the points of a member of an organisation in scope."""
-    person = find_holder(request, key, EntryFilter.from_query(request.GET).year or request.on.year)
+    person = find_holder(request, key, _choose_year(request, EntryFilter.from_query(request.GET)))
     code = None
     if request.on == request.today and policy.may(request.account, ENTER_POINTS, on=request.today):
         memberships = within(request, Membership.objects.on(request.today).filter(person=person), ENTER_POINTS)
@@ -74,7 +84,11 @@ def person_points(request: PageRequest, key: UUID) -> HttpResponseBase:
 
 @page(signed_in=True)
 def my_points(request: PageRequest) -> HttpResponseBase:
-    """Show the user's own points and why."""
+    """Show the user's own points and why: the score of the scheme in force, or else the entries of the ledger."""
+    chosen = MemberEntryFilter.from_query(request.GET)
+    period = chosen.period or find_scored_period(_choose_year(request, chosen), request.on)
+    if period and is_scored(period) and not (chosen.view or chosen.rule or "format" in request.GET):
+        return render_own_score(request, period)
     return _of_person(request, request.account.person)
 
 
@@ -122,6 +136,8 @@ def entry_new(request: PageRequest) -> HttpResponse:
         with catch_refusal(form):
             return _entered(request, place, person, form.cleaned_data)
     context = {"place": place, "person": person, "rules": rules, "back": _back(place, person)}
+    period = find_scored_period(request.today.year, request.today) if person else None
+    context["relation"] = explain_activity_points(period) if period else ""
     return render_form(request, "points/new.html", form, context)
 
 
@@ -145,9 +161,13 @@ def _enter_url(**query: str) -> str:
     return f"{reverse('points:new')}?{urlencode(query)}"
 
 
+def _choose_year(request: PageRequest, chosen: EntryFilter) -> int:
+    return chosen.year or (chosen.period or request.on).year
+
+
 def _of_person(request: PageRequest, person: Person, enter_url: str = "") -> HttpResponseBase:
-    chosen: EntryFilter = EntryFilter.from_query(request.GET)
-    year = chosen.year or request.on.year
+    chosen = MemberEntryFilter.from_query(request.GET)
+    year = _choose_year(request, chosen)
     locked_on = show_member_as_locked(request, person.pk, year)
     account = Account(
         name=person.name,
@@ -156,6 +176,7 @@ def _of_person(request: PageRequest, person: Person, enter_url: str = "") -> Htt
         entries=balances.find_entries(person_id=person.pk, year=year, on=find_balance_day(request)),
         balance=lambda: balances.person_balance(person.pk, year, find_balance_day(request)),
         awards=lambda: find_pending_awards_of_person(person.pk, year),
+        score=find_score(request, person.pk, year),
     )
     is_own = person.pk == request.account.person_id
     trail = (

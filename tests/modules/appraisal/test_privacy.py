@@ -8,7 +8,7 @@ from django.urls import reverse
 from taizhang.modules.appraisal import lookups, own
 from taizhang.modules.appraisal.actions import scores, sheets, talks
 from taizhang.modules.appraisal.models import MemberScore, TalkNote
-from tests.factories.appraisal import DECEMBER
+from tests.factories.appraisal import DECEMBER, YEAR
 from tests.factories.orgs import SEED
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets, with_shown_scores
 from tests.modules.attempts import ACCEPTED, attempt, local_time, request_of
@@ -112,10 +112,17 @@ def test_the_own_page_shows_the_own_grade_from_its_announcement_on(shown):
 
 def test_the_own_page_asks_to_check_the_own_score_while_it_can_be_objected_to(shown):
     def asks(account, day: int) -> bool:
-        return any(line.action for line in own.list_lines(request_of(account, local_time(f"2018-12-{day} 10:00"))))
+        request = request_of(account, local_time(f"2018-12-{day} 10:00"))
+        return bool(own.describe_score(request, account.person_id, YEAR).action)
 
     assert [asks(shown.town.member, day) for day in (16, 17, 24, 25)] == [False, True, True, False]
     assert not asks(shown.town.leader, 17)
+
+
+def test_the_own_page_asks_to_check_last_years_score_in_january(shown):
+    shown.town.first.score_rounds.update(objections_until=date(2019, 1, 8))
+    lines = own.list_lines(request_of(shown.town.member, local_time("2019-01-08 10:00")))
+    assert [(line.label, line.url) for line in lines if line.action] == [("2018年积分", "/me/points/?period=2018")]
 
 
 def test_a_branch_lists_only_the_talks_of_its_own_members(branches):
@@ -138,7 +145,7 @@ def test_a_note_is_written_only_to_the_other_person_of_the_talk(branches):
 
 def test_the_own_page_shows_one_grade_and_none_to_a_member_who_was_absent(shown):
     shown.sheet.lines.filter(name="李小川").update(takes_part=False, grade="")
-    assert [len(list_own_values(account, MOMENT)) for account in (shown.town.member, shown.town.recorder)] == [2, 1]
+    assert [len(list_own_values(account, MOMENT)) for account in (shown.town.member, shown.town.recorder)] == [1, 0]
 
 
 def test_equal_notes_of_a_talk_are_kept_apart_by_author_and_reader(branches):

@@ -25,7 +25,7 @@ from taizhang.modules.appraisal.facts import MemberFacts, find_group, find_membe
 from taizhang.modules.appraisal.models import LONGEST_REASON, MemberMark, MemberScore, ScoreRound
 
 MOST_MARK = 1000
-OWN_PAGE = "/me/score/?period={period}"
+OWN_PAGE = "/me/points/?period={period}"
 LOOK_AGAIN = N_("Open the page again to see where it stands.")
 
 

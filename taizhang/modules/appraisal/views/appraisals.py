@@ -1,6 +1,7 @@
 """Pages of appraisals: totals for everyone above, names for the branch."""
 
 from dataclasses import replace
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -14,6 +15,7 @@ from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.ballots.queries import count_turnout, read_results
 from taizhang.domain.ballots.rules import find_objection
 from taizhang.domain.ballots.second_people import find_second_people
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.attendance import load_full_roll
 from taizhang.kernel.ballots import Option
 from taizhang.modules.appraisal.actions import sheets, voting
@@ -37,7 +39,8 @@ from taizhang.modules.appraisal.lookups import (
     keeps,
 )
 from taizhang.modules.appraisal.models import Appraisal, Grade, GradeCorrection
-from taizhang.modules.appraisal.rules import count_quota, list_years
+from taizhang.modules.appraisal.queries import find_ungraded_gatherings
+from taizhang.modules.appraisal.rules import count_quota, find_appraisal_shares, list_years
 from taizhang.modules.appraisal.views.forms import handle_form
 from taizhang.web.ballots.forms import PaperCountForm
 from taizhang.web.ballots.slips import render_slips
@@ -56,9 +59,8 @@ def appraisal_list(request: PageRequest) -> HttpResponseBase:
     """List the appraisals within reach, with their totals."""
     rows, branch = find_appraisals(request, VIEW).with_totals(), find_highest_organization(request, KEEP)
     chosen = AppraisalFilter.from_query(request.GET)
-    return render_list(
-        request, build_appraisal_listing(), chosen, rows, options=_offer_years(request), context={"branch": branch}
-    )
+    context = {"branch": branch, "begin_url": _find_begin_url(branch, request.today) if branch else ""}
+    return render_list(request, build_appraisal_listing(), chosen, rows, options=_offer_years(request), context=context)
 
 
 @page(KEEP)
@@ -88,7 +90,7 @@ def new_appraisal(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(VIEW)
 def appraisal_page(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show the totals of an appraisal, and to its branch the sheet with the next act."""
+    """Show the totals of an appraisal, and to its branch the sheet with the next act; or their paper."""
     appraisal = find_one(find_appraisals(request, VIEW), key)
     lines, ballot = list(appraisal.lines.on_roll()), appraisal.ballot
     context: dict[str, Any] = {
@@ -107,7 +109,8 @@ def appraisal_page(request: PageRequest, key: UUID) -> HttpResponse:
             "grades": list(Grade),
             "corrections": list(GradeCorrection.objects.filter(line__appraisal=appraisal).select_related("line")),
         }
-    return render_page(request, "appraisal/appraisal.html", context)
+    template = "print" if request.GET.get("format") == "print" else "appraisal"
+    return render_page(request, f"appraisal/{template}.html", context)
 
 
 @page(VIEW)
@@ -231,6 +234,14 @@ def papers(request: PageRequest, code: str) -> HttpResponse:
     roll = load_full_roll(place.organization_id, request.on)
     names = [line.label for line in roll if line.votes]
     return render_page(request, "appraisal/papers.html", {"place": place, "names": names, "grades": Grade.labels})
+
+
+def _find_begin_url(branch: Placement, on: date) -> str:
+    """Lead to the sheet of a gathering that waits for its grades, or else to the form that records one."""
+    if gathering := find_ungraded_gatherings(branch.organization_id, on).first():
+        return reverse("appraisal:new", args=[gathering.pk])
+    code = next(iter(find_appraisal_shares(on)), "")
+    return code and reverse("records:new", query={"organization": branch.organization.code, "institution": code})
 
 
 def _describe_phone_vote(request: PageRequest, appraisal: Appraisal) -> dict[str, Any]:

@@ -4,29 +4,35 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.language import active_language, in_words
+from taizhang.domain.assessments.member_points import explain_activity_points, is_scored
 from taizhang.domain.assessments.members import MEMBER_CLASSES
 from taizhang.domain.assessments.schemefile.file import SchemeFile
-from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
+from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.ballots.queries import read_all_results
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.records.talks import find_talks
+from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import evaluate
 from taizhang.kernel.scoring.grading import reasons, vetoed
 from taizhang.kernel.scoring.telling import graded
-from taizhang.modules.appraisal.actions.scores import require_version, set_objection
-from taizhang.modules.appraisal.facts import MemberFacts, find_group, find_marks, find_members, load_facts
+from taizhang.modules.appraisal.actions.scores import OWN_PAGE, require_version, set_objection
+from taizhang.modules.appraisal.facts import MemberFacts, find_counted_attendances, find_marks
 from taizhang.modules.appraisal.forms import ObjectionForm
 from taizhang.modules.appraisal.lists import describe_grade
 from taizhang.modules.appraisal.lookups import find_one, find_own_notes, read_period
+from taizhang.modules.appraisal.member_scores import calculate_running_score, find_shown_score
 from taizhang.modules.appraisal.models import AppraisalLine, Grade, MemberScore
 from taizhang.modules.appraisal.queries import explain
 from taizhang.modules.appraisal.views.forms import handle_form
+from taizhang.web.orgs.context import url_on_day
+from taizhang.web.points.lists import ENTRIES
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -54,20 +60,21 @@ def own_appraisals(request: PageRequest) -> HttpResponse:
 
 @page(signed_in=True, methods=("GET", "POST"))
 def own_score(request: PageRequest) -> HttpResponse:
-    """Show the reader's score part by part: as it stands, or as it was shown, with the way to object."""
+    """Show the reader's points, as /me/points/ does, and take an objection to a score that was shown."""
     period = read_period(request)
-    scores = MemberScore.objects.filter(person=request.account.person_id, round__period=str(period))
-    score = scores.select_related("round", "answered_by").order_by("round__shown_on").last()
-    if score is None:
-        return render_page(request, "appraisal/own_score.html", _describe_running_score(request, period))
-    form = ObjectionForm(request.POST or None)
+    score = find_shown_score(request.account.person_id, period, request.on)
+    if score is None and not is_scored(period) and _has_ledger(request, period):
+        return HttpResponseRedirect(url_on_day(reverse("points:mine"), request, year=str(period.year)))
+    if score is None or request.method != "POST":
+        return render_score(request, period)
+    form = ObjectionForm(request.POST)
 
     def save() -> str:
         set_objection(score=score, text=form.cleaned_data["text"], by=request.by)
         show_message(request, gettext("Your objection has been sent. You will be notified of the answer."))
-        return request.get_full_path()
+        return OWN_PAGE.format(period=period)
 
-    return handle_form(request, form, save, "own_score", **describe_stored_score(request, score))
+    return handle_form(request, form, save, "own_score", **_describe_own_score(request, period, score))
 
 
 @page(signed_in=True, methods=("POST",))
@@ -75,16 +82,24 @@ def objection_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Withdraw one's own objection."""
     score = find_one(MemberScore.objects.filter(person=request.account.person_id), key)
     set_objection(score=score, text=None, by=request.by)
-    return see_other(f"{reverse('appraisal:own_score')}?period={score.round.period}")
+    return see_other(OWN_PAGE.format(period=score.round.period))
+
+
+def render_score(request: PageRequest, period: Period) -> HttpResponse:
+    """Show the reader's score part by part: as it stands, or as it was shown, with the way to object."""
+    context = _describe_own_score(request, period, find_shown_score(request.account.person_id, period, request.on))
+    return render_page(request, "appraisal/own_score.html", {**context, "form": ObjectionForm()})
 
 
 def describe_stored_score(request: PageRequest, score: MemberScore) -> dict[str, Any]:
     """Explain a score by the facts with which it was shown."""
     scheme_file, period = load_scheme_file(score.round.scheme), Period.parse(score.round.period)
     size = score.round.scores.exclude(units=None).count() if score.grade else 0
-    explained = _explain(scheme_file, score, period, size)
-    marks = _list_marks(scheme_file, score.person_id, period, _find_last_day(score, request.on))
-    return {**explained, "stored": score, "marks": marks}
+    return {**_explain(scheme_file, score, period, _find_last_day(score, request.on), size), "stored": score}
+
+
+def _has_ledger(request: PageRequest, period: Period) -> bool:
+    return find_pack(min(period.last, request.on)) is not None
 
 
 def _find_last_day(score: MemberScore, on: date) -> date:
@@ -94,26 +109,37 @@ def _find_last_day(score: MemberScore, on: date) -> date:
     return min(on, max(ends_on, score.round.shown_on)) if ends_on else on
 
 
-def _describe_running_score(request: PageRequest, period: Period) -> dict[str, Any]:
-    person_id, day = request.account.person_id, min(period.last, request.on)
-    member = find_members(day).filter(person=person_id).first()
-    if member is None or find_member_version(period.first) is None or period.first > request.on:
-        return {"period": period}
-    scheme_file = load_scheme_file(require_version(period))
-    facts = load_facts([person_id], scheme_file.scheme, period, request.on)[person_id]
-    score = MemberScore(group=find_group(scheme_file.scheme, member, day), facts=facts.serialize())
-    return {**_explain(scheme_file, score, period), "marks": _list_marks(scheme_file, person_id, period, request.on)}
+def _describe_own_score(request: PageRequest, period: Period, stored: MemberScore | None) -> dict[str, Any]:
+    context = {
+        "period": period,
+        "has_earlier": is_scored(period.previous)
+        or (period.kind is Kind.YEAR and _has_ledger(request, period.previous)),
+        "relation": explain_activity_points(period),
+        "entries_url": url_on_day(reverse("points:mine"), request, year=str(period.year), view=ENTRIES),
+    }
+    if stored:
+        return context | describe_stored_score(request, stored)
+    if score := calculate_running_score(request.account.person_id, period, request.on):
+        return context | _explain(load_scheme_file(require_version(period)), score, period, request.on)
+    return context
 
 
-def _explain(scheme_file: SchemeFile, score: MemberScore, period: Period, size: int = 0) -> dict[str, Any]:
-    """Return the parts of a score and the reason for its grade; none for a member whom the scheme does not count."""
+def _explain(scheme_file: SchemeFile, score: MemberScore, period: Period, on: date, size: int = 0) -> dict[str, Any]:
+    """Return the parts of a score with their rows up to a day; none for a member whom the scheme does not count."""
     scheme, facts = scheme_file.scheme, MemberFacts.load(score.facts)
-    context = {"period": period, "scheme": scheme, "member_class": MEMBER_CLASSES.get(score.group)}
+    context = {
+        "period": period,
+        "scheme": scheme,
+        "member_class": MEMBER_CLASSES.get(score.group),
+        "marks": _list_marks(scheme_file, score.person_id, period, on),
+    }
     if score.group not in scheme.trees:
         return context
     result = evaluate(scheme.trees[score.group], facts, period)
     why = reasons(scheme, result.units, vetoed(scheme, facts, period), score.grade, size)
-    return {**context, "parts": list(explain(result)), "verdict": graded(scheme, result.units, why, active_language())}
+    attendances = find_counted_attendances([score.person_id], period, on).select_related("activity")
+    parts = list(explain(result, attendances.order_by("activity__held_on", "id")))
+    return {**context, "parts": parts, "verdict": graded(scheme, result.units, why, active_language())}
 
 
 def _list_marks(scheme_file: SchemeFile, person_id: UUID, period: Period, on: date) -> list[tuple[str, Any]]:

@@ -15,7 +15,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.feeds.ical import write_calendar
 from taizhang.domain.leaves.actions import ask_for_leave, withdraw_leave
-from taizhang.domain.orgs.models import Exemption, Membership, Post
+from taizhang.domain.orgs.models import Exemption, Post
 from taizhang.domain.records.models import Attendance, Presence
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.calendar.next_gatherings import choose_gathering, list_next_gatherings
@@ -24,17 +24,16 @@ from taizhang.web.feeds.views.reading import MEDIA_TYPE, find_site
 from taizhang.web.help.topics import MEMBER
 from taizhang.web.help.views import get_offered_tour
 from taizhang.web.me.cards import list_lines
+from taizhang.web.me.column import sort_lines
 from taizhang.web.me.forms import LEAVE_REASONS, LeaveForm
 from taizhang.web.me.lists import build_attendance_table, find_attendances
-from taizhang.web.me.overview import find_membership, list_point_lines, list_task_lines
+from taizhang.web.me.overview import build_column, find_membership, split_gatherings
 from taizhang.web.me.personal_data import count_looks
-from taizhang.web.registers.about_people import list_own_entry_lines, list_personal_entries
+from taizhang.web.registers.about_people import list_personal_entries
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
-
-OWN_LINES = ((40, list_point_lines), (90, list_own_entry_lines))
 
 
 @page(signed_in=True)
@@ -54,11 +53,13 @@ def attendances(request: PageRequest) -> HttpResponseBase:
 def me(request: PageRequest) -> HttpResponse:
     """Show on one screen what concerns the person who is signed in; nothing is more than two taps away."""
     person, membership = request.account.person, find_membership(request)
+    gatherings, later = split_gatherings(list_next_gatherings(membership, request.on))
     context = {
         "person": person,
         "membership": membership,
-        "gatherings": list_next_gatherings(membership, request.on),
-        "lines": [*list_task_lines(membership), *list_lines(request, OWN_LINES)],
+        "gatherings": gatherings,
+        "later": later,
+        "column": build_column(request, membership),
         "looks": count_looks(person, request.on),
         "tour": get_offered_tour(request, MEMBER),
     }
@@ -67,17 +68,21 @@ def me(request: PageRequest) -> HttpResponse:
 
 @page(signed_in=True)
 def more(request: PageRequest) -> HttpResponse:
-    """Show branch, posts, tasks and exemptions, and the way to everything that is rarely needed."""
+    """Show every subject that comes and goes, the later gatherings, and everything that is rarely needed."""
     person, on, account = request.account.person, request.on, request.account
     duties = Duty.objects.filter(assignee=person).to_do(on).known(on).order_by("due_on", "id")
     roles = [(ROLES[held.role].name, held.organization_name) for held in policy.held(account, on)]
+    membership = find_membership(request)
+    has_tasks = membership is None or membership.tasks
     context = {
-        "membership": Membership.objects.on(on).filter(person=person).placed(on).select_related("group").first(),
+        "membership": membership,
+        "lines": sort_lines(list_lines(request, permanent=False), on),
+        "later": split_gatherings(list_next_gatherings(membership, on))[1],
         "posts": list(Post.objects.on(on).filter(person=person).placed(on)),
         "roles": roles,
         "entries": list_personal_entries(request, person),
         "exemptions": list(Exemption.objects.filter(person=person).order_by("-starts_on")),
-        "duties": [describe_duty(duty, find_pack(on), on) for duty in duties],
+        "duties": [describe_duty(duty, find_pack(on), on) for duty in duties] if has_tasks else [],
         "shows_keys": bool(roles) or Key.objects.filter(account=account).exists(),
         "shows_codes": bool(settings.MFA_SUPPORTED_TYPES) and (bool(roles) or is_mfa_enabled(account)),
     }

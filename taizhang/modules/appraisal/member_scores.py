@@ -1,0 +1,36 @@
+"""Find the score that stands for a member's points: the one that was shown, or else the one so far."""
+
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.cache import cached
+from taizhang.domain.assessments.member_points import is_scored
+from taizhang.domain.assessments.schemes import load_scheme_file
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import evaluate
+from taizhang.modules.appraisal.actions.scores import can_show, require_version
+from taizhang.modules.appraisal.facts import find_group, find_members, load_facts
+from taizhang.modules.appraisal.models import MemberScore
+
+
+def find_shown_score(person_id: UUID, period: Period, on: date) -> MemberScore | None:
+    """Find the score of a period that a branch had shown to a member by a day; after a move, the later one."""
+    if not can_show(period, on):
+        return None
+    scores = MemberScore.objects.filter(person=person_id, round__period=str(period), round__shown_on__lte=on)
+    return scores.select_related("round", "answered_by").order_by("round__shown_on").last()
+
+
+@cached
+def calculate_running_score(person_id: UUID, period: Period, on: date) -> MemberScore | None:
+    """Calculate a score as it stands, without saving it; it has no units if the scheme does not count the member."""
+    day = min(period.last, on)
+    member = find_members(day).filter(person=person_id).first()
+    if member is None or period.first > on or not is_scored(period):
+        return None
+    scheme = load_scheme_file(require_version(period)).scheme
+    score = MemberScore(person_id=person_id, group=find_group(scheme, member, day), facts=[])
+    if score.group in scheme.trees:
+        facts = load_facts([person_id], scheme, period, on)[person_id]
+        score.facts, score.units = facts.serialize(), evaluate(scheme.trees[score.group], facts, period).units
+    return score

@@ -1,0 +1,38 @@
+"""Choose the few lines that a member's page shows."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from taizhang.web.me.cards import Line, is_near
+
+MAX_LINES = 5  # the row that leads to the rest is the sixth
+
+
+@dataclass(frozen=True, slots=True)
+class Column:
+    """The line above everything, the rows of the page, and the lines that are left for /me/more/."""
+
+    urgent: Line | None
+    lines: list[Line]
+    rest: list[Line]
+
+
+def choose_lines(permanent: Sequence[Line], others: Sequence[Line], on: date) -> Column:
+    """Choose what wants an answer, then the permanent lines, then events in their weeks, as far as there is room."""
+    ordered = sort_lines(others, on)
+    current = [line for line in ordered if line.is_urgent or line.action or is_near(line.day, on)]
+    chosen = current[: max(MAX_LINES - len(permanent), 1)]
+    rest = ordered[len(chosen) :]
+    urgent = chosen.pop(0) if chosen and chosen[0].is_urgent else None
+    return Column(urgent, sorted([*permanent, *chosen], key=lambda line: not line.action), rest)
+
+
+def sort_lines(lines: Sequence[Line], on: date) -> list[Line]:
+    """Sort lines: urgent ones, those with an action by their last day, and the others by how near their day is."""
+
+    def rank(line: Line) -> tuple[bool, bool, int]:
+        days = ((line.day or date.max) - on).days
+        return not line.is_urgent, not line.action, days if line.action else abs(days)
+
+    return sorted(lines, key=rank)

@@ -1,0 +1,46 @@
+"""Show the score of a scheme as a member's points. The module that calculates scores registers itself here."""
+
+from collections.abc import Callable
+from typing import NamedTuple
+from uuid import UUID
+
+from django.http import HttpResponse
+
+from taizhang.domain.assessments.member_points import explain_activity_points, find_scored_period
+from taizhang.kernel.periods import Period
+from taizhang.web.me.cards import Line
+from taizhang.web.ui.pages import PageRequest
+
+_scorers: list["Scorer"] = []
+
+
+class Scorer(NamedTuple):
+    """A module's two answers: a member's score as far as the reader may see it, and the page of the reader's own."""
+
+    describe: Callable[[PageRequest, UUID, Period], Line]
+    render_own: Callable[[PageRequest, Period], HttpResponse]
+
+
+class ShownScore(NamedTuple):
+    """A member's points under a scheme, and the sentence that relates the ledger's activity points to them."""
+
+    line: Line
+    relation: str
+
+
+def register_scorer(scorer: Scorer) -> None:
+    """Name the module that scores members; call it in `AppConfig.ready()`."""
+    _scorers[:] = [scorer]
+
+
+def find_score(request: PageRequest, person_id: UUID, year: int) -> ShownScore | None:
+    """Find a member's points of a year under a scheme; None if they are the sum of the ledger."""
+    period = find_scored_period(year, request.on)
+    if period is None:
+        return None
+    return ShownScore(_scorers[0].describe(request, person_id, period), explain_activity_points(period))
+
+
+def render_own_score(request: PageRequest, period: Period) -> HttpResponse:
+    """Render the page that explains the reader's score of a period."""
+    return _scorers[0].render_own(request, period)

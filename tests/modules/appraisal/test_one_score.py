@@ -1,0 +1,88 @@
+"""Under a scheme for members, its score is the member's points on every page."""
+
+import re
+from datetime import date
+
+import pytest
+
+from taizhang.modules.appraisal import own
+from taizhang.modules.appraisal.actions import scores, voting
+from tests.factories.appraisal import DECEMBER, YEAR
+from tests.modules.appraisal.appraised_branches import Branches, with_open_sheets, with_shown_scores
+from tests.modules.attempts import local_time, request_of
+from tests.web.district import MOMENT, actor, browser_of, district, gathering
+
+pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db", "demo_day")]
+FIGURE = re.compile(r'class="tz-figure-value"[^>]*>([^<]+)<')
+
+
+@pytest.fixture
+def shown(db, demo_day, settings) -> Branches:
+    built = with_shown_scores()
+    settings.TODAY = date(2018, 12, 26)
+    return built
+
+
+@pytest.mark.parametrize("day", [date(2018, 12, 16), date(2018, 12, 26)], ids=["so far", "as shown"])
+def test_a_member_has_one_number_on_every_page(shown, settings, day):
+    settings.TODAY = day
+    member = browser_of(shown.town.member)
+    number = "62.00" if day < DECEMBER.date() else "105.00"  # the mark is given on 17 December
+    assert re.findall(r"<span>积分</span>\s*<div><b>([^<]+)", member.get("/me/").text) == [number]
+    for address in ("/me/points/", "/me/score/", "/me/points/?view=entries"):
+        assert FIGURE.findall(member.get(address).text) == [number], address
+    assert FIGURE.findall(member.get("/me/ledger/").text)[-1] == number
+    assert number in member.get("/me/data/sheets/").text
+
+
+def test_the_points_open_their_gatherings_and_name_the_other_sum(shown):
+    page = browser_of(shown.town.member).get("/me/points/").text
+    assert f"/records/{shown.sheet.activity_id}/" in page
+    assert "共1次，到会1次" in page
+    assert "活动分只作记录，不加进积分" in page
+
+
+def test_others_see_that_number_or_none(shown):
+    def describe(account) -> str:
+        request = request_of(account, local_time("2018-12-26 10:00"))
+        return own.describe_score(request, shown.people["王师傅"], YEAR).value
+
+    readers = shown.town.secretary, shown.town.other_secretary, shown.town.street_officer
+    assert [describe(account) for account in readers] == ["", "", ""]
+    scores.close_scores(score_round=shown.score_round(), by=shown.secretary(local_time("2018-12-25 10:00")))
+    assert [describe(account) for account in readers] == ["105.00", "", ""]
+    page = browser_of(shown.town.secretary).get(f"/people/{shown.people['王师傅']}/").text
+    assert FIGURE.findall(page)[-1] == "105.00"
+
+
+def test_without_a_scheme_the_old_address_leads_to_the_sum():
+    assert browser_of(district().member).get("/me/score/").url == "/me/points/?year=2018"
+
+
+def test_a_running_ballot_is_urgent_for_those_who_take_part():
+    branches = with_open_sheets()
+    town = branches.town
+
+    def is_asked(account) -> bool:
+        return any(line.is_urgent for line in own.list_lines(request_of(account, MOMENT)))
+
+    voting.print_codes(appraisal=branches.sheet, by=actor(town.secretary))
+    assert not is_asked(town.member)
+    voting.open_voting(appraisal=branches.sheet, by=actor(town.recorder))
+    assert (is_asked(town.member), is_asked(town.other_secretary)) == (True, False)
+
+
+def test_the_paper_of_an_appraisal_has_signatures_and_names_only_for_the_branch(shown):
+    address = f"/appraisals/{shown.sheet.pk}/?format=print"
+    paper = browser_of(shown.town.secretary).get(address).text
+    assert all(text in paper for text in ("王师傅", "主持人（签字）", "不超过三分之一"))
+    assert not any(name in paper for name in ("tz-trail", "tz-bar-track"))
+    assert "王师傅" not in browser_of(shown.town.street_officer).get(address).text
+
+
+def test_the_button_to_begin_leads_to_the_record_and_then_to_its_sheet():
+    town = district()
+    secretary = browser_of(town.secretary)
+    assert "/records/new/?organization=HJ1&amp;institution=L07" in secretary.get("/appraisals/").text
+    record = gathering(town, "L07")
+    assert f"/appraisals/new/{record.pk}/" in secretary.get("/appraisals/").text
