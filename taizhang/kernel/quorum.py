@@ -1,4 +1,4 @@
-"""Shares of voters as integers: who must be present, what passes, who is elected; each verdict shows its arithmetic."""
+"""Shares of voters as integers: who must be present, what passes, who is elected."""
 
 from __future__ import annotations
 

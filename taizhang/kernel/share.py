@@ -7,8 +7,20 @@ from dataclasses import dataclass
 from enum import StrEnum
 
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.language import localize
 
 OPERATORS = {">=": False, ">": True}
+FRACTION_NAMES = {
+    (1, 1): ("全体人数", "all"),
+    (1, 2): ("半数", "half"),
+    (1, 3): ("三分之一", "one third"),
+    (2, 3): ("三分之二", "two thirds"),
+    (1, 4): ("四分之一", "one quarter"),
+    (3, 4): ("四分之三", "three quarters"),
+    (1, 5): ("五分之一", "one fifth"),
+    (3, 5): ("五分之三", "three fifths"),
+    (4, 5): ("五分之四", "four fifths"),
+}
 
 
 @dataclass(frozen=True)
@@ -52,19 +64,21 @@ class Share:
         required = self.num * base
         return required // self.den + 1 if self.strict else -(-required // self.den)
 
-    def arithmetic(self, got: int, base: int) -> str:
-        """Format the comparison for the board: "2×11=22 ≥ 21"."""
-        yes, no = (">", "≤") if self.strict else ("≥", "<")
-        sign = yes if self.reached(got, base) else no
-        return f"{multiply(self.den, got)} {sign} {multiply(self.num, base)}"
+    def name_fraction(self, lang: str) -> str:
+        """Name the fraction as people say it: “五分之四”. An unusual one stays in digits."""
+        digits = f"{self.num}/{self.den}"
+        zh, en = FRACTION_NAMES.get((self.num, self.den), (digits, digits))
+        return localize(lang, zh=zh, en=en)
+
+    def words(self, lang: str) -> str:
+        """Say what the share demands: “达到五分之四”, “超过半数”."""
+        fraction = self.name_fraction(lang)
+        if self.strict:
+            return localize(lang, zh=f"超过{fraction}", en=f"more than {fraction}")
+        return localize(lang, zh=f"达到{fraction}", en=f"at least {fraction}")
 
     def __str__(self) -> str:
         return f"{'>' if self.strict else '≥'} {self.num}/{self.den}"
-
-
-def multiply(factor: int, number: int) -> str:
-    """Write a count times a fraction, as it stands in a sum."""
-    return str(number) if factor == 1 else f"{factor}×{number}={factor * number}"
 
 
 class Question(StrEnum):

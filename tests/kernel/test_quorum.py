@@ -148,3 +148,9 @@ def test_a_boolean_is_not_a_denominator():
     with pytest.raises(Refused) as refusal:
         Share.parse({"num": 1, "den": True})
     assert refusal.value.code == "quorum.share_unreadable"
+
+
+def test_a_share_is_said_in_words_and_an_unusual_one_in_digits():
+    shares = (Share(4, 5), Share(1, 2, strict=True), Share(5, 7))
+    assert [share.words("zh-hans") for share in shares] == ["达到五分之四", "超过半数", "达到5/7"]
+    assert [share.words("en") for share in shares] == ["at least four fifths", "more than half", "at least 5/7"]

@@ -1,7 +1,7 @@
 """What elections add to other pages: reminders on the homes, links, and a member's own line and data."""
 
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from urllib.parse import urlencode
@@ -12,8 +12,10 @@ from django.urls import reverse
 from django.utils.translation import get_language, gettext, pgettext
 
 from taizhang.domain.access import policy
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.recurrence.occurrence import Every
 from taizhang.modules.elections.choices import Contest, ElectionStage
 from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, find_own_elections, may
@@ -118,10 +120,17 @@ def build_opening_url(code: str) -> str:
     return f"{reverse('elections:new')}?{urlencode({'organization': code})}"
 
 
+def _list_term_codes(on: date) -> tuple[str, ...]:
+    """List the requirements that an election meets."""
+    rules = find_pack(on)
+    return tuple(rule.code for rule in rules.institutions if rule.rhythm.every is Every.TERM) if rules else ()
+
+
 def _describe_elections(elections: list[ElectionRow]) -> Iterator[ToDo]:
     for election in elections:
-        what = gettext("Election of {day}").format(day=format_day(election.held_on))
-        yield ToDo(what, str(election.stage.label), reverse("elections:election", args=[election.id]), ICON)
+        what, day = gettext("Election of {day}").format(day=format_day(election.held_on)), election.held_on
+        line = ToDo(what, str(election.stage.label), reverse("elections:election", args=[election.id]), ICON)
+        yield replace(line, due_on=day, is_appointment=True, meets=_list_term_codes(day))
 
 
 def _describe_own(request: PageRequest, place: Placement, terms: list[OwnTermRow]) -> Iterator[ToDo]:
@@ -131,7 +140,8 @@ def _describe_own(request: PageRequest, place: Placement, terms: list[OwnTermRow
         elif ends_on := term.term_ends_on:
             what = gettext("The term ended on {day}") if ends_on < request.on else gettext("The term ends on {day}")
             note, url = gettext("It is time to prepare the election."), build_opening_url(place.organization.code)
-            yield ToDo(what.format(day=format_day(ends_on)), note, url, ICON, gettext("Prepare the election"))
+            line = ToDo(what.format(day=format_day(ends_on)), note, url, ICON, gettext("Prepare the election"))
+            yield replace(line, due_on=ends_on, meets=_list_term_codes(request.on))
 
 
 def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
@@ -147,11 +157,21 @@ def _describe_below(terms: list[TermRow]) -> Iterator[ToDo]:
 
 
 def list_own_lines(request: PageRequest) -> Iterator[Line]:
-    """Yield the elections among whose members the user is."""
+    """Yield the elections among whose members the user is, and a vote that is running."""
     for election in find_own_elections(request):
+        if election.awaits_vote_of(request.account.person_id):
+            yield _build_vote_line()
         note, is_done = str(ElectionStage(election.stage).label), election.confirmed_on is not None
         label, day = pgettext("my page", "Election"), format_day(election.held_on)
-        yield Line(label, day, f"{reverse('elections:own')}?election={election.pk}", note, is_done=is_done)
+        url = f"{reverse('elections:own')}?election={election.pk}"
+        near = request.on if election.has_open_vote else election.confirmed_on or election.held_on
+        yield Line(label, day, url, note, is_done=is_done, day=near)
+
+
+def _build_vote_line() -> Line:
+    label, note = pgettext("my page", "Election"), gettext("Codes are handed out in the meeting room. Each votes once.")
+    action = gettext("Enter the voting code")
+    return Line(label, gettext("Voting now"), reverse("ballots:code"), note, action=action, is_urgent=True)
 
 
 def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:

@@ -14,7 +14,7 @@ class ElectionsConfig(AppConfig):
         """Add to the homes, to the pages of gatherings, organisations and the year end, and to a member's own page."""
         from taizhang.core.editions import register_supplied_rules
         from taizhang.domain.records.sources import register_source
-        from taizhang.modules.elections import additions, grounds
+        from taizhang.modules.elections import additions, asking, grounds
         from taizhang.modules.elections.models import RECORD_SOURCE
         from taizhang.web.additions import FACTS, gathering_page, home_page, organization_page, year_end_page
         from taizhang.web.me.cards import register_lines, register_sheets
@@ -27,3 +27,4 @@ class ElectionsConfig(AppConfig):
         year_end_page.register("elections", additions.add_to_year_end, order=10)
         register_lines("elections", additions.list_own_lines, order=35)
         register_sheets("elections", additions.list_own_sheets)
+        asking.register()

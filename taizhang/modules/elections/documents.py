@@ -12,7 +12,6 @@ from taizhang.domain.orgs.names import placement, reviewer_of
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.domain.reports.typesetting.document import Block, Document, Form, Paragraph, Roll, Table, format_day
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.quorum import MORE_THAN_HALF
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.proceedings import CountedRound, Proceedings
 
@@ -22,7 +21,7 @@ DOCUMENT_NAMES: Mapping[str, StrPromise] = {
     "minutes": _("Minutes of the election"),
     "report": _("Report of the result"),
 }
-SIGNATURE_LINE = "_" * 12
+SIGNATURE_LINE = "_" * 10
 
 
 def list_documents(proceedings: Proceedings) -> dict[str, StrPromise]:
@@ -66,13 +65,10 @@ def _compose_request(proceedings: Proceedings, on: date) -> Document:
 
 
 def _compose_result(proceedings: Proceedings, _on: date) -> Document:
-    signatures = (gettext("Scrutineers"), gettext("Tellers"))
+    signatures = gettext("Scrutineers: {line}  Tellers: {line}").format(line=SIGNATURE_LINE)
     blocks = (
-        *_build_paragraphs(wording.describe_entitled(proceedings)),
         *(block for counted in proceedings.counted for block in _build_round(proceedings, counted)),
-        *_build_paragraphs(
-            *(gettext("{label} (signature): {line}").format(label=label, line=SIGNATURE_LINE) for label in signatures)
-        ),
+        *_build_paragraphs(signatures),
     )
     name, day = proceedings.place.name, proceedings.election.held_on
     return Document(Form.LETTER, name, str(DOCUMENT_NAMES["result"]), blocks, signed_by=name, signed_on=day)
@@ -111,13 +107,12 @@ def _compose_report(proceedings: Proceedings, on: date) -> Document:
 
 
 def _build_round(proceedings: Proceedings, counted: CountedRound) -> Iterator[Block]:
-    yield Paragraph((wording.name_round(counted.row.number, counted.row.contest),), level=1)
-    attendance = wording.describe_attendance(proceedings, counted.row.present)
-    yield Paragraph((wording.join_sentences(attendance, wording.describe_papers(counted)),))
+    yield Paragraph(
+        (wording.join_sentences(wording.name_seats(counted), wording.describe_count(proceedings, counted)),)
+    )
     if counted.result:
-        entitled = len(proceedings.entitled)
         rows = tuple(
-            ((name,), (str(votes),), (MORE_THAN_HALF.arithmetic(votes, entitled),), (outcome,))
+            ((name,), (str(votes),), (wording.tell_majority(proceedings, votes),), (outcome,))
             for name, votes, outcome in wording.list_votes(proceedings, counted)
         )
         heads = (
@@ -126,8 +121,10 @@ def _build_round(proceedings: Proceedings, counted: CountedRound) -> Iterator[Bl
             gettext("More than half?"),
             gettext("Result"),
         )
-        yield Table(heads, rows, (4, 2, 4, 3), numeric=frozenset({1}))
-        yield Paragraph((wording.join_sentences(*wording.describe_result(proceedings, counted)),))
+        caption = wording.name_round(counted.row.number, counted.row.contest) if len(proceedings.counted) > 1 else ""
+        yield Table(heads, rows, (5, 2, 3, 3), caption, frozenset({1}))
+        if counted.result.open_seats:
+            yield Paragraph((wording.join_sentences(*wording.describe_result(proceedings, counted)),))
 
 
 def _build_letter(proceedings: Proceedings, title: str, blocks: tuple[Block, ...], signed_on: date) -> Document:

@@ -48,10 +48,14 @@ class ElectionForm(EntryForm):
         widget=forms.CheckboxSelectMultiple,
         help_text=_("No candidate can be one. A scrutineer who has an account can open and close a vote on phones."),
     )
+    tellers = forms.MultipleChoiceField(required=False, widget=forms.CheckboxSelectMultiple)
 
-    def __init__(self, data: Any, kind: str, members: Collection[Member], **options: Any) -> None:
+    def __init__(
+        self, data: Any, kind: str, members: Collection[Member], away: Collection[UUID] = (), **options: Any
+    ) -> None:
         super().__init__(data, **options)
-        self._offer_scrutineers(members)
+        self._offer_members("scrutineers", members, away)
+        self._offer_members("tellers", members, away)
         self.fields["consent"].help_text = CONSENT_HELP
         sizes = list_committee_sizes(kind)
         seats = [(size, str(size) if size else gettext("No committee, only a secretary")) for size in sizes]
@@ -64,17 +68,24 @@ class ElectionForm(EntryForm):
         """Join the names that were ticked."""
         return NAME_SEPARATOR.join(self.cleaned_data["scrutineers"])
 
+    def clean_tellers(self) -> str:
+        """Join the names that were ticked."""
+        return NAME_SEPARATOR.join(self.cleaned_data["tellers"])
+
     @property
     def entry(self) -> ElectionEntry:
         """What was entered."""
         return ElectionEntry(**self.entry_values)
 
-    def _offer_scrutineers(self, members: Collection[Member]) -> None:
+    def _offer_members(self, field: str, members: Collection[Member], away: Collection[UUID]) -> None:
         """Offer the members by name; a stored name that fits none of them is offered as it is."""
-        names, stored = [member.label for member in members], self.initial.get("scrutineers", "")
+        stored, absent = self.initial.get(field, ""), gettext("absent")
         chosen = stored.split(NAME_SEPARATOR) if stored else []
-        self.initial = {**self.initial, "scrutineers": chosen}
-        self.fields["scrutineers"].choices = [(name, name) for name in dict.fromkeys([*chosen, *names])]  # type: ignore[attr-defined]
+        labels = {name: name for name in chosen}
+        for member in members:
+            labels[member.label] = f"{member.label} · {absent}" if member.id in away else member.label
+        self.initial = {**self.initial, field: chosen}
+        self.fields[field].choices = list(labels.items())  # type: ignore[attr-defined]
 
 
 class ExclusionsForm(forms.Form):
@@ -243,15 +254,21 @@ class CountForm(EntryForm):
 
 
 class PostsForm(forms.Form):
-    """The post of each member of the new committee."""
+    """The post of each member of the new committee; it proposes the post that each `held` until now."""
 
-    def __init__(self, data: Any, proceedings: Proceedings) -> None:
-        posts = {str(key): proceedings.posts.get(key, PostKind.COMMISSIONER).value for key in proceedings.elected}
+    def __init__(self, data: Any, proceedings: Proceedings, held: Mapping[UUID, PostKind]) -> None:
+        proposed = proceedings.posts or held
+        posts = {str(key): proposed.get(key, PostKind.COMMISSIONER).value for key in proceedings.elected}
         super().__init__(data, initial=posts)
         choices = [(kind.value, kind.label) for kind in COMMITTEE_POSTS]
         for key in proceedings.elected:
             label = proceedings.members[key].label
-            self.fields[str(key)] = forms.TypedChoiceField(label=label, choices=choices, coerce=PostKind)
+            hint = (
+                gettext("Until now: {post}").format(post=held[key].label) if key in held else gettext("Newly elected")
+            )
+            self.fields[str(key)] = forms.TypedChoiceField(
+                label=label, choices=choices, coerce=PostKind, help_text=hint
+            )
 
     @property
     def posts(self) -> dict[UUID, PostKind]:

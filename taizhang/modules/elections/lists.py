@@ -4,13 +4,16 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, Subquery
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.terms import is_due
+from taizhang.web.ui import clock
 from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
@@ -50,6 +53,12 @@ TERM_LISTING = Listing(
 )
 
 
+def _keep_below(places: Any, code: str) -> Any:
+    """Keep the places at or below the organisation with a code."""
+    above = Placement.objects.on(clock.today()).filter(organization__code=code)
+    return places.filter(path__startswith=Subquery(above.values("path")[:1]))
+
+
 @dataclass(frozen=True)
 class TermFilter(Filter):
     """A filter of organisations by name, and by how near their election is."""
@@ -59,6 +68,14 @@ class TermFilter(Filter):
     )
     state: str = condition(_("Progress"), applied_by_view, default="", options=list(STATE_LABELS.items()))
     until: date | None = condition(_("Term ends by"), "term_ends_on__lte", default=None, type="hidden")
+    since: date | None = condition(_("Term ends from"), "term_ends_on__gte", default=None, type="hidden")
+    elected_since: date | None = condition(_("Elected from"), "elected_on__gte", default=None, type="hidden")
+    elected_until: date | None = condition(_("Elected until"), "elected_on__lte", default=None, type="hidden")
+    kind: Kind | None = condition(_("Kind"), "kind", default=None, type="hidden", options=Kind.choices)
+    branches: bool = condition(
+        _("Branches only"), lambda rows, _is_set: rows.filter(kind__in=BRANCHES), default=False, type="hidden"
+    )
+    organization: str = condition(_("Organisation"), _keep_below, default="", type="hidden")
 
     def select(self, rows: Any, on: date) -> Any:
         """Apply the condition that depends on the day; an unknown state finds nothing."""

@@ -50,7 +50,7 @@ def may_act(request: PageRequest, permission: Permission, election: Election) ->
 def find_own_elections(request: PageRequest) -> ElectionQuerySet:
     """Find the elections of the user's branch and above it that are to come or were confirmed lately, latest first."""
     own = find_own_organizations(request.account.person_id, request.on)
-    elections = Election.objects.with_stage().filter(organization__in=own, cancelled_on=None)
+    elections = Election.objects.with_stage().with_open_vote().filter(organization__in=own, cancelled_on=None)
     return elections.exclude(confirmed_on__lt=request.on - RECENT)
 
 

@@ -10,7 +10,7 @@ from django.db.models import OuterRef, Subquery
 from django.db.models.functions import Coalesce
 
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS, KIND_RULES
-from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Person, Placement, Post
 from taizhang.domain.orgs.models.person import PostQuerySet, Registration, Standing
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinct_names, distinguish_names
@@ -77,6 +77,14 @@ def find_committee_posts(organization_id: UUID, on: date) -> PostQuerySet:
     """Find the posts of an organisation's leadership that hold on a day, or from a later one on."""
     posts = Post.objects.between(on, date.max).filter(organization=organization_id, kind__in=COMMITTEE_POSTS)
     return posts.select_related("person").order_by("person__sort_key", "id")
+
+
+def find_main_posts(organization_id: UUID, on: date) -> dict[UUID, PostKind]:
+    """Find the post that each member of a committee holds on a day; the higher one of two."""
+    posts = [
+        (post.person_id, PostKind(post.kind)) for post in find_committee_posts(organization_id, on) if post.holds(on)
+    ]
+    return dict(sorted(posts, key=lambda post: COMMITTEE_POSTS.index(post[1]), reverse=True))
 
 
 def find_term(place: Placement) -> TermOfOffice | None:

@@ -1,13 +1,15 @@
 """Store elections: who is left out, who stands, and the rounds. The votes are counts of anonymous ballots."""
 
 from typing import Self
+from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
 from django.db import models
-from django.db.models import Case, Q, Value, When
+from django.db.models import Case, Exists, OuterRef, Q, Value, When
 from django.db.models.functions import Cast, Concat
 
 from taizhang.core.models import BaseModel
+from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.models import Organization, PlacedQuerySet
 from taizhang.domain.records.models import STANDING_STATES, Activity
@@ -42,11 +44,17 @@ class ElectionQuerySet(PlacedQuerySet["Election"]):
         stages = (When(condition, then=Value(stage.value)) for stage, condition in STAGE_CONDITIONS.items())
         return self.annotate(stage=Case(*stages, default=Value(ElectionStage.PREPARING.value)))
 
+    def with_open_vote(self) -> Self:
+        """Annotate `has_open_vote`: whether phones can vote at this moment."""
+        rounds = ElectionRound.objects.filter(election=OuterRef("pk"), ballot__stage=BallotStage.OPEN)
+        return self.annotate(has_open_vote=Exists(rounds))
+
 
 class Election(BaseModel):
     """The election of an organisation's committee, or of its secretary if it has none."""
 
     stage: str  # annotated by `with_stage()`
+    has_open_vote: bool  # annotated by `with_open_vote()`
 
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="elections")
     held_on = models.DateField()
@@ -87,6 +95,10 @@ class Election(BaseModel):
         if self.seats:
             return {Contest.COMMITTEE: self.seats}
         return {Contest.SECRETARY: 1} | ({Contest.DEPUTY: 1} if self.with_deputy else {})
+
+    def awaits_vote_of(self, person_id: UUID) -> bool:
+        """Check whether phones are voting and a person is among the voters present; nobody knows who has voted."""
+        return self.has_open_vote and person_id in (self.entitled or ()) and person_id not in (self.absent or ())
 
 
 class Exclusion(BaseModel):

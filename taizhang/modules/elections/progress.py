@@ -18,6 +18,7 @@ from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions.preparation import check_candidates
 from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.lapses import has_lapsed, lapsed_error
+from taizhang.modules.elections.officers import refuse_absent_officers
 from taizhang.modules.elections.proceedings import Proceedings
 from taizhang.modules.elections.stroke_order import find_uncertain_names
 from taizhang.web.ui.formats import format_day
@@ -33,6 +34,7 @@ class Task(StrEnum):
     WAIT = "wait"
     CALL_ROLL = "call_roll"
     GATHER = "gather"  # too few are present
+    APPOINT = "appoint"  # a scrutineer or teller is absent
     VOTE = "vote"
     OPEN = "open"  # the codes are printed
     CLOSE = "close"
@@ -127,6 +129,10 @@ def _find_voting(proceedings: Proceedings) -> Progress:
         require_quorum(len(proceedings.entitled), len(proceedings.present))
     except Refused as refusal:
         return Progress(Task.GATHER, 3, refusal.sentence(gettext))
+    try:
+        refuse_absent_officers(proceedings)
+    except Refused as refusal:
+        return Progress(Task.APPOINT, 3, refusal.sentence(gettext))
     if not proceedings.counted:
         attendance = wording.describe_attendance(proceedings, len(proceedings.present))
         return Progress(Task.VOTE, 4, wording.join_sentences(attendance, gettext("The election can be held.")))

@@ -23,19 +23,26 @@ class AddMonths(Func):
     output_field = DateField()
 
 
-def with_terms(places: QuerySet[Placement]) -> QuerySet[Any]:
-    """Annotate organisations that elect with their term, and with the election that is under way."""
-    elections = Election.objects.under_way().with_stage().filter(organization=OuterRef("organization"))
+def with_term_ends(places: QuerySet[Placement]) -> QuerySet[Any]:
+    """Annotate organisations that elect with the end of their term, and with the day of its reminder."""
     return places.exclude(kind=Kind.TEMPORARY_BRANCH).annotate(
-        code=F("organization__code"),
         elected_on=F("organization__elected_on"),
         term_ends_on=AddMonths("elected_on", build_term_years() * 12),
         reminder_on=AddMonths("term_ends_on", Value(-NOTICE_MONTHS)),
+    )
+
+
+def with_terms(places: QuerySet[Placement]) -> QuerySet[Any]:
+    """Annotate organisations that elect with their term, and with the election that is under way."""
+    elections = Election.objects.under_way().with_stage().filter(organization=OuterRef("organization"))
+    terms: QuerySet[Any] = with_term_ends(places).annotate(
+        code=F("organization__code"),
         term_order=Coalesce("term_ends_on", Value(UNKNOWN_DAY)),
         election_id=Subquery(elections.values("pk")),
         election_on=Subquery(elections.values("held_on")),
         election_stage=Subquery(elections.values(name=F("stage"))),
     )
+    return terms
 
 
 def is_due(on: date) -> Q:

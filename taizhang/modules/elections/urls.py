@@ -18,6 +18,7 @@ urlpatterns = [
     path("elections/<uuid:key>/cancellation/", preparation.cancellation, name="cancellation"),
     path("elections/<uuid:key>/restoration/", preparation.restoration, name="restoration"),
     path("elections/<uuid:key>/papers/", overview.ballot_papers, name="papers"),
+    path("elections/<uuid:key>/screen/", overview.result_screen, name="screen"),
     path("elections/<uuid:key>/roll/", voting.roll_call, name="roll"),
     path("elections/<uuid:key>/count/", voting.paper_count, name="count"),
     path("elections/<uuid:key>/codes/", voting.voting_codes, name="codes"),

@@ -7,7 +7,6 @@ from uuid import UUID
 
 from django.utils.translation import get_language, gettext
 
-from taizhang.kernel.quorum import FOUR_FIFTHS
 from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.dropped_rounds import DroppedRound
 from taizhang.modules.elections.proceedings import CountedRound, Proceedings
@@ -54,14 +53,27 @@ def describe_entitled(proceedings: Proceedings) -> str:
 
 
 def describe_attendance(proceedings: Proceedings, present: int) -> str:
-    """Say whether so many are enough."""
-    entitled = len(proceedings.entitled)
-    return gettext("{present} of the {entitled} entitled are present; four fifths are {needed} ({sum}).").format(
-        present=present,
-        entitled=entitled,
-        needed=proceedings.least_present,
-        sum=FOUR_FIFTHS.arithmetic(present, entitled),
-    )
+    """Say that so many are enough for a round."""
+    sentence = gettext("{present} of the {entitled} entitled are present, which reaches four fifths ({needed}).")
+    return sentence.format(present=present, entitled=len(proceedings.entitled), needed=proceedings.least_present)
+
+
+def describe_count(proceedings: Proceedings, counted: CountedRound) -> str:
+    """Say who was there, what became of the papers, and how many votes are a majority."""
+    majority = gettext("More than half is {votes} votes.").format(votes=proceedings.least_votes)
+    attendance = describe_attendance(proceedings, counted.row.present)
+    return join_sentences(attendance, describe_papers(counted), majority if counted.result else "")
+
+
+def tell_majority(proceedings: Proceedings, votes: int) -> str:
+    """Answer whether so many votes are more than half."""
+    return gettext("Yes") if votes >= proceedings.least_votes else gettext("No")
+
+
+def name_seats(counted: CountedRound) -> str:
+    """Name a round with the number that it was to elect."""
+    row = counted.row
+    return gettext("{round}, {seats} to be elected.").format(round=name_round(row.number, row.contest), seats=row.seats)
 
 
 def describe_papers(counted: CountedRound) -> str:
@@ -159,16 +171,13 @@ def describe_meeting(proceedings: Proceedings) -> str:
 def describe_round(proceedings: Proceedings, counted: CountedRound) -> str:
     """Tell a round in one paragraph, for the files: without sums, and without what voters typed in place of a name."""
     row, unknown = counted.row, sum(counted.unknown.values())
-    opening = gettext("{round}, {seats} to be elected.").format(
-        round=name_round(row.number, row.contest), seats=row.seats
-    )
     votes = gettext(", ").join(
         gettext("{name} {votes} votes").format(name=name, votes=number)
         for name, number, _outcome in list_votes(proceedings, replace(counted, unknown={}))
     )
     attendance = gettext("Of {entitled} members entitled to vote, {present} were present, as the rules require.")
     return join_sentences(
-        opening,
+        name_seats(counted),
         attendance.format(entitled=len(proceedings.entitled), present=row.present),
         describe_papers(counted),
         votes and gettext("The count: {votes}.").format(votes=votes),

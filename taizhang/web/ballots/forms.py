@@ -11,7 +11,10 @@ from django.core.validators import RegexValidator
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.kernel.ballots import Choice, Item, Marks, PaperCount
+from taizhang.kernel.ballots import Choice, Item, Marks, PaperCount, mark_choice
+from taizhang.kernel.errors import Refused
+from taizhang.web.ballots.last_look import Answer
+from taizhang.web.ui.forms import add_refusal
 
 ABSTAIN = "-"
 MOST_PAPERS = 100_000
@@ -42,9 +45,21 @@ class VoteForm(forms.Form):
         for number, item in enumerate(self.items, start=1):
             yield item, self[f"q{number}"], self[f"q{number}-names"] if item.write_ins else None
 
+    def list_counts(self, item: Item) -> list[str]:
+        """List what a question says with no person chosen, with one, and so on up to one too many."""
+        return [_describe_count(chosen, item.most) for chosen in range(item.most + 2)]
+
+    def list_answers(self) -> Iterator[Answer]:
+        """Yield what a valid form says, in words."""
+        for item, options, _names in self.questions():
+            choice, texts = self._read(options.name), dict(options.field.choices)  # type: ignore[attr-defined]
+            chosen = [*(text for key, text in texts.items() if key in choice.options), *dict.fromkeys(choice.write_ins)]
+            note = _describe_count(len(chosen), item.most) if item.write_ins else ""
+            yield Answer(item.text, chosen or [texts[ABSTAIN]], note)
+
     def clean(self) -> None:
-        """Ask for one kind of answer to each question."""
-        for _item, options, names in self.questions():
+        """Ask for one kind of answer to each question, and for no more marks than it allows."""
+        for item, options, names in self.questions():
             if names is not None and names.errors:
                 continue
             choice = self._read(options.name)
@@ -52,6 +67,10 @@ class VoteForm(forms.Form):
             if options.name in self.cleaned_data and is_marked == (ABSTAIN in self.cleaned_data[options.name]):
                 both, neither = _("Either choose or abstain, not both."), _("Please answer this question.")
                 self.add_error(options.name, both if is_marked else neither)
+            try:
+                mark_choice(item, choice)
+            except Refused as refusal:
+                add_refusal(self, refusal, options.name)
 
     @property
     def choices(self) -> dict[str, Choice]:
@@ -134,6 +153,16 @@ class PaperCountForm(forms.Form):
 
     def _add_box(self, name: str, label: str, initial: int | None) -> None:
         self.fields[name] = PapersField(label=label, initial=initial, required=False)
+
+
+def _describe_count(chosen: int, most: int) -> str:
+    if chosen > most:
+        sentence = gettext("Too many are chosen. The most is {most}.")
+    elif chosen == most:
+        sentence = gettext("Chosen: {chosen}. That is all that you can choose.")
+    else:
+        sentence = gettext("Chosen: {chosen}. You can choose {left} more.")
+    return sentence.format(chosen=chosen, most=most, left=most - chosen)
 
 
 def _build_names_field(item: Item) -> forms.Field:

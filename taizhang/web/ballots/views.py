@@ -10,6 +10,7 @@ from taizhang.domain.ballots.actions.voting import vote_by_code
 from taizhang.domain.ballots.queries import find_entitlement, list_asked_items
 from taizhang.kernel.errors import Refused
 from taizhang.web.ballots.forms import VoteForm
+from taizhang.web.ballots.last_look import asks_last_look, build_last_look
 from taizhang.web.cases.rate_limit import limit_guesses
 from taizhang.web.ui.http import refusal_sentence, see_other
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -18,7 +19,7 @@ from taizhang.web.ui.shortcuts import catch_refusal
 
 @page(public=True, methods=("GET", "POST"))
 def code_entry(request: PageRequest) -> HttpResponse:
-    """Ask for the code, and show its ballot."""
+    """Ask for the code, show its ballot, and then what was chosen."""
     if request.method == "GET":
         return render_unstored(request, "ballots/code.html", {})
     return _answer(request, is_cast=False)
@@ -50,10 +51,13 @@ def _answer(request: PageRequest, *, is_cast: bool) -> HttpResponse:
             entitlement = find_entitlement(code)
     except Refused as refusal:
         return render_unstored(request, "ballots/code.html", {"wrong": refusal_sentence(refusal), "code": code}, 422)
-    form = VoteForm(list_asked_items(entitlement), request.POST if is_cast else None)
-    if form.is_valid():
+    form = VoteForm(list_asked_items(entitlement), request.POST if is_cast or "step" in request.POST else None)
+    if form.is_valid() and is_cast:
         with catch_refusal(form):
             vote_by_code(code=code, choices=form.choices)
             return see_other(reverse("ballots:thanks"))
+    if form.is_valid() and asks_last_look(request):
+        context = build_last_look(request, entitlement.ballot.title, form.list_answers(), reverse("ballots:casting"))
+        return render_unstored(request, "ballots/last_look.html", context)
     context = {"code": code, "ballot": entitlement.ballot, "form": form}
-    return render_unstored(request, "ballots/ballot.html", context, 422 if is_cast else 200)
+    return render_unstored(request, "ballots/ballot.html", context, 422 if form.errors else 200)

@@ -47,7 +47,7 @@ def opening(at: Organization) -> Keys:
 
 rows("signed-in", "elections:own")
 rows("records.view", "elections:terms", "api:terms", "api:elections")
-rows("records.view", "elections:election", "api:election", keys=election)
+rows("records.view", "elections:election", "elections:screen", "api:election", keys=election)
 rows("records.view", "elections:document", keys=document)
 rows("records.write", "elections:new", query=lambda at: f"?organization={at.code}")
 rows("records.write", *(f"elections:{act}" for act in f"{ACTS} {LATER_ACTS}".split()), keys=election)

@@ -64,6 +64,13 @@ def test_the_home_reminds_six_months_ahead_and_leads_to_what_is_known(town, secr
     assert "?state=unprepared" not in read(officer, "/")
 
 
+def test_the_requirement_applies_in_the_year_of_an_open_election(town, secretary):
+    unowed = "/duties/not-applicable/?organization=HJ1"
+    assert "/L15/" in read(secretary, unowed)
+    secretary.post(at("new") + "?organization=HJ1", {"held_on": "2018-09-15", "seats": 3})
+    assert "/L15/" not in read(secretary, unowed)
+
+
 def test_sixteen_of_twenty_one_are_kept_but_cannot_vote(held, secretary):
     absent = held.now.entitled[-5:]
     reasons = {f"reason-{key}": "leave" for key in absent}
@@ -73,7 +80,7 @@ def test_sixteen_of_twenty_one_are_kept_but_cannot_vote(held, secretary):
     assert secretary.post(at("codes", held), {"number": 1}).status_code != 200
     assert (len(held.now.present), held.now.rounds) == (16, [])
     secretary.post(at("roll", held), {"absent": absent[1:], **reasons})
-    assert read(secretary, at("papers", held)).count('class="tz-blank"') == 17
+    assert read(secretary, at("papers", held)).count('class="tz-ballot-paper"') == 17
     assert secretary.post(at("codes", held), {"number": 1}).content.decode().count("tz-secret") == 17
 
 
@@ -100,7 +107,7 @@ def test_a_count_that_does_not_add_up_is_shown_again_as_typed(held, secretary):
     assert "填了两次" in twice.text
     assert secretary.get(at("posts", held)).status_code == 422
     assert secretary.post(at("count", held), typed).status_code == 303
-    assert "2×11=22 &gt; 21" in read(secretary, at("election", held))
+    assert "过半数为11票" in read(secretary, at("election", held))
     assert secretary.post(at("count", held), typed).url == secretary.get(at("count", held)).url == at("election", held)
     assert (len(held.now.rounds), len(held.now.elected)) == (1, 3)
 
@@ -131,7 +138,7 @@ def test_documents_and_pages_tell_the_result_but_grounds_reach_few(
     for kind in ("request", "result", "minutes", "report"):
         file = docx.Document(BytesIO(secretary.get(at("document", held, kind, "docx")).content))
         text = "".join(paragraph.text for paragraph in file.paragraphs)
-        assert "有选举权的21人" in text and "卧床" not in text
+        assert ("应到20人" if kind == "result" else "有选举权的21人") in text and "卧床" not in text
     assert secretary.get(at("document", held, "report", "pdf")).content.startswith(b"%PDF")
     readers["street_officer"].post(at("return", held), {"because": "请补填监票人"})
     assert "请补填监票人" in read(secretary, at("election", held))

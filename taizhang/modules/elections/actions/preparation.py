@@ -27,6 +27,7 @@ from taizhang.modules.elections.entries import CONSENT, ElectionEntry
 from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.members import Member, find_named, load_members
 from taizhang.modules.elections.models import Candidate, Election, Exclusion
+from taizhang.modules.elections.officers import refuse_absent_officers
 from taizhang.modules.elections.proceedings import Proceedings, load_proceedings
 
 LARGEST_COMMITTEE = 11  # above a branch
@@ -83,6 +84,8 @@ def change_election(*, election: Election, entry: ElectionEntry, by: Actor) -> E
     if entry.scrutineers != election.scrutineers:
         scrutineers = find_named(entry.scrutineers, proceedings.members.values())
         refuse_standing_scrutineers(proceedings, scrutineers, proceedings.standing)
+    if (entry.scrutineers, entry.tellers) != (election.scrutineers, election.tellers):
+        refuse_absent_officers(proceedings, entry)
     before = serialize_inputs(ElectionEntry, election)
     if entry.held_on != election.held_on:
         election.absent, election.unexcused = None, []

@@ -38,6 +38,7 @@ from taizhang.modules.elections.choices import Contest
 from taizhang.modules.elections.entries import CountEntry
 from taizhang.modules.elections.lapses import refuse_lapsed
 from taizhang.modules.elections.models import DeletedRound, Election, ElectionRound
+from taizhang.modules.elections.officers import refuse_absent_officers
 from taizhang.modules.elections.phones import find_supervisors
 from taizhang.modules.elections.proceedings import NextRound, Proceedings
 from taizhang.modules.elections.wording import name_round
@@ -173,6 +174,7 @@ def leave_seats_empty(*, election: Election, agreed: bool, by: Actor) -> None:
         )
     if agreed:
         require_quorum(len(proceedings.entitled), len(proceedings.present))
+        refuse_absent_officers(proceedings)
     election.seats_left_empty, election.posts = agreed, {}
     election.save(update_fields=["seats_left_empty", "posts"])
     note_election("elections.leave-empty" if agreed else "elections.resume", proceedings, by)
@@ -228,6 +230,7 @@ def require_round(proceedings: Proceedings, number: int | None, by: Actor) -> Ne
             names=proceedings.list_names(gone),
         )
     require_quorum(len(proceedings.entitled), len(proceedings.present))
+    refuse_absent_officers(proceedings)
     return due
 
 

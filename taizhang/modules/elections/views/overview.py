@@ -1,7 +1,7 @@
 """Show whose term ends when, an election, its papers and its documents."""
 
 from dataclasses import replace
-from itertools import chain
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -10,23 +10,25 @@ from django.http import HttpResponse, HttpResponseBase
 
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.quorum import MORE_THAN_HALF
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions.locks import EDITABLE
 from taizhang.modules.elections.actions.preparation import check_candidates
 from taizhang.modules.elections.additions import build_opening_url
+from taizhang.modules.elections.ballot_paper import lay_out_paper
 from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.documents import compose_document, list_documents
 from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.grounds import list_grounds
+from taizhang.modules.elections.handover import awaits_access
 from taizhang.modules.elections.lists import TERM_LISTING, TermFilter
 from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, find_own_elections, find_proceedings, may, may_act
 from taizhang.modules.elections.members import find_committee_posts
 from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.phones import find_phone_vote, find_supervisors
-from taizhang.modules.elections.proceedings import load_proceedings
+from taizhang.modules.elections.proceedings import Proceedings, load_proceedings
 from taizhang.modules.elections.progress import Task, find_progress, list_departures, list_omissions, list_warnings
 from taizhang.modules.elections.terms import is_due, with_terms
+from taizhang.web.ui import clock
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
@@ -57,13 +59,12 @@ def election_page(request: PageRequest, key: UUID) -> HttpResponse:
     election: Any = proceedings.election
     may_write, may_review = (may_act(request, permission, election) for permission in (WRITE, REVIEW))
     is_returned, today, reader = election.stage == ElectionStage.RETURNED, request.today, request.account.person_id
-    warnings = chain(list_departures(proceedings, today), list_omissions(proceedings), list_warnings(proceedings))
     progress = find_progress(proceedings, today)
     context = {
         "proceedings": proceedings,
         "election": election,
         "progress": progress,
-        "warnings": [] if election.confirmed_on else list(warnings),
+        "warnings": _list_all_warnings(proceedings, today),
         "may_write": may_write,
         "may_edit": may_write and election.stage in EDITABLE,
         "may_review": may_review,
@@ -74,8 +75,19 @@ def election_page(request: PageRequest, key: UUID) -> HttpResponse:
         "supervisors": find_supervisors(proceedings, reader, today) if progress.task == Task.VOTE else None,
         "dropped": find_dropped_rounds(proceedings) if election.may_have_dropped else [],
         "documents": list_documents(proceedings),
+        "awaits_access": may_review and awaits_access(proceedings, clock.now()),
     }
-    return render_page(request, "elections/election.html", context | {"wording": wording, "majority": MORE_THAN_HALF})
+    return render_page(request, "elections/election.html", context | {"wording": wording})
+
+
+@page(VIEW)
+def result_screen(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the last count on the room's screen; never what voters typed in place of a name."""
+    proceedings = find_proceedings(request, key)
+    has_result = proceedings.counted and not (proceedings.open_round or proceedings.election.cancelled_on)
+    counted = replace(proceedings.counted[-1], unknown={}) if has_result else None
+    context = {"proceedings": proceedings, "counted": counted, "wording": wording}
+    return render_page(request, "elections/screen.html", context)
 
 
 @page(signed_in=True)
@@ -85,6 +97,7 @@ def own_election(request: PageRequest) -> HttpResponse:
     election = elections.get(request.GET.get("election", "")) or next(iter(elections.values()), None)
     proceedings, reader = load_proceedings(election) if election else None, request.account.person_id
     context: dict[str, Any] = {"proceedings": proceedings, "grounds": list_grounds(), "wording": wording}
+    context["is_voting"] = election is not None and election.awaits_vote_of(reader)
     if proceedings and reader in proceedings.scrutineers:
         context |= {"is_scrutineer": True, "vote": find_phone_vote(proceedings, reader, request.today)}
     return render_page(request, "elections/own.html", context)
@@ -100,7 +113,9 @@ def ballot_papers(request: PageRequest, key: UUID) -> HttpResponse:
     if not proceedings.rounds:
         check_candidates(proceedings, due.contest, proceedings.candidates.get(due.contest, ()))
     context = {"proceedings": proceedings, "due": due, "warnings": list(list_warnings(proceedings)), "wording": wording}
-    return render_page(request, "elections/papers.html", context)
+    return render_page(
+        request, "elections/papers.html", context | {"layout": lay_out_paper(len(due.candidates), due.seats)}
+    )
 
 
 @page(VIEW)
@@ -109,3 +124,9 @@ def election_document(request: PageRequest, key: UUID, kind: str, ending: str) -
     proceedings = find_proceedings(request, key)
     document = compose_document(proceedings, kind, request.today)
     return document_response(request, document, ending, f"{proceedings.place.name} {list_documents(proceedings)[kind]}")
+
+
+def _list_all_warnings(proceedings: Proceedings, today: date) -> list[str]:
+    if proceedings.election.confirmed_on:
+        return []
+    return [*list_departures(proceedings, today), *list_omissions(proceedings), *list_warnings(proceedings)]

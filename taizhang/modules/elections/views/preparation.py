@@ -21,6 +21,7 @@ from taizhang.modules.elections.grounds import list_basis
 from taizhang.modules.elections.lookups import WRITE, find_election, find_proceedings
 from taizhang.modules.elections.members import find_committee_posts, find_term, load_members
 from taizhang.modules.elections.models import Election
+from taizhang.modules.elections.officers import find_away
 from taizhang.modules.elections.progress import COMMITTEE_FROM
 from taizhang.modules.elections.views.sheets import get_data, render_sheet, return_to_election, try_saving
 from taizhang.web.ui.editing import edits, merge_form
@@ -67,9 +68,8 @@ def election_details(request: PageRequest, key: UUID) -> HttpResponse:
     """Correct the day, the seats and the other facts of the meeting."""
     proceedings = find_proceedings(request, key)
     election, members = proceedings.election, proceedings.members.values()
-    form = ElectionForm(
-        get_data(request), proceedings.place.kind, members, initial=serialize_inputs(ElectionEntry, election)
-    )
+    initial = serialize_inputs(ElectionEntry, election)
+    form = ElectionForm(get_data(request), proceedings.place.kind, members, find_away(proceedings), initial=initial)
     merge_form(request, form, election)
     if try_saving(form, lambda: preparation.change_election(election=election, entry=form.entry, by=request.by)):
         return return_to_election(request, key)

@@ -7,10 +7,12 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.kernel.errors import Refused
+from taizhang.kernel.quorum import FOUR_FIFTHS
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions import voting
 from taizhang.modules.elections.forms import CountForm, PostsForm, RollForm, RoundForm
 from taizhang.modules.elections.lookups import REVIEW, WRITE, find_election, find_proceedings, find_scrutinized_election
+from taizhang.modules.elections.members import find_main_posts
 from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.views.sheets import get_data, render_sheet, return_to_election, try_saving
 from taizhang.web.ballots.slips import render_slips
@@ -46,7 +48,7 @@ def roll_call(request: PageRequest, key: UUID) -> HttpResponse:
         if key not in proceedings.exclusions
     ]
     present = sum(str(key) not in absent for key in entitled)
-    return render_sheet(request, "roll", proceedings, form, people=people, present=present)
+    return render_sheet(request, "roll", proceedings, form, people=people, present=present, share=FOUR_FIFTHS)
 
 
 @page(WRITE, methods=METHODS)
@@ -135,7 +137,8 @@ def committee_posts(request: PageRequest, key: UUID) -> HttpResponse:
     """Enter whom the committee chose for which post."""
     proceedings = find_proceedings(request, key)
     voting.require_committee(proceedings)
-    form = PostsForm(get_data(request), proceedings)
+    held = find_main_posts(proceedings.election.organization_id, request.today)
+    form = PostsForm(get_data(request), proceedings, held)
     merge_form(request, form, proceedings.election)
     if try_saving(form, lambda: voting.assign_posts(election=proceedings.election, posts=form.posts, by=request.by)):
         return return_to_election(request, key)

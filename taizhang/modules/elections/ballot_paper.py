@@ -1,0 +1,29 @@
+"""Lay out a ballot paper with large names and boxes, so that it fills one sheet of A4."""
+
+from dataclasses import dataclass
+from math import ceil
+
+ROWS = 10  # of boxes of 15 mm, below the heading and the rule for marking
+MOST_COLUMNS = 3
+
+
+@dataclass(frozen=True, slots=True)
+class PaperLayout:
+    """How many names stand in a row, and the empty lines for names written in."""
+
+    columns: int
+    write_ins: int
+
+    @property
+    def write_in_columns(self) -> int:
+        """How many empty lines stand in a row."""
+        return max(self.columns, min(self.write_ins, 2))
+
+
+def lay_out_paper(candidates: int, seats: int) -> PaperLayout:
+    """Choose the fewest columns with which the names fit, and an empty line for each seat."""
+    for columns in range(1, MOST_COLUMNS):
+        layout = PaperLayout(columns, seats)
+        if ceil(candidates / columns) + ceil(seats / layout.write_in_columns) <= ROWS:
+            return layout
+    return PaperLayout(MOST_COLUMNS, seats)

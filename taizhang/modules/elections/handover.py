@@ -1,0 +1,22 @@
+"""Say what is left to do after an election is confirmed."""
+
+from datetime import datetime
+
+from taizhang.domain.access import staffing
+from taizhang.domain.access.staffing import Task
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.modules.elections.proceedings import Proceedings
+
+BEFORE_SIGN_IN = (Task.OPEN, Task.REOPEN, Task.GRANT, Task.PRINT)
+
+
+def awaits_access(proceedings: Proceedings, now: datetime) -> bool:
+    """Check whether a new secretary still waits for the administrators; one who was elected again does not."""
+    secretary = next((key for key, kind in proceedings.posts.items() if kind == PostKind.SECRETARY), None)
+    if (
+        not proceedings.election.confirmed_on
+        or [str(secretary), PostKind.SECRETARY] in proceedings.election.predecessors
+    ):
+        return False
+    waiting = {task.value: staffing.find_waiting(task, now).filter(person=secretary) for task in BEFORE_SIGN_IN}
+    return any(staffing.count_each(waiting).values())

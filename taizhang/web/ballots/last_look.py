@@ -1,0 +1,29 @@
+"""Show voters what they chose before they cast it. Nothing is stored: the page carries the choice in its form."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from typing import Any
+
+from django.http import HttpRequest
+
+NOT_PASSED_ON = ("csrfmiddlewaretoken", "step")
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """A question and the words of what was chosen; `note` says how many people that is."""
+
+    question: str
+    chosen: Sequence[str]
+    note: str = ""
+
+
+def asks_last_look(request: HttpRequest) -> bool:
+    """Check whether a ballot was sent to be checked."""
+    return request.POST.get("step") == "check"
+
+
+def build_last_look(request: HttpRequest, subject: str, answers: Iterable[Answer], casting_url: str) -> dict[str, Any]:
+    """Build the context of the page, whose form sends again what the ballot sent."""
+    sent = [(name, value) for name, values in request.POST.lists() if name not in NOT_PASSED_ON for value in values]
+    return {"subject": subject, "answers": list(answers), "sent": sent, "casting_url": casting_url}
