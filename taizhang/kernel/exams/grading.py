@@ -26,6 +26,10 @@ class Key:
 
     accepted: tuple[Answers, ...]
 
+    def includes(self, choice: str | bool) -> bool:
+        """Return whether a letter or a truth value belongs to a right answer."""
+        return any(choice in answers for answers in self.accepted)
+
 
 @dataclass(frozen=True, slots=True)
 class Quality:

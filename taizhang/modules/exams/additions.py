@@ -9,6 +9,7 @@ from uuid import UUID
 
 from django.db.models import Q
 from django.urls import reverse
+from django.utils.timezone import localdate
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.models import Placement
@@ -48,16 +49,18 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
     waiting = [exam for exam in exams if exam not in sat and exam.find_state(now) in ("open", "coming")]
     if not (waiting or sat):
         return
+    waiting.sort(key=lambda exam: exam.find_state(now) != "open")
     exam = waiting[0] if waiting else max(sat, key=lambda exam: exam.sat_until)
     url = reverse("exams:own", args=[exam.pk]) if len(waiting or sat) == 1 else reverse("exams:mine")
     line = partial(Line, gettext("Exam"), url=url, note=exam.title)
     if not waiting:
-        yield line(gettext("See your result"), is_done=True)
+        yield line(gettext("See your result"), is_done=True, day=localdate(exam.sat_until))
     elif exam.find_state(now) == "coming":
-        yield line(gettext("opens on {day}").format(day=format_day(exam.starts_on, "short")))
+        yield line(gettext("opens on {day}").format(day=format_day(exam.starts_on, "short")), day=exam.starts_on)
     else:
         action = gettext("Go on answering") if exam.sat_until else gettext("Begin the exam")
-        yield line(gettext("open until {day}").format(day=format_day(exam.ends_on, "short")), action=action)
+        until = gettext("open until {day}").format(day=format_day(exam.ends_on, "short"))
+        yield line(until, action=action, day=exam.ends_on)
 
 
 def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
@@ -70,7 +73,7 @@ def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
         if not sitting.numbers:
             rows.append((*about, "", "", ""))
         for line in calculate_result(sitting).lines if sitting.numbers else ():
-            marks = line.marks if is_marked and line.share is not None else ""
+            marks = round(line.marks, 2) if is_marked and line.share is not None else ""
             rows.append((*about, line.asked.question.text, _write_answer(line.asked.question, line.given), marks))
     if rows:
         headings = (
@@ -98,7 +101,9 @@ def _describe_open_exams(exams: list[OpenExam]) -> Iterator[ToDo]:
         what = gettext("The exam “{title}” is open until {day}").format(
             title=exam.title, day=format_day(exam.ends_on, "short")
         )
-        yield ToDo(what, Exam(basis=exam.basis).obligation, reverse("exams:exam", args=[exam.id]), "learn")
+        yield ToDo(
+            what, Exam(basis=exam.basis).obligation, reverse("exams:exam", args=[exam.id]), "learn", due_on=exam.ends_on
+        )
 
 
 def _write_answer(question: Question, given: Answers) -> str:

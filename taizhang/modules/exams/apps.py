@@ -18,7 +18,7 @@ class ExamsConfig(AppConfig):
         from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS
         from taizhang.domain.reports.figure_source import Source
         from taizhang.domain.reports.figures import register_figure
-        from taizhang.modules.exams import additions, import_kind, measures, supplied
+        from taizhang.modules.exams import additions, asking, import_kind, measures, supplied
         from taizhang.web.additions import home_page
         from taizhang.web.me.cards import register_lines, register_sheets
 
@@ -29,3 +29,4 @@ class ExamsConfig(AppConfig):
         register_lines("exams", additions.list_own_lines, order=30)
         register_sheets("exams", additions.list_own_sheets)
         home_page.register("exams", additions.add_to_home, order=50, reads=HOME_TABLES)
+        asking.register()

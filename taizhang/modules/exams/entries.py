@@ -77,6 +77,7 @@ class PaperEntry:
     one_each: Annotated[bool, Flag(N_("Draw different questions for each person"))] = False
     shuffled: Annotated[bool, Flag(N_("Shuffle the options"))] = True
     seed: str = ""
+    is_scaled: bool = False  # its marks are only proportions, and come to 100
     id: UUID = field(default_factory=uuid7)
 
 

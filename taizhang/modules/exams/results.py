@@ -16,7 +16,8 @@ from django.db.models import Count, Q
 
 from taizhang.core.models import AuditEntry
 from taizhang.kernel.exams.answer_sheets import FULL_CREDIT
-from taizhang.kernel.exams.grading import GROUP, Answers, Key, Quality, grade, measure_quality, take_whole_groups
+from taizhang.kernel.exams.blueprints import FINE_STEP, HUNDREDTH, add_marks, count_needed_answers
+from taizhang.kernel.exams.grading import ALL, GROUP, Answers, Key, Quality, grade, measure_quality, take_whole_groups
 from taizhang.kernel.questions.drawing import Asked, Pooled
 from taizhang.kernel.questions.question import Kind, Question
 from taizhang.modules.exams.answering import list_questions
@@ -24,7 +25,6 @@ from taizhang.modules.exams.drawing import load_pool
 from taizhang.modules.exams.models import Exam, KeyCorrection, Sitting
 from taizhang.modules.exams.models.sittings import SittingQuerySet
 
-HUNDREDTH = Decimal("0.01")
 ON_PAPER = Q(started_at=None)
 
 
@@ -44,6 +44,16 @@ class Line:
         """The marks that it earns."""
         return _round(self.asked.marks, self.share)
 
+    @property
+    def is_right(self) -> bool:
+        """Whether it earns all its marks."""
+        return self.share == ALL
+
+    @property
+    def is_wrong(self) -> bool:
+        """Whether it has been marked, and earns less."""
+        return self.share is not None and self.share < ALL
+
 
 @dataclass(frozen=True, slots=True)
 class Result:
@@ -55,12 +65,12 @@ class Result:
     @property
     def marks(self) -> Decimal:
         """The sum of its lines."""
-        return sum((line.marks for line in self.lines), Decimal(0))
+        return add_marks(line.marks for line in self.lines)
 
     @property
     def first_marks(self) -> Decimal:
         """The sum before any key was corrected."""
-        return sum((_round(line.asked.marks, line.first_share) for line in self.lines), Decimal(0))
+        return add_marks(_round(line.asked.marks, line.first_share) for line in self.lines)
 
     @property
     def waiting(self) -> int:
@@ -93,6 +103,12 @@ class Graded(NamedTuple):
 def calculate_pass_mark(exam: Exam) -> Decimal:
     """Return the marks from which an exam is passed."""
     return exam.paper.full_marks * exam.pass_percent / 100
+
+
+def describe_passing(exam: Exam) -> dict[str, Decimal | int | None]:
+    """Return for a page the pass mark, and how many right answers reach it."""
+    pass_mark = calculate_pass_mark(exam)
+    return {"pass_mark": pass_mark, "needed": count_needed_answers(exam.paper.parts, pass_mark)}
 
 
 def find_corrections(exam: Exam) -> dict[int, KeyCorrection]:
@@ -147,7 +163,7 @@ def _total(exam: Exam, sittings: SittingQuerySet) -> Totals:
     orders = sittings.filter(ON_PAPER).order_by("id"), sittings.exclude(ON_PAPER).order_by("ends_at", "id")
     series = [list(_grade_all(exam, take_whole_groups(list(order)))) for order in orders]
     counted = [graded for part in series for graded in part]
-    sums = [sum(graded.marks.values(), Decimal(0)) for graded in counted]
+    sums = [add_marks(graded.marks.values()) for graded in counted]
     if not counted or any(None in graded.shares.values() for graded in counted):
         return Totals(len(counted), None, None, _measure(series))
     pass_mark = calculate_pass_mark(exam)
@@ -201,6 +217,8 @@ def _read(sitting: Sitting, number: int) -> tuple[Answers, Fraction | None]:
 
 
 def _round(marks: Decimal, share: Fraction | None) -> Decimal:
+    """Return a share of some marks in hundredths; marks that are finer than that are rounded only in their sum."""
     if share is None:
         return Decimal(0)
-    return (marks * share.numerator / share.denominator).quantize(HUNDREDTH, ROUND_HALF_UP)
+    step = FINE_STEP if marks % HUNDREDTH else HUNDREDTH
+    return (marks * share.numerator / share.denominator).quantize(step, ROUND_HALF_UP)

@@ -14,7 +14,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
-from taizhang.modules.exams.models import Exam, Paper
+from taizhang.modules.exams.models import Exam, Paper, Sitting
 from taizhang.modules.exams.models.sittings import ExamQuerySet
 from taizhang.modules.exams.rolls import filter_for_branches
 from taizhang.web.ui.pages import PageRequest, signed_in_account
@@ -84,6 +84,12 @@ def is_signed_in_as(request: PageRequest, person_id: UUID) -> bool:
     """Check whether the request comes from a member's own account."""
     account = signed_in_account(request)
     return account is not None and account.person_id == person_id
+
+
+def is_own_sitting(request: PageRequest, sitting: Sitting) -> bool:
+    """Check whether the member asks. A code does not prove that, as others print the slips; the last device does."""
+    is_last = sitting.devices[-1:] == [identify_device(request, sitting.person_id)]
+    return is_last or is_signed_in_as(request, sitting.person_id)
 
 
 def identify_device(request: PageRequest, person_id: UUID) -> str:

@@ -101,7 +101,7 @@ def test_a_paper_is_made_printed_and_stays_as_it_was_when_a_question_changes(tow
     changed = {"kind": "one", "text": "改过的题", "options": "甲\n乙", "answer": "A"}
     assert office.post(at("question_change", question), changed).status_code == 303
     assert [asked.question for asked in draw_questions(paper)] == list(exams.ONE_OF_EACH_KIND[::3])
-    assert (paper.full_marks, "试卷仍保留原样" in office.get(at("paper", paper)).text) == (5, True)
+    assert (paper.full_marks, "试卷仍保留原样" in office.get(at("paper", paper)).text) == (100, True)
     printed, key = (office.get(at("paper-print", paper), query).text for query in ({}, {"answers": 1}))
     assert (question.text in printed, '">B</span>' in printed, '">B</span>' in key) == (True, False, True)
     assert paper.seed in office.get(at("paper_draw", paper)).text

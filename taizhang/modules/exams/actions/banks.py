@@ -2,6 +2,7 @@
 
 from collections.abc import Sequence
 from dataclasses import fields
+from itertools import chain, count
 from uuid import UUID
 
 from django.db.models import Max
@@ -16,6 +17,8 @@ from taizhang.kernel.questions import question as values
 from taizhang.modules.exams.doubles import find_doubles
 from taizhang.modules.exams.entries import BANK_NAME, QuestionEntry
 from taizhang.modules.exams.models.banks import Bank, Question, QuestionImport
+
+NUMBER_ROOM = 8  # characters after a name that is taken
 
 
 @action
@@ -87,6 +90,15 @@ def add_questions(
 def lock_bank(bank: Bank) -> None:
     """Let others wait who change the questions of a bank, or make a paper of them."""
     Bank.objects.select_for_update(no_key=True).filter(pk=bank.pk).first()
+
+
+def find_free_name(organization: Organization, name: str, own: Bank | None = None) -> str:
+    """Find the name, numbered if need be, that no other bank of an organisation has; call it in a transaction."""
+    Organization.objects.select_for_update(no_key=True).get(pk=organization.pk)
+    name, banks = BANK_NAME.normalize(name), Bank.objects.filter(organization=organization)
+    taken = {bank.name for bank in banks if bank != own}
+    numbered = (f"{name[: BANK_NAME.max_length - NUMBER_ROOM]} ({number})" for number in count(2))
+    return next(free for free in chain([name], numbered) if free not in taken)
 
 
 def clean_line(declared: Line, text: str) -> str:

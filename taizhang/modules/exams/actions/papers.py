@@ -9,6 +9,7 @@ from django.db.models import ProtectedError
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.exams.blueprints import scale_parts
 from taizhang.kernel.questions.drawing import Part, Pooled, draw_paper
 from taizhang.kernel.questions.references import refers_to_options
 from taizhang.modules.exams.actions.banks import clean_line, lock_bank
@@ -41,7 +42,7 @@ def create_paper(*, entry: PaperEntry, by: Actor) -> Paper:
         organization=entry.organization,
         bank=entry.bank,
         title=clean_line(PAPER_TITLE, entry.title),
-        blueprint=[part.plain() for part in entry.parts],
+        blueprint=[part.plain() for part in (scale_parts(entry.parts) if entry.is_scaled else entry.parts)],
         seed=seed,
         one_each=entry.one_each,
         shuffled=entry.shuffled,

@@ -76,13 +76,19 @@ class BlueprintPart(Body):
     chapter: Annotated[Word, Limit(LONGEST_TEXT)] = ""
 
 
+class PaperPart(BlueprintPart):
+    """A part of a stored paper."""
+
+    marks: str = Field(description="For each of them; up to six decimals if the paper was scaled to 100 marks")
+
+
 class PaperLine(Schema):
     """A paper in a list."""
 
     id: UUID
     bank_id: UUID
     title: str
-    blueprint: list[BlueprintPart]
+    blueprint: list[PaperPart]
     one_each: bool
     shuffled: bool
     is_released: bool = Field(description="Whether the organisations below may hold exams with it")

@@ -1,6 +1,7 @@
 """Forms of exams, paper sheets and corrections; the rules are in the actions."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
 from typing import Any
 from uuid import UUID
 
@@ -9,12 +10,14 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.orgs.kinds import Category
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.exams.answer_sheets import Sheet, read_sheet
 from taizhang.kernel.exams.grading import Key
 from taizhang.kernel.questions.drawing import Asked
 from taizhang.kernel.questions.marks import LETTERS
 from taizhang.kernel.questions.question import Kind, Question
 from taizhang.modules.exams.actions.exams import REASON, Terms
+from taizhang.modules.exams.actions.papers import MAX_QUESTIONS
 from taizhang.modules.exams.models import Paper, Purpose
 from taizhang.web.ui.forms import DayField, EntryForm, build_input_field
 from taizhang.web.ui.shortcuts import catch_refusal
@@ -34,11 +37,9 @@ class TermsForm(EntryForm):
         self.fields["start_time"].help_text = self.fields["end_time"].help_text = _("Leave empty for the whole day.")
 
 
-class ExamForm(TermsForm):
-    """A new exam: the paper, whom it is for, and its terms."""
+class NewExamForm(TermsForm):
+    """Whom a new exam is for, and its terms."""
 
-    id = forms.UUIDField(widget=forms.HiddenInput)
-    paper = forms.ModelChoiceField(Paper.objects.none(), label=_("Exam paper"), empty_label=None)
     purpose = forms.TypedChoiceField(label=_("Held as"), choices=Purpose.choices, coerce=Purpose)
     organization = forms.ChoiceField(label=_("For the members of"))
     category = forms.ChoiceField(
@@ -47,11 +48,42 @@ class ExamForm(TermsForm):
     despite_exposure = forms.BooleanField(label=_("Set it although its questions may be known"), required=False)
     is_exposed = False  # only then is that box shown
 
-    def __init__(self, *args: Any, papers: Any, organizations: Sequence[tuple[str, str]], **options: Any) -> None:
+    def __init__(self, *args: Any, organizations: Sequence[tuple[str, str]], **options: Any) -> None:
+        super().__init__(*args, **options)
+        self.fields["organization"].choices = organizations  # type: ignore[attr-defined]
+
+    @contextmanager
+    def ask_about_exposure(self) -> Iterator[bool]:
+        """Yield whether the box is ticked; if the block refuses questions that may be known, the form shows it."""
+        try:
+            yield self.cleaned_data["despite_exposure"]
+        except Refused as refusal:
+            self.is_exposed = refusal.code == "exams.exposed"
+            raise
+
+
+class ExamForm(NewExamForm):
+    """A new exam with a paper that exists."""
+
+    id = forms.UUIDField(widget=forms.HiddenInput)
+    paper = forms.ModelChoiceField(Paper.objects.none(), label=_("Exam paper"), empty_label=None)
+
+    def __init__(self, *args: Any, papers: Any, **options: Any) -> None:
         super().__init__(*args, **options)
         self.fields["paper"].queryset = papers  # type: ignore[attr-defined]
-        self.fields["organization"].choices = organizations  # type: ignore[attr-defined]
         self.order_fields(["title", "paper", "purpose", "organization", "category"])
+
+
+class FileExamForm(NewExamForm):
+    """A new exam with the questions of a file."""
+
+    count = forms.IntegerField(
+        label=_("Ask only so many questions"),
+        help_text=_("They are drawn at random, the same for everybody."),
+        min_value=1,
+        max_value=MAX_QUESTIONS,
+        required=False,
+    )
 
 
 class SheetsForm(forms.Form):

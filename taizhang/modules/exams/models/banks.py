@@ -10,6 +10,7 @@ from django.db.models import Q
 
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.models import Organization, PlacedQuerySet
+from taizhang.kernel.exams.blueprints import add_marks
 from taizhang.kernel.questions import question as values
 from taizhang.kernel.questions.drawing import Part
 from taizhang.kernel.questions.question import Kind
@@ -139,7 +140,7 @@ class Paper(BaseModel):
     @property
     def full_marks(self) -> Decimal:
         """The marks of all questions together."""
-        return sum((part.count * part.marks for part in self.parts), Decimal(0))
+        return add_marks(part.count * part.marks for part in self.parts)
 
 
 class Pool(BaseModel):

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from taizhang.modules.exams.views import exams, rolls, sittings
+from taizhang.modules.exams.views import exams, file_exams, rolls, sittings
 
 urlpatterns = [
     path("exam/", sittings.entrance, name="entrance"),
@@ -11,6 +11,8 @@ urlpatterns = [
     path("exam/leaving/", sittings.leaving, name="leaving"),
     path("exams/", exams.exam_list, name="exams"),
     path("exams/new/", exams.new_exam, name="new"),
+    path("exams/file/", file_exams.exam_file, name="from_word"),
+    path("exams/file/<uuid:key>/", file_exams.file_preview, name="file_preview"),
     path("exams/mine/", sittings.own_exam_list, name="mine"),
     path("exams/mine/<uuid:key>/", sittings.own_exam, name="own"),
     path("exams/<uuid:key>/", exams.exam_page, name="exam"),

@@ -49,7 +49,9 @@ def new_bank(request: PageRequest) -> HttpResponse:
         name = form.cleaned_data["name"] or (file.name.rpartition(".")[0] if file else "")
         with catch_refusal(form), transaction.atomic():
             bank = create_bank(organization=find_office(request), name=name, by=request.by)
-            return offer_upload(request, bank, file) if file else see_other(reverse("exams:bank", args=[bank.pk]))
+            if file:
+                return see_other(reverse("exams:import", args=[offer_upload(request, bank, file).pk]))
+            return see_other(reverse("exams:bank", args=[bank.pk]))
     return render_form(request, "exams/new_bank.html", form)
 
 

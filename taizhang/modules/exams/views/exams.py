@@ -19,7 +19,6 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.exams.grading import GROUP
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.exams.actions.exams import (
@@ -37,8 +36,8 @@ from taizhang.modules.exams.drawing import draw_questions, load_pool
 from taizhang.modules.exams.forms.exams import CorrectionForm, ExamForm, TermsForm
 from taizhang.modules.exams.models import Bank, Exam, Purpose
 from taizhang.modules.exams.results import (
-    calculate_pass_mark,
     calculate_totals,
+    describe_passing,
     find_corrections,
     find_key,
     find_unjudged,
@@ -113,7 +112,7 @@ def exam_page(request: PageRequest, key: UUID) -> HttpResponse:
         "exam": exam,
         "exposure": exposure and refusal_sentence(exposure),
         "state": exam.find_state(now),
-        "pass_mark": calculate_pass_mark(exam),
+        **describe_passing(exam),
         "turnout": turnout,
         "parts": parts,
         "totals": calculate_totals(exam, now) if is_own else None,
@@ -128,16 +127,13 @@ def exam_page(request: PageRequest, key: UUID) -> HttpResponse:
 @page(HOLD, methods=BOTH)
 def new_exam(request: PageRequest) -> HttpResponse:
     """Set an exam."""
-    initial: dict[str, Any] = {"id": uuid7(), "paper": request.GET.get("paper"), "minutes": USUAL_MINUTES}
-    initial |= {"pass_percent": USUAL_PASS_PERCENT, "starts_on": request.today, "ends_on": request.today + USUAL_DAYS}
+    initial = propose_terms(request) | {"id": uuid7(), "paper": request.GET.get("paper")}
     papers = find_usable_papers(request)
-    form = ExamForm(request.POST or None, initial=initial, papers=papers, organizations=_list_audiences(request))
+    form = ExamForm(request.POST or None, initial=initial, papers=papers, organizations=list_audiences(request))
     if form.is_valid():
-        with catch_refusal(form):
-            exam = _set_or_ask(request, form)
-            sentence = gettext("The exam is set. Members with an account find it on their page; others need a slip.")
-            show_message(request, sentence, undo=reverse("exams:withdrawal", args=[exam.pk]))
-            return see_other(reverse("exams:exam", args=[exam.pk]))
+        with catch_refusal(form), form.ask_about_exposure() as despite_exposure:
+            exam = set_exam(entry=_build_entry(request, form), despite_exposure=despite_exposure, by=request.by)
+            return announce_exam(request, exam)
     context = {"has_papers": papers.exists(), "keeps_banks": _keeps_banks(request)}
     return render_form(request, "exams/exam_form.html", form, context)
 
@@ -210,18 +206,30 @@ def key_correction(request: PageRequest, key: UUID, number: int) -> HttpResponse
     return render_form(request, "exams/correction.html", form, context)
 
 
+def propose_terms(request: PageRequest) -> dict[str, Any]:
+    """Return the terms that the form of a new exam begins with."""
+    days = {"starts_on": request.today, "ends_on": request.today + USUAL_DAYS}
+    return days | {"minutes": USUAL_MINUTES, "pass_percent": USUAL_PASS_PERCENT}
+
+
+def list_audiences(request: PageRequest) -> list[tuple[str, str]]:
+    """List the organisations within reach; for the whole district only those with an office."""
+    places = within(request, Placement.objects.all()).order_by("path")
+    if places.filter(kind=Kind.DISTRICT).exists():
+        places = places.filter(kind__in=OFFICES)
+    rows = places.values_list("organization__code", "kind", "short_name", "name")
+    return [(code, short_name if kind in OFFICES else name) for code, kind, short_name, name in rows]
+
+
+def announce_exam(request: PageRequest, exam: Exam) -> HttpResponse:
+    """Lead to an exam that has just been set."""
+    sentence = gettext("The exam is set. Members with an account find it on their page; others need a slip.")
+    show_message(request, sentence, undo=reverse("exams:withdrawal", args=[exam.pk]))
+    return see_other(reverse("exams:exam", args=[exam.pk]))
+
+
 def _keeps_banks(request: PageRequest) -> bool:
     return policy.may(request.account, Permission.EXAMS_SET, on=request.today)
-
-
-def _set_or_ask(request: PageRequest, form: ExamForm) -> Exam:
-    """Set the exam of a valid form; if its questions may be known, the form comes back with a box to tick."""
-    try:
-        despite_exposure = form.cleaned_data["despite_exposure"]
-        return set_exam(entry=_build_entry(request, form), despite_exposure=despite_exposure, by=request.by)
-    except Refused as refusal:
-        form.is_exposed = refusal.code == "exams.exposed"
-        raise
 
 
 def _build_entry(request: PageRequest, form: ExamForm) -> ExamEntry:
@@ -229,14 +237,6 @@ def _build_entry(request: PageRequest, form: ExamForm) -> ExamEntry:
     organization = find_organization(request, values["organization"]).organization
     terms = Terms(**form.entry_values)
     return ExamEntry(organization, values["paper"], terms, values["purpose"], values["category"], values["id"])
-
-
-def _list_audiences(request: PageRequest) -> list[tuple[str, str]]:
-    """List the organisations within reach; for the whole district only those with an office."""
-    places = within(request, Placement.objects.all()).order_by("path")
-    if places.filter(kind=Kind.DISTRICT).exists():
-        places = places.filter(kind__in=OFFICES)
-    return list(places.values_list("organization__code", "short_name"))
 
 
 def _count_parts(request: PageRequest, exam: Any) -> tuple[Turnout, list[tuple[Placement, Turnout]]]:

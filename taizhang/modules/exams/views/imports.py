@@ -12,6 +12,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.errors import Refused
 from taizhang.modules.exams.actions.imports import (
     apply_import,
@@ -45,13 +46,13 @@ def new_import(request: PageRequest, key: UUID) -> HttpResponse:
     form = FileForm(request.POST, request.FILES) if request.method == "POST" else FileForm()
     if form.is_valid():
         with catch_refusal(form, "file"):
-            return offer_upload(request, bank, form.cleaned_data["file"])
+            return see_other(reverse("exams:import", args=[offer_upload(request, bank, form.cleaned_data["file"]).pk]))
     earlier = find_visible_imports(request).filter(bank=bank).defer("reading")[:EARLIER_FILES]
     return render_form(request, "exams/new_import.html", form, {"bank": bank, "earlier": list(earlier)})
 
 
-def offer_upload(request: PageRequest, bank: Bank, file: "UploadedFile[bytes]") -> HttpResponse:
-    """Read a file that was sent, and go on to its preview."""
+def offer_upload(request: PageRequest, bank: Bank, file: "UploadedFile[bytes]") -> QuestionImport:
+    """Read a file that was sent, and store what was read for its preview."""
     name = file.name or ""
     ending = Path(name).suffix.lower()
     with NamedTemporaryFile(suffix=ending if ending in WORD | TEXT else "") as copy:
@@ -60,24 +61,26 @@ def offer_upload(request: PageRequest, bank: Bank, file: "UploadedFile[bytes]") 
         path = Path(copy.name)
         if is_workbook(path):
             copy.seek(0)
-            offered = offer_workbook(bank=bank, file=copy, file_name=name, by=request.by)
-        else:
-            offered = offer_questions(bank=bank, file_name=name, reading=read_questions(path), by=request.by)
-    return see_other(reverse("exams:import", args=[offered.pk]))
+            return offer_workbook(bank=bank, file=copy, file_name=name, by=request.by)
+        return offer_questions(bank=bank, file_name=name, reading=read_questions(path), by=request.by)
 
 
 @page(SET)
 def import_page(request: PageRequest, key: UUID) -> HttpResponse:
     """Show how each question of a file was read; a waiting workbook is also shown as the sheet that it is."""
     offered = find_import(request, key)
-    context, run = _describe_import(request, offered), find_waiting_run(offered)
+    context, run = describe_import(request, offered), find_waiting_run(offered)
     if run is None:
         return render_page(request, "exams/import.html", context)
-    context["addresses"] = {"answers": reverse("exams:import_answers", args=[key])}
-    return render_page(request, "exams/import_sheet.html", show_import(request, run) | context)
+    return render_page(request, "exams/import_sheet.html", describe_sheets(request, run) | context)
 
 
-def _describe_import(request: PageRequest, offered: QuestionImport) -> dict[str, Any]:
+def describe_sheets(request: PageRequest, run: ImportRun) -> dict[str, Any]:
+    """Return the sheets of a waiting workbook, and where their corrections are sent."""
+    return show_import(request, run) | {"addresses": {"answers": reverse("exams:import_answers", args=[run.pk])}}
+
+
+def describe_import(request: PageRequest, offered: QuestionImport) -> dict[str, Any]:
     """Return which questions of a file are new, and which are doubles."""
     questions = [entry.check() for entry in list_entries(offered)]
     doubles = find_doubles(offered.bank.questions.exclude(imported_with=offered), questions)

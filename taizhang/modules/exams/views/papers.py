@@ -52,7 +52,7 @@ def new_paper(request: PageRequest) -> HttpResponse:
     bank = find_bank(request, key)
     form = PaperForm(request.POST or None, available=_count_available(request, bank), initial={"title": bank.name})
     if form.is_valid():
-        entry = PaperEntry(find_office(request), bank, parts=form.list_parts(), **form.entry_values)
+        entry = PaperEntry(find_office(request), bank, parts=form.list_parts(), is_scaled=True, **form.entry_values)
         with catch_refusal(form):
             return see_other(reverse("exams:paper", args=[create_paper(entry=entry, by=request.by).pk]))
     return render_form(request, "exams/new_paper.html", form, {"bank": bank} | list_question_words())

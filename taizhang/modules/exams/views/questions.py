@@ -58,7 +58,11 @@ def new_question(request: PageRequest, key: UUID) -> HttpResponse:
         with catch_refusal(form):
             question = add_question(bank=bank, entry=form.build_entry(), by=request.by)
             show_message(request, gettext("Question {number} was added.").format(number=question.number))
-            return see_other(reverse("exams:import" if offered else "exams:question", args=[(offered or question).pk]))
+            if offered is None:
+                return see_other(reverse("exams:question", args=[question.pk]))
+            return see_other(
+                reverse("exams:file_preview" if "exam" in request.GET else "exams:import", args=[offered.pk])
+            )
     return _render_form(request, form, bank, None)
 
 

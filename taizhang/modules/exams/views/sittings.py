@@ -15,16 +15,17 @@ from taizhang.kernel.exams.grading import Answers
 from taizhang.kernel.questions.drawing import Asked
 from taizhang.modules.exams import answering
 from taizhang.modules.exams.models import Exam, Sitting
-from taizhang.modules.exams.results import calculate_pass_mark, calculate_result
+from taizhang.modules.exams.results import describe_passing
 from taizhang.modules.exams.rolls import find_own_exams
-from taizhang.modules.exams.secrecy import find_key_moment
 from taizhang.modules.exams.sitting_lookups import (
     DEVICE_COOKIE,
     identify_device,
+    is_own_sitting,
     is_signed_in_as,
     renew_device,
 )
 from taizhang.modules.exams.slips import find_slip
+from taizhang.modules.exams.views.results import PRACTICE, render_practice, render_result, render_unstored
 from taizhang.web.ui import clock
 from taizhang.web.ui.editing import is_autosave
 from taizhang.web.ui.http import UNPROCESSABLE, refusal_sentence, return_refusal, see_other
@@ -38,19 +39,19 @@ MAX_OWN_EXAMS = 100
 def entrance(request: PageRequest) -> HttpResponse:
     """Ask for the code of a slip, and show what waits behind it."""
     if request.method != "POST":
-        return _render(request, "exams/entrance.html", {})
+        return render_unstored(request, "exams/entrance.html", {})
     code, now = request.POST.get("code", ""), clock.now()
     try:
         slip = find_slip(code)
         if "begin" in request.POST:
             return _begin(request, slip.exam, slip.person_id, now)
         sitting = answering.find_sitting(slip.exam, slip.person_id, now)
-        if sitting is not None and _is_own(request, sitting):
+        if sitting is not None and is_own_sitting(request, sitting):
             return _resume(sitting, now)
         response = _render_cover(request, slip.exam, sitting, {"code": code, "name": slip.person.name})
     except Refused as refusal:
         context = {"code": code, "wrong": refusal_sentence(refusal)}
-        return _render(request, "exams/entrance.html", context, UNPROCESSABLE)
+        return render_unstored(request, "exams/entrance.html", context, UNPROCESSABLE)
     if sitting is None or sitting.is_running(now):
         renew_device(response)
     return response
@@ -96,10 +97,12 @@ def question_page(request: PageRequest, key: UUID, position: int) -> HttpRespons
 
 @page(public=True, methods=BOTH)
 def sitting_page(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show which questions are answered, and hand in; afterwards show the result."""
+    """Show which questions are answered, and hand in; afterwards show the result, and its practice."""
     sitting, now = _find_opened(request, key), clock.now()
     if sitting is None:
         return _ask_for_code(request)
+    if PRACTICE in request.GET:
+        return render_practice(request, sitting)
     if request.method == "POST":
         device = _take_turn(request, sitting, now)
         try:
@@ -110,9 +113,9 @@ def sitting_page(request: PageRequest, key: UUID) -> HttpResponse:
                 messages.warning(request, refusal_sentence(refusal))
         return see_other(request.path)
     if not sitting.is_running(now):
-        return _render_result(request, sitting)
+        return render_result(request, sitting)
     context = _describe(sitting, _find_obstacle(request, sitting, now))
-    return _render(request, "exams/overview.html", context)
+    return render_unstored(request, "exams/overview.html", context)
 
 
 @page(public=True, methods=("POST",))
@@ -151,12 +154,6 @@ def _find_opened(request: PageRequest, key: UUID) -> Sitting | None:
         return None
     is_known = identify_device(request, sitting.person_id) in sitting.devices
     return sitting if is_known or is_signed_in_as(request, sitting.person_id) else None
-
-
-def _is_own(request: PageRequest, sitting: Sitting) -> bool:
-    """Check whether the member asks. A code does not prove that, as others print the slips; the last device does."""
-    is_last = sitting.devices[-1:] == [identify_device(request, sitting.person_id)]
-    return is_last or is_signed_in_as(request, sitting.person_id)
 
 
 def _ask_for_code(request: PageRequest) -> HttpResponse:
@@ -222,7 +219,7 @@ def _render_question(request: PageRequest, sitting: Sitting, position: int, obst
         "texts": request.POST.getlist("answer") if is_refused else _write_texts(asked, stored),
         "urls": {step: _build_url(sitting, target) for step, target in _list_steps(position).items()},
     }
-    return _render(request, "exams/answering.html", context, UNPROCESSABLE if is_refused else 200)
+    return render_unstored(request, "exams/answering.html", context, UNPROCESSABLE if is_refused else 200)
 
 
 def _write_texts(asked: Asked, answer: Answers) -> Sequence[str]:
@@ -235,32 +232,11 @@ def _write_texts(asked: Asked, answer: Answers) -> Sequence[str]:
 def _render_cover(request: PageRequest, exam: Exam, sitting: Sitting | None, context: dict[str, Any]) -> HttpResponse:
     now = clock.now()
     if sitting is not None and not sitting.is_running(now):
-        return _render_result(request, sitting)
+        return render_result(request, sitting)
     try:
         answering.require_open(exam, now)
     except Refused as refusal:
         if sitting is None or exam.withdrawn_at is not None:
             context["obstacle"] = refusal_sentence(refusal)
-    context |= {"exam": exam, "sitting": sitting, "now": now, "pass_mark": calculate_pass_mark(exam)}
-    return _render(request, "exams/cover.html", context)
-
-
-def _render_result(request: PageRequest, sitting: Sitting) -> HttpResponse:
-    """Show the member the result, and whoever only has the code the right answers."""
-    exam = sitting.exam
-    context = {
-        "exam": exam,
-        "sitting": sitting,
-        "result": calculate_result(sitting) if sitting.numbers and sitting.is_answered else None,
-        "is_own": _is_own(request, sitting),
-        "has_account": is_signed_in_as(request, sitting.person_id),
-        "key_from": find_key_moment(exam, sitting.person_id, clock.now()),
-        "pass_mark": calculate_pass_mark(exam),
-    }
-    return _render(request, "exams/result.html", context)
-
-
-def _render(request: PageRequest, template: str, context: dict[str, Any], status: int = 200) -> HttpResponse:
-    response = render_page(request, template, context, status=status)
-    response.headers["Cache-Control"] = "no-store"
-    return response
+    context |= {"exam": exam, "sitting": sitting, "now": now} | describe_passing(exam)
+    return render_unstored(request, "exams/cover.html", context)

@@ -1,0 +1,48 @@
+"""Set an exam straight from a file of questions; its bank and its paper are made on the way."""
+
+from dataclasses import dataclass
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.domain.orgs.models import Organization
+from taizhang.kernel.exams.blueprints import choose_parts
+from taizhang.kernel.questions.question import Kind
+from taizhang.modules.exams.actions.banks import find_free_name, lock_bank, rename_bank
+from taizhang.modules.exams.actions.exams import ExamEntry, Terms, set_exam
+from taizhang.modules.exams.actions.imports import apply_import
+from taizhang.modules.exams.actions.papers import MAX_QUESTIONS, create_paper
+from taizhang.modules.exams.entries import PaperEntry
+from taizhang.modules.exams.models import Exam, Purpose, QuestionImport
+
+
+@dataclass(frozen=True, slots=True)
+class FileExamEntry:
+    """The questions of a file, or at most `count` of them, for the members at and below an organisation."""
+
+    organization: Organization
+    offered: QuestionImport
+    terms: Terms
+    purpose: Purpose = Purpose.PRACTICE
+    category: str = ""
+    count: int = MAX_QUESTIONS
+
+
+@action
+def set_file_exam(*, entry: FileExamEntry, despite_exposure: bool = False, by: Actor) -> Exam:
+    """Set an exam of 100 marks in which all questions count the same; sending it twice is harmless."""
+    bank, title = entry.offered.bank, entry.terms.title
+    lock_bank(bank)
+    if existing := find_file_exam(entry.offered):
+        return existing
+    apply_import(offered=entry.offered, by=by)
+    parts = choose_parts(map(Kind, bank.questions.usable(by.on).values_list("kind", flat=True)), entry.count)
+    paper = create_paper(entry=PaperEntry(bank.organization, bank, title, parts, shuffled=False, is_scaled=True), by=by)
+    exam_entry = ExamEntry(entry.organization, paper, entry.terms, entry.purpose, entry.category)
+    exam = set_exam(entry=exam_entry, despite_exposure=despite_exposure, by=by)
+    rename_bank(bank=bank, name=find_free_name(bank.organization, title, own=bank), by=by)
+    return exam
+
+
+def find_file_exam(offered: QuestionImport) -> Exam | None:
+    """Find the exam that was set from a file."""
+    return Exam.objects.filter(paper__bank=offered.bank_id).order_by("set_at", "id").first()

@@ -1,0 +1,78 @@
+"""The pages of a finished sitting: the result, and the practice of the questions that were answered wrongly.
+
+Practice is marked in the response and stored nowhere. It has the address of its sitting, so that a proxy which
+publishes the sitting for phones publishes it too.
+"""
+
+from typing import Any
+
+from django.http import HttpResponse
+from django.urls import reverse
+
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.exams.grading import ALL, grade
+from taizhang.modules.exams.answering import read_answer
+from taizhang.modules.exams.models import Sitting
+from taizhang.modules.exams.results import Line, Result, calculate_pass_mark, calculate_result
+from taizhang.modules.exams.secrecy import find_key_moment
+from taizhang.modules.exams.sitting_lookups import is_own_sitting, is_signed_in_as
+from taizhang.web.ui import clock
+from taizhang.web.ui.http import UNPROCESSABLE, refusal_sentence, see_other
+from taizhang.web.ui.pages import PageRequest, render_page
+
+PRACTICE = "practice"  # in the address: the position among the wrong answers
+
+
+def render_unstored(request: PageRequest, template: str, context: dict[str, Any], status: int = 200) -> HttpResponse:
+    """Render a page that no browser may store, although it needs no account."""
+    response = render_page(request, template, context, status=status)
+    response.headers["Cache-Control"] = "no-store"
+    return response
+
+
+def render_result(request: PageRequest, sitting: Sitting) -> HttpResponse:
+    """Show the member the result, and a user who only has the code the right answers."""
+    exam = sitting.exam
+    context = {
+        "exam": exam,
+        "sitting": sitting,
+        "result": _find_result(sitting),
+        "is_own": is_own_sitting(request, sitting),
+        "has_account": is_signed_in_as(request, sitting.person_id),
+        "key_from": find_key_moment(exam, sitting.person_id, clock.now()),
+        "pass_mark": calculate_pass_mark(exam),
+    }
+    return render_unstored(request, "exams/result.html", context)
+
+
+def render_practice(request: PageRequest, sitting: Sitting) -> HttpResponse:
+    """Ask one of the wrongly answered questions again, and mark the answer that is sent."""
+    lines = _list_practised(request, sitting)
+    position = {str(place): place for place in range(1, len(lines) + 1)}.get(request.GET[PRACTICE])
+    if position is None:
+        return see_other(reverse("exams:sitting", args=[sitting.pk]))
+    line, texts = lines[position - 1], request.POST.getlist("answer")
+    context = {"sitting": sitting, "line": line, "position": position, "count": len(lines), "texts": texts}
+    if request.method != "POST":
+        return render_unstored(request, "exams/practice.html", context)
+    try:
+        given = read_answer(line.asked, texts)
+    except Refused as refusal:
+        context["wrong"] = refusal_sentence(refusal)
+        return render_unstored(request, "exams/practice.html", context, UNPROCESSABLE)
+    share = grade(line.asked.question, line.key, given)
+    context |= {"given": given, "is_marked": True, "is_right": None if share is None else share == ALL}
+    return render_unstored(request, "exams/practice.html", context)
+
+
+def _find_result(sitting: Sitting) -> Result | None:
+    return calculate_result(sitting) if sitting.numbers and sitting.is_answered else None
+
+
+def _list_practised(request: PageRequest, sitting: Sitting) -> list[Line]:
+    """List the wrong answers, if the reader is the member and may know the right ones."""
+    now = clock.now()
+    if sitting.is_running(now) or not is_own_sitting(request, sitting):
+        return []
+    result = None if find_key_moment(sitting.exam, sitting.person_id, now) else _find_result(sitting)
+    return [line for line in result.lines if line.is_wrong] if result else []

@@ -1,0 +1,45 @@
+"""An office sets an exam from a Word file, and a member practises what was wrong."""
+
+import re
+from io import BytesIO
+
+import pytest
+from docx import Document
+
+pytestmark = pytest.mark.browser
+LINES = ("1.支部党员大会一般多久召开一次？（B）", "A.每月 B.每季度", "2.党费按月交纳。（√）")
+
+
+def build_word_file() -> bytes:
+    document, file = Document(), BytesIO()
+    for line in LINES:
+        document.add_paragraph(line)
+    document.save(file)
+    return file.getvalue()
+
+
+def test_an_exam_is_set_from_word_and_its_wrong_answers_are_practised(hand):
+    hand.become("liangdong")
+    hand.open_from_menu("微考场")
+    hand.tap("从 Word 出一场考试")
+    hand.page.wait_for_load_state("networkidle")
+    hand.attach(hand.page.locator("input[type=file]"), "六月测试.docx", build_word_file())
+    hand.expect_text("共2道题，每题分值相同，满分100分")
+    hand.tap("发布考试")
+    hand.expect_text("60分（满分100），答对2题即合格")
+    hand.took_at_most(clicks=6)
+
+    key = hand.page.url.split("/")[-2]
+    hand.become("tianyulin")
+    hand.page.goto(f"{hand.address}/exams/mine/{key}/")
+    hand.tap("开始答题")
+    hand.expect_text(re.compile(r"还剩\d+分钟"))
+    for step in (hand.page.get_by_label("每月"), "下一题", hand.page.get_by_label("正确"), "检查并交卷", "交卷"):
+        hand.tap(step)
+    hand.expect_text("答对1题")
+
+    hand.start_counting()
+    for step in ("再练错题", hand.page.get_by_label("每季度"), "看看对不对"):
+        hand.tap(step)
+    hand.expect_text("这次答对了")
+    hand.took_at_most(clicks=3)

@@ -1,0 +1,96 @@
+"""A file of questions becomes an exam of 100 marks in one flow."""
+
+from datetime import date
+from decimal import Decimal
+from fractions import Fraction
+from itertools import cycle, islice
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
+
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.exams.blueprints import choose_parts, count_needed_answers, scale_parts
+from taizhang.kernel.exams.grading import Key
+from taizhang.kernel.questions.drawing import Asked, Part
+from taizhang.kernel.questions.papers import read_paper
+from taizhang.kernel.questions.question import Kind
+from taizhang.modules.exams.actions.banks import create_bank
+from taizhang.modules.exams.actions.file_exams import FileExamEntry, set_file_exam
+from taizhang.modules.exams.actions.imports import offer_questions
+from taizhang.modules.exams.models import Bank, Exam, Paper, QuestionImport
+from taizhang.modules.exams.results import Line, Result
+from tests.factories import exams
+from tests.factories.orgs import SEED
+from tests.web.district import browser_of
+
+LINES = ["1.任期几年？（B）", "A.2年 B.3年", "2.党费按月交纳。（√）", "3.谁主持？", "A.书记 B.委员"]
+TERMS = {"title": "五月测试", "starts_on": "2018-05-31", "ends_on": "2018-06-10", "minutes": 20, "pass_percent": 60}
+
+
+def mark(parts: tuple[Part, ...], right: int) -> Result:
+    asked = Asked("", 1, 1, exams.ONE_OF_EACH_KIND[0], parts[0].marks, ())
+    line = Line(asked, (), Key(()), Fraction(1), Fraction(1), None)
+    return Result(Exam(paper=Paper(blueprint=[part.plain() for part in parts]), pass_percent=60), [line] * right)
+
+
+def offer(town, name: str) -> QuestionImport:
+    bank = create_bank(organization=town.street, name=name, by=SEED)
+    return offer_questions(bank=bank, file_name=f"{name}.txt", reading=read_paper(LINES), by=SEED)
+
+
+def test_any_number_of_questions_comes_to_100_and_three_fifths_of_them_pass():
+    for count in range(1, 201):
+        parts = scale_parts(choose_parts(islice(cycle(Kind), count), 200))
+        needed, perfect = -(-3 * count // 5), mark(parts, count)
+        assert perfect.marks == perfect.exam.paper.full_marks == 100
+        assert count_needed_answers(parts, Decimal(60)) == needed
+        assert mark(parts, needed).is_passed and not mark(parts, needed - 1).is_passed
+
+
+def test_scaling_keeps_the_proportions_and_leaves_100_as_it_is():
+    parts = (Part(Kind.ONE, 4, Decimal(1)), Part(Kind.SEVERAL, 3, Decimal(2)))
+    scaled = scale_parts(parts)
+    assert [part.plain()["marks"] for part in scale_parts(scaled)] == ["10", "20"]
+    assert count_needed_answers(scaled, Decimal(60)) is None
+
+
+def test_of_too_many_questions_each_kind_gets_its_share():
+    parts = choose_parts([Kind.TRUE_FALSE] * 100 + [Kind.ONE] * 400, 50)
+    assert [(part.kind, part.count) for part in parts] == [(Kind.ONE, 40), (Kind.TRUE_FALSE, 10)]
+
+
+@pytest.mark.slow
+def test_a_refused_exam_leaves_nothing_and_a_name_can_be_used_again(town):
+    first, second = offer(town, "甲"), offer(town, "乙")
+    with pytest.raises(Refused, match="must close after it opens"):
+        set_file_exam(entry=FileExamEntry(town.street, first, exams.terms(ends_on=date(2018, 4, 1))), by=SEED)
+    assert not Paper.objects.exists() and not first.bank.questions.exists()
+    for offered in (first, first, second):
+        set_file_exam(entry=FileExamEntry(town.street, offered, exams.terms()), by=SEED)
+    assert list(Exam.objects.values_list("title", "paper__title")) == [("五月微考场", "五月微考场")] * 2
+    assert set(Bank.objects.values_list("name", flat=True)) == {"五月微考场", "五月微考场 (2)"}
+
+
+@pytest.mark.slow
+def test_a_file_is_sent_completed_and_published(town):
+    office, start = browser_of(town.street_officer), reverse("exams:from_word")
+
+    def send() -> str:
+        return office.post(start, {"file": SimpleUploadedFile("党务.txt", "\n".join(LINES).encode())}).url
+
+    assert office.post(start, {"file": SimpleUploadedFile("题.docx", b"none")}).status_code == 422
+    assert office.post(send(), {"discard": "1"}).url == start and not Bank.objects.exists()
+    preview = send()
+    assert all(words in office.get(preview).text for words in ("共2道题", "另有1道题未能识别", 'value="党务"'))
+
+    query = f"?file={QuestionImport.objects.get().pk}&fault=0&exam=1"
+    typed = {"kind": "one", "text": "谁主持？", "options": "书记\n委员", "answer": "A"}
+    assert office.post(reverse("exams:new_question", args=[Bank.objects.get().pk]) + query, typed).url == preview
+    assert "未能识别" not in office.get(preview).text
+
+    sent = TERMS | {"organization": town.street.code, "purpose": "practice"}
+    assert office.post(preview, sent | {"ends_on": "2018-05-01"}).status_code == 422
+    assert "60分（满分100），答对2题即合格" in office.post(preview, sent, follow=True).text
+    assert office.post(preview, sent).url == reverse("exams:exam", args=[Exam.objects.get().pk])
+    assert office.get("/api/v1/exam-papers").status_code == 200
