@@ -1,1 +1,1 @@
-"""The wall screen (大屏): completion, lights, trend, parts by place, latest records; legible at five metres."""
+"""The wall screen (大屏): one subject at a time, each with one large number; legible at five metres."""

@@ -1,13 +1,13 @@
 """Place the parts of an organisation on a grid, with their lights."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import cache
 from math import ceil, sqrt
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, TypeVar
 from urllib.parse import quote, urlencode
 
 from django.utils.translation import gettext, pgettext
@@ -21,65 +21,61 @@ from taizhang.kernel.measures import Light
 
 FOLDER = Path(__file__).with_name("cartograms")
 REST = ""  # the code of the one cell for everything that is no street
-CORNER = (1, 1)  # free for the heading, unless drawn otherwise
-NARROWEST, WIDEST = 3, 5  # columns: more would not hold a name and a count at the smallest legible size
-HIGHEST = 4  # rows: more would not hold two lines
-MOST = WIDEST * HIGHEST - 1  # parts
+WIDEST, HIGHEST = 5, 4  # columns and rows: more would not hold a name and a number at the smallest legible size
+# The longest name that fits, and the columns and rows of such a screen; from three rows on, a name has two lines.
+SIZES = ((4, WIDEST, HIGHEST), (5, 4, HIGHEST), (7, 3, HIGHEST), (14, 3, 3), (22, 2, 3))
+LARGEST_TILES = (1, 3)
+QUIET_FROM = 95  # per cent of green lights
 
 Cell = tuple[int, int]  # row and column, from 1
 Spread = Counter[Light]
-MANY = 0.05  # the share that is not green from which a tile takes the deepest tone
-SAID_ANYWAY = ("街道", "社区")  # said by the heading of all of them, so not needed in each tile
+T = TypeVar("T")
+SAID_ANYWAY = ("街道", "社区")  # the same for all, so not needed in each tile
 
 
 @dataclass(frozen=True, slots=True)
 class Cartogram:
-    """The size of the grid, and the cell of each part; `drawn` when it was drawn by hand after the geography."""
+    """The size of one screen's grid, and the cell of each part on it."""
 
     columns: int
     rows: int
     cells: Mapping[str, Cell]
-    drawn: bool
 
 
-def build_cartogram(code: str, parts: Sequence[str]) -> Cartogram:
-    """Build the grid of an organisation for the parts with these codes, in their order if nothing was drawn.
+def build_cartograms(code: str, names: Mapping[str, str]) -> list[Cartogram]:
+    """Build the screens of an organisation for the parts with these codes and names; none is left out.
 
-    In a drawn grid, parts that it does not know take the free cells, from the end.
+    They stand as they were drawn after the geography, if a drawing knows them all, and otherwise in their order.
     """
     grid = _drawn(code)
-    if grid is None or not set(parts) & set(grid.cells):
-        return _tidy(parts)
-    placed = {part: grid.cells[part] for part in parts if part in grid.cells}
-    new = [part for part in parts if part not in placed]
-    free = _free(grid, set(placed.values()), len(new))
-    cells = {**placed, **dict(zip(new, free, strict=True))}
-    return Cartogram(grid.columns, max(grid.rows, *(row for row, _column in cells.values())), cells, True)
+    if grid and names.keys() <= grid.cells.keys():
+        return [Cartogram(grid.columns, grid.rows, {part: grid.cells[part] for part in names})]
+    longest = max(map(_measure_width, names.values()), default=0)
+    columns, rows = next((size[1:] for size in SIZES if longest <= size[0]), LARGEST_TILES)
+    return [_arrange(parts, columns) for parts in split_evenly(list(names), columns * rows)]
 
 
-def _tidy(parts: Sequence[str]) -> Cartogram:
-    """Row by row after the corner, a little wider than high."""
-    count = len(parts) + 1
-    columns = min(WIDEST, max(NARROWEST, ceil(sqrt(1.3 * count))))
-    cells = {part: (1 + place // columns, 1 + place % columns) for place, part in enumerate(parts, start=1)}
-    return Cartogram(columns, ceil(count / columns), cells, False)
+def split_evenly(items: Sequence[T], most: int) -> list[Sequence[T]]:
+    """Split items into as few screens as hold them, so that the last is about as full as the first."""
+    size = ceil(len(items) / ceil(len(items) / most)) if items else most
+    return [items[start : start + size] for start in range(0, len(items), size)]
 
 
-def _free(grid: Cartogram, taken: set[Cell], count: int) -> list[Cell]:
-    """Return so many free cells: those of the grid from its end, then new rows below."""
-    found: list[Cell] = []
-    for cell in (*_backwards(grid), *_below(grid, count)):
-        if cell not in taken and len(found) < count:
-            found.append(cell)
-    return found
+def calculate_green_percent(lights: Spread) -> int:
+    """Calculate the share of green lights, rounded down so that the number and the colour of a tile agree."""
+    return 100 * lights[Light.GREEN] // lights.total()
 
 
-def _backwards(grid: Cartogram) -> Iterator[Cell]:
-    return ((row, column) for row in range(grid.rows, 0, -1) for column in range(grid.columns, 0, -1))
+def _measure_width(name: str) -> float:
+    """Measure a name in Chinese signs; a Latin letter is half as wide."""
+    return sum(0.5 if letter.isascii() else 1 for letter in name)
 
 
-def _below(grid: Cartogram, count: int) -> Iterator[Cell]:
-    return ((grid.rows + 1 + place // grid.columns, 1 + place % grid.columns) for place in range(count))
+def _arrange(parts: Sequence[str], most_columns: int) -> Cartogram:
+    """Place parts row by row, a little wider than high."""
+    columns = min(most_columns, max(ceil(sqrt(1.3 * len(parts))), ceil(len(parts) / 3)))
+    cells = {part: (1 + place // columns, 1 + place % columns) for place, part in enumerate(parts)}
+    return Cartogram(columns, ceil(len(parts) / columns), cells)
 
 
 @cache
@@ -90,7 +86,7 @@ def _drawn(code: str) -> Cartogram | None:
         return None
     read = load_yaml(path)
     cells = {str(part): (cell[0], cell[1]) for part, cell in {**read["cells"], REST: read["rest"]}.items()}
-    return Cartogram(read["columns"], read["rows"], cells, True)
+    return Cartogram(read["columns"], read["rows"], cells)
 
 
 class Parts(NamedTuple):
@@ -108,27 +104,27 @@ class Tile:
     whole: str
     lights: Spread
     url: str
-    row: int
-    column: int
-    rest: bool = False  # everything that is no street
-
-    @property
-    def all(self) -> int:
-        """The number of organisations in it."""
-        return sum(self.lights.values())
+    row: int = 1
+    column: int = 1
 
     @property
     def light(self) -> Light | None:
         """The colour of a part that is one organisation."""
-        return next(iter(self.lights), None) if self.all == 1 else None
+        return next(iter(self.lights)) if self.lights.total() == 1 else None
 
     @property
-    def tone(self) -> int:
-        """0 if all its organisations are green, 1 if few are not, 2 if many are not."""
-        others = self.all - self.lights[Light.GREEN]
-        if not others:
-            return 0
-        return 1 if others / self.all < MANY else 2
+    def percent(self) -> int:
+        """The share of its organisations that are green."""
+        return calculate_green_percent(self.lights)
+
+    @property
+    def tone(self) -> str:
+        """The class of its colour; only a single organisation is ever red."""
+        if not self.lights:
+            return "none"
+        if self.light is Light.RED:
+            return "red"
+        return "quiet" if self.percent >= QUIET_FROM else "behind"
 
     @property
     def words(self) -> str:
@@ -139,17 +135,10 @@ class Tile:
 
 @dataclass(frozen=True, slots=True)
 class Picture:
-    """All tiles in reading order, and their grid."""
+    """The tiles of one screen in reading order, and their grid."""
 
     grid: Cartogram
     tiles: list[Tile]
-    left: int  # parts that do not fit
-    streets: bool
-
-    @property
-    def corner(self) -> bool:
-        """Whether the first cell is free for the heading."""
-        return CORNER not in self.grid.cells.values()
 
 
 def words() -> dict[Light, str]:
@@ -157,7 +146,7 @@ def words() -> dict[Light, str]:
     return {Light.GREEN: gettext("Green"), Light.YELLOW: gettext("Yellow"), Light.RED: gettext("Red")}
 
 
-def parts(place: Placement, on: date) -> Parts:
+def find_parts(place: Placement, on: date) -> Parts:
     """Return the parts below a place: its streets, or else its committees, or else everyone; one query."""
     children = named_under(place, on)
     streets = [child for child in children if child.kind == Kind.STREET]
@@ -166,26 +155,25 @@ def parts(place: Placement, on: date) -> Parts:
     return Parts(own, [child for child in children if child.path not in known])
 
 
-def picture(place: Placement, below: Parts, lights: dict[str, Spread], on: str) -> Picture:
-    """Build a tile for each part; everything else is in one together."""
-    shown = below.own[: MOST - bool(below.rest)]
-    codes = [part.code for part in shown]
-    grid = build_cartogram(place.organization.code, [*codes, *([REST] if below.rest else [])])
-    tiles = [_part(part, lights, grid, on) for part in shown]
+def build_pictures(place: Placement, below: Parts, lights: dict[str, Spread], on: str) -> list[Picture]:
+    """Build a tile for each part, and one for everything else together."""
+    tiles = {part.code: _part(part, lights, on) for part in below.own}
     if below.rest:
-        tiles.append(_rest(place, below.rest, lights, grid, on))
-    tiles.sort(key=lambda tile: (tile.row, tile.column))
-    streets = any(part.kind == Kind.STREET for part in below.own)
-    return Picture(grid, tiles, len(below.own) - len(shown), streets)
+        tiles[REST] = _rest(place, below.rest, lights, on)
+    pictures = []
+    for grid in build_cartograms(place.organization.code, {code: tile.name for code, tile in tiles.items()}):
+        cells = sorted((cell, code) for code, cell in grid.cells.items())
+        pictures.append(Picture(grid, [replace(tiles[code], row=row, column=column) for (row, column), code in cells]))
+    return pictures
 
 
-def _part(part: Named, lights: dict[str, Spread], grid: Cartogram, on: str) -> Tile:
+def _part(part: Named, lights: dict[str, Spread], on: str) -> Tile:
     name = next((part.name.removesuffix(end) for end in SAID_ANYWAY if part.name.endswith(end)), "")
     url = f"/organizations/{quote(part.code)}/" + (f"?{urlencode({'on': on})}" if on else "")
-    return Tile(name or part.name, part.name, lights.get(part.path, Spread()), url, *grid.cells[part.code])
+    return Tile(name or part.name, part.name, lights.get(part.path, Spread()), url)
 
 
-def _rest(place: Placement, rest: Sequence[Named], lights: dict[str, Spread], grid: Cartogram, on: str) -> Tile:
+def _rest(place: Placement, rest: Sequence[Named], lights: dict[str, Spread], on: str) -> Tile:
     """Build the tile of the rest: the units of a district, the branches right under a committee."""
     summed = sum((lights.get(child.path, Spread()) for child in rest), Spread())
     code, query = place.organization.code, {"on": on} if on else {}
@@ -198,4 +186,4 @@ def _rest(place: Placement, rest: Sequence[Named], lights: dict[str, Spread], gr
     else:
         name, full_name = pgettext("wall", "Right below"), gettext("Branches directly below")
         url = f"/organizations/{quote(code)}/" + (f"?{urlencode(query)}" if query else "")
-    return Tile(name, full_name, summed, url, *grid.cells[REST], rest=True)
+    return Tile(name, full_name, summed, url)

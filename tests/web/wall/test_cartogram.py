@@ -7,7 +7,7 @@ import pytest
 import yaml
 
 from taizhang.kernel.measures import Light
-from taizhang.web.wall.tiles import CORNER, FOLDER, HIGHEST, MOST, REST, WIDEST, Spread, Tile, build_cartogram
+from taizhang.web.wall.tiles import FOLDER, HIGHEST, REST, WIDEST, Spread, Tile, build_cartograms
 
 DIVISIONS = Path(__file__).parents[3] / "taizhang" / "seeds" / "data" / "divisions-410103.csv"
 
@@ -24,48 +24,54 @@ def test_no_two_parts_stand_in_one_cell(file):
     assert len(set(cells)) == len(cells)
     assert all(1 <= row <= read["rows"] and 1 <= column <= read["columns"] for row, column in cells)
     assert (read["columns"], read["rows"]) <= (WIDEST, HIGHEST)
-    assert CORNER not in cells
 
 
 def test_every_street_of_the_district_has_its_place():
-    grid = build_cartogram("410103", [*streets(), REST])
-    assert grid.drawn
+    (grid,) = build_cartograms("410103", dict.fromkeys([*streets(), REST], "街道"))
     assert set(yaml.safe_load((FOLDER / "410103.yaml").read_text("utf-8"))["cells"]) == set(streets())
     east, west = grid.cells["410103010"], grid.cells["410103100"]
     assert east[1] > west[1] and east[0] < west[0]  # 德化街 in the north-east, 马寨 in the south-west
 
 
-def test_a_new_street_takes_a_free_cell_and_moves_nobody():
-    before = build_cartogram("410103", streets())
-    after = build_cartogram("410103", [*streets(), "410103999"])
-    assert {code: cell for code, cell in after.cells.items() if code != "410103999"} == dict(before.cells)
-    assert after.cells["410103999"] not in before.cells.values()
-
-
-def test_many_new_streets_make_the_grid_higher():
-    grid = build_cartogram("410103", [*streets(), *(f"new{number}" for number in range(9))])
-    assert len(set(grid.cells.values())) == len(grid.cells) == 25
-    assert max(row for row, _column in grid.cells.values()) == grid.rows > HIGHEST
-
-
-@pytest.mark.parametrize("many", [0, 1, 2, 7, 16, MOST])
-def test_without_a_drawing_parts_stand_in_their_order_after_the_heading(many):
-    parts = [f"{number:03d}" for number in range(many)]
-    grid = build_cartogram("elsewhere", parts)
+def test_a_street_that_the_drawing_does_not_know_is_shown_too():
+    parts = [*streets(), "410103999"]
+    (grid,) = build_cartograms("410103", dict.fromkeys(parts, "街道"))
     assert list(grid.cells) == parts
-    assert sorted(grid.cells.values()) == list(grid.cells.values())
-    assert CORNER not in grid.cells.values()
-    assert grid.columns <= WIDEST
-    assert grid.rows <= HIGHEST
-    assert not grid.drawn
 
 
-@pytest.mark.parametrize("code", ["../410103", "", "410103.yaml", "4101/03"])
+@pytest.mark.parametrize(("many", "screens"), [(0, 0), (1, 1), (7, 1), (20, 1), (21, 2), (45, 3)])
+def test_without_a_drawing_all_parts_stand_in_their_order(many, screens):
+    parts = [f"{number:03d}" for number in range(many)]
+    grids = build_cartograms("elsewhere", dict.fromkeys(parts, "城关镇"))
+    assert len(grids) == screens
+    assert [part for grid in grids for part in grid.cells] == parts
+    for grid in grids:
+        assert sorted(set(grid.cells.values())) == list(grid.cells.values())
+        assert grid.columns <= WIDEST
+        assert grid.rows <= HIGHEST
+
+
+def test_long_names_get_larger_tiles():
+    grids = build_cartograms("elsewhere", {str(number): "樱桃沟景区管委会第三支部" for number in range(18)})
+    assert [(grid.columns, grid.rows) for grid in grids] == [(3, 3), (3, 3)]
+
+
+@pytest.mark.parametrize("code", ["../cartograms/410103", "", "410103.yaml", "4101/03"])
 def test_a_code_is_no_path(code):
-    assert not build_cartogram(code, ["410103001"]).drawn
+    assert build_cartograms(code, {"410103001": "淮河路"})[0].cells == {"410103001": (1, 1)}
 
 
-@pytest.mark.parametrize(("green", "others", "tone"), [(0, 0, 0), (30, 0, 0), (20, 1, 1), (19, 1, 2), (0, 1, 2)])
-def test_a_tile_takes_its_tone_from_the_share_that_is_not_green(green, others, tone):
-    for light in (Light.YELLOW, Light.RED):
-        assert Tile("", "", Spread({Light.GREEN: green, light: others}), "", 1, 1).tone == tone
+@pytest.mark.parametrize(
+    ("green", "yellow", "red", "tone"),
+    [
+        (0, 0, 0, "none"),
+        (30, 0, 0, "quiet"),
+        (19, 0, 1, "quiet"),
+        (69, 2, 2, "behind"),
+        (0, 1, 0, "behind"),
+        (0, 0, 1, "red"),
+    ],
+)
+def test_a_tile_is_quiet_while_at_most_one_in_twenty_is_not_green(green, yellow, red, tone):
+    lights = +Spread({Light.GREEN: green, Light.YELLOW: yellow, Light.RED: red})
+    assert Tile("", "", lights, "").tone == tone

@@ -1,4 +1,4 @@
-"""The wall screen in a browser: legible at five metres, on one screen, in both themes, and below each other on a phone.
+"""The wall screen in a browser: legible at five metres, on one screen, in both themes, and on a phone too.
 
 The rule: a Chinese sign is at least a two-hundredth of the distance high (17 minutes of arc), a numeral that stands by
 itself at least 16 minutes of arc, the least height of a character by ISO 9241-303. At five metres that is 25 mm and
@@ -33,10 +33,11 @@ SEEN = """() => {
   }
   while (walker.nextNode()) {
     const text = walker.currentNode.textContent.trim(), parent = walker.currentNode.parentElement
-    if (!text || !parent.checkVisibility({visibilityProperty: true}) || parent.closest(".tz-hidden, .tz-skip")) continue
+    if (!text || !parent.checkVisibility({visibilityProperty: true})) continue
+    if (parent.closest(".tz-hidden, .tz-wall-tools")) continue
     if (["SCRIPT", "STYLE", "OPTION"].includes(parent.tagName)) continue
     const han = /\\p{Script=Han}/u.test(text), style = getComputedStyle(parent)
-    found.push([text, han ? "sign" : "numeral", height(han ? "国" : "0", style)])
+    found.push([text, han ? "sign" : "numeral", height(han ? "国" : "0", style), style.fontSize])
   }
   return found
 }"""
@@ -46,7 +47,7 @@ CUT = """() => [...document.querySelectorAll(".tz-wall *")].filter(one => {
   return box.right > innerWidth + 1 || box.bottom > innerHeight + 1 || box.left < -1 || box.top < -1
 }).map(one => `${one.tagName} ${one.textContent.trim().slice(0, 20)}`)"""
 OVER = """() => {
-  const cards = [...document.querySelectorAll(".tz-wall-card, .tz-wall-tile, .tz-wall-lights li")]
+  const cards = [...document.querySelectorAll(".tz-wall-shown, .tz-wall-shown > *, .tz-wall-shown .tz-wall-tile")]
   return cards.flatMap(card => {
     const box = card.getBoundingClientRect()
     return [...card.querySelectorAll("*")].filter(one => {
@@ -76,16 +77,26 @@ def hang(screen: Page, live: str, size: tuple[int, int], query: str = "") -> Non
     """The page on a screen of that size."""
     screen.set_viewport_size({"width": size[0], "height": size[1]})
     screen.goto(f"{live}/wall/{query}", wait_until="networkidle")
-    expect(screen.locator("[data-wall-clock]")).not_to_be_empty()
+    expect(screen.locator("[data-wall-clock]")).to_contain_text(":")
+
+
+def in_turn(screen: Page, script: str) -> list:
+    """What a script finds on each subject."""
+    found = []
+    for _turn in range(screen.locator(".tz-wall-subject").count()):
+        found += screen.evaluate(script)
+        screen.keyboard.press("ArrowRight")
+    return found
 
 
 def test_every_sign_and_every_numeral_is_legible_at_five_metres(served, live, page):
     enter(page, live, served.district_officer)
     hang(page, live, WALLS["full HD"])
-    seen = page.evaluate(SEEN)
+    seen = in_turn(page, SEEN)
     assert len(seen) > 30
+    assert len({size for *_rest, size in seen}) == 3
     least = {"sign": SIGN, "numeral": NUMERAL}
-    assert [(text, round(px * PIXEL, 1)) for text, kind, px in seen if px * PIXEL < least[kind]] == []
+    assert [(text, round(px * PIXEL, 1)) for text, kind, px, _size in seen if px * PIXEL < least[kind]] == []
 
 
 @pytest.mark.parametrize(("part", "language"), [("leader", "zh-hans"), ("street_officer", "zh-hant"), ("leader", "en")])
@@ -95,8 +106,8 @@ def test_everything_stands_on_one_screen(served, live, page, part, language):
         hang(page, live, size)
         whole = page.evaluate("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]")
         assert whole == list(size)
-        assert page.evaluate(CUT) == []
-        assert page.evaluate(OVER) == []
+        assert in_turn(page, CUT) == []
+        assert in_turn(page, OVER) == []
 
 
 def test_nobody_stumbles_over_it(served, live, page, phone):
@@ -110,14 +121,27 @@ def test_nobody_stumbles_over_it(served, live, page, phone):
     assert {where: wrong for where, wrong in found.items() if wrong} == {}
 
 
-def test_on_a_phone_the_cards_stand_below_each_other(served, live, phone):
+def test_on_a_phone_nothing_is_cut_off(served, live, phone):
     enter(phone, live, served.district_officer)
     hang(phone, live, (390, 844))
-    assert phone.evaluate("document.documentElement.scrollWidth") == 390
-    assert phone.evaluate("document.documentElement.scrollHeight") > 844
-    wide = phone.locator(".tz-wall-card:not(.tz-wall-figure)")
-    assert {round(wide.nth(each).bounding_box()["x"]) for each in range(wide.count())} == {16}
-    assert phone.evaluate(OVER) == []
+    assert set(in_turn(phone, "[document.documentElement.scrollWidth]")) == {390}
+    assert in_turn(phone, OVER) == []
+
+
+def test_subjects_take_turns_until_they_are_paused_and_the_buttons_leave(served, live, page):
+    page.clock.install()
+    enter(page, live, served.district_officer)
+    hang(page, live, WALLS["full HD"])
+    shown = page.locator(".tz-wall-subject").filter(visible=True)
+    expect(shown).to_have_attribute("data-subject", "lights")
+    page.clock.fast_forward(16_000)
+    expect(shown).to_have_attribute("data-subject", "month")
+    expect(page.get_by_role("button", name="全屏")).to_be_hidden()
+    page.keyboard.press("p")
+    expect(page.get_by_role("button", name="轮播")).to_be_visible()
+    minute(page)
+    expect(shown).to_have_attribute("data-subject", "month")
+    expect(page.locator(".tz-wall-subjects [aria-current=true]")).to_have_text("本月")
 
 
 def test_the_screen_comes_anew_without_a_flicker_and_says_when_it_could_not(served, live, page):
@@ -126,9 +150,9 @@ def test_the_screen_comes_anew_without_a_flicker_and_says_when_it_could_not(serv
     page.set_viewport_size({"width": 1920, "height": 1080})
     page.goto(f"{live}/wall/", wait_until="networkidle")
     minute(page)
-    page.evaluate("window.card = document.querySelector('.tz-wall-card')")
+    page.evaluate("window.card = document.querySelector('.tz-wall-subject')")
     minute(page)
-    assert page.evaluate("window.card === document.querySelector('.tz-wall-card')")  # nothing changed, nothing moved
+    assert page.evaluate("window.card === document.querySelector('.tz-wall-subject')")  # nothing changed, nothing moved
     gathering(served, of=served.second, by=served.other_secretary, held_on=served_day())
     minute(page)
     expect(page.locator(".tz-wall-latest li").first).to_contain_text("5月17日")

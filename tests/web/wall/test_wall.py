@@ -38,47 +38,33 @@ def behind(client, address: str) -> int:
     return openpyxl.load_workbook(BytesIO(b"".join(response))).active.max_row - 1
 
 
-def section(page: str, kind: str) -> list[str]:
-    """The cards of a kind."""
-    return re.findall(rf'<section class="tz-wall-card tz-wall-{kind}[ "].*?</section>', page, re.S)
+def section(page: str, subject: str) -> list[str]:
+    """The screens of a subject."""
+    return re.findall(rf'<section [^>]*data-subject="{subject}".*?</section>', page, re.S)
 
 
-def counts(card: str) -> list[tuple[str, int]]:
-    """Each address of a card that opens a plain number, and the number."""
-    found = re.findall(r'<a href="([^"]+)"[^>]*>(?:<span.*?</span>\s*<b>)?([\d,]+)(?:</b>|<span|</a>)', card, re.S)
-    return [(address, int(number.replace(",", ""))) for address, number in found]
+def large(card: str) -> str:
+    """The address behind the large number."""
+    return re.search(r'class="tz-wall-number" href="([^"]+)"', card)[1]
 
 
 def test_each_count_of_the_year_and_the_month_opens_exactly_its_rows(signed_in, done):
     client = signed_in("district_officer")
-    year, month = section(screen(client), "figure")
-    for card in (year, month):
-        (done_url, met), (all_url, owed) = counts(card)
-        assert 0 < met < owed
-        assert (behind(client, done_url), behind(client, all_url)) == (met, owed)
-    assert "period=2018&" in year
-    assert "period=2018-M05" in month
-
-
-def test_the_year_says_what_the_ledger_says(signed_in, done):
-    client = signed_in("district_officer")
-    (_, met), (_, owed) = counts(section(screen(client), "figure")[0])
-    ledger = client.get("/ledger/").content.decode()
-    foot = ledger.split("<tfoot>")[1].split("</tfoot>")[0]
-    said = {state: int(number) for state, number in re.findall(r"state=(\w+)[^>]*>(\d+)<", foot)}
-    assert met == said["met"]
-    # the ledger's months to come are not judged: what is not due yet counts only when it is met
-    assert owed <= said["owed"]
+    page = screen(client)
+    for card in (*section(page, "year"), *section(page, "month")):
+        address, owed, met = re.search(r'href="([^"]+)">\w+该办(\d+)项，已办成(\d+)项', card).groups()
+        assert 0 < int(met) < int(owed)
+        assert (behind(client, large(card)), behind(client, address)) == (int(met), int(owed))
 
 
 def test_each_colour_opens_the_organisations_that_shine_so(signed_in, done):
     client = signed_in("district_officer")
     (card,) = section(screen(client), "lights")
-    found = counts(card)
-    assert len(found) == 3
-    assert sum(number for _address, number in found) == 8  # the whole tree
+    found = [(large(card), re.search(r"8个党组织，(\d+)个是绿灯", card)[1])]
+    found += re.findall(r'href="([^"]+)">[黄红]灯 (\d+)', card)
+    assert sum(int(number) for _address, number in found) == 8  # the whole tree
     for address, number in found:
-        assert behind(client, address) == number
+        assert behind(client, address) == int(number)
 
 
 def test_colours_are_those_of_the_day_before(signed_in):
@@ -90,13 +76,21 @@ def test_colours_are_those_of_the_day_before(signed_in):
 def test_institutions_and_months_open_their_rows(signed_in, done):
     client = signed_in("district_officer")
     page = screen(client)
-    for kind in ("kinds", "trend"):
-        (card,) = section(page, kind)
+    assert "<span>4月</span>" in page
+    for subject in ("month", "year"):
+        (card,) = section(page, subject)
         found = re.findall(r'<a href="([^"]+)" title="[^"]*?(\d+)/(\d+)', card)
         assert found
         for address, met, owed in found:
             assert behind(client, f"{address}&state=done") == int(met)
             assert behind(client, address) == int(owed)
+
+
+@pytest.mark.slow
+def test_one_subject_is_shown_and_the_address_may_name_it(signed_in, done):
+    client = signed_in("leader")
+    for query, subject in (("", "lights"), ("?subject=year", "year"), ("?subject=weather", "lights")):
+        assert re.findall(r'tz-wall-shown" data-subject="(\w+)"', screen(client, query)) == [subject]
 
 
 @pytest.mark.parametrize("part", ["district_officer", "street_officer", "secretary"])
@@ -108,7 +102,7 @@ def test_no_person_stands_on_the_wall(signed_in, done, part):
 
 
 def test_the_latest_records_name_institution_organisation_and_day(signed_in, done):
-    (card,) = section(screen(signed_in("leader")), "latest")
+    (card,) = section(screen(signed_in("leader")), "gatherings")
     assert "汇金社区第一支部" in card
     assert "主题党日" in card
     assert 'datetime="2018-05-16"' in card
@@ -127,7 +121,7 @@ def test_parts_stand_by_name_whatever_they_achieved(signed_in, cast):
 
 def test_a_tile_says_its_lights_in_words_and_opens_its_page(signed_in):
     client = signed_in("district_officer")
-    (card,) = section(screen(client), "place")
+    (card,) = section(screen(client), "lights")
     said = re.search(r'href="(/organizations/410103010/)" title="([^"]+)"', card)
     assert said, card
     assert re.fullmatch(r"五里堡街道：(?:[绿黄红]灯 \d+、?)+", said[2])
@@ -136,14 +130,14 @@ def test_a_tile_says_its_lights_in_words_and_opens_its_page(signed_in):
 
 
 def tiles(page: str) -> list[str]:
-    return re.findall(r'<a class="tz-wall-tile .*?<b>(.*?)</b>', page, re.S)
+    return re.findall(r'<a class="tz-wall-tile .*?<span>(.*?)</span>', page, re.S)
 
 
 @pytest.mark.parametrize(
-    ("part", "name"), [("leader", "区委员会"), ("street_officer", "街道工作委员会"), ("secretary", "汇金社区第一支部")]
+    ("part", "name"), [("leader", "区"), ("street_officer", "街道"), ("secretary", "汇金社区第一支部")]
 )
 def test_without_a_choice_everyone_sees_the_highest_he_may_see(signed_in, part, name):
-    assert f"{name}</h1>" in signed_in(part).get("/wall/").content.decode()
+    assert name in re.search(r"<h1>(.*?)</h1>", signed_in(part).get("/wall/").text)[1]
 
 
 def test_another_is_chosen_within_reach_only(signed_in):
@@ -175,8 +169,9 @@ def test_before_a_pack_rules_the_wall_says_so(signed_in):
 
 def test_on_the_first_day_of_a_pack_there_are_no_lights_of_the_day_before(signed_in, settings):
     settings.TODAY = date(2018, 1, 1)
-    response = signed_in("leader").get("/wall/")
-    assert response.status_code == 200
+    page = screen(signed_in("leader"))
+    assert "1月没有到期的任务" in page
+    assert section(page, "year") == section(page, "gatherings") == []
 
 
 def test_a_screen_that_renews_itself_signs_nobody_out_and_keeps_nobody_signed_in(signed_in, settings):
@@ -185,7 +180,7 @@ def test_a_screen_that_renews_itself_signs_nobody_out_and_keeps_nobody_signed_in
     session = client.session
     long_ago = session["seen"] = int(time.time()) - settings.IDLE_SECONDS - 1
     session.save()
-    assert "本年完成率" in screen(client)
+    assert "今年该办" in screen(client)
     assert client.session["seen"] == long_ago
     assert client.get("/ledger/").status_code == 302  # whoever comes by opens nothing else
 

@@ -1,4 +1,6 @@
 // The wall screen: the hour of counting, a word when the connection is gone, full screen by button and by F.
+const IDLE = 4000;
+
 export function enhance(wall) {
   const clock = wall.querySelector("[data-wall-clock]");
   const stale = wall.querySelector("[data-wall-stale]");
@@ -7,7 +9,7 @@ export function enhance(wall) {
 
   const counted = (said) => {
     stale.hidden = true;
-    if (clock) clock.textContent = hour.format(new Date(said ?? Date.now()));
+    if (clock) clock.textContent = `${clock.dataset.wallClock} ${hour.format(new Date(said ?? Date.now()))}`;
   };
   counted();
 
@@ -22,6 +24,19 @@ export function enhance(wall) {
   });
 
   fullScreen(wall.querySelector("[data-wall-full]"));
+  markIdle(wall);
+}
+
+// The buttons leave the wall until somebody moves the mouse or presses a key.
+function markIdle(wall) {
+  let timer = null;
+  const wake = () => {
+    wall.classList.remove("tz-wall-idle");
+    clearTimeout(timer);
+    timer = setTimeout(() => wall.classList.add("tz-wall-idle"), IDLE);
+  };
+  for (const name of ["pointermove", "pointerdown", "keydown"]) document.addEventListener(name, wake);
+  wake();
 }
 
 function fullScreen(button) {

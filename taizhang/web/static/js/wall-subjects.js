@@ -1,0 +1,54 @@
+// The subjects of the wall screen take turns. P or the space bar pauses, the arrow keys turn; a phone begins paused.
+const TURN = 15_000;
+
+export function enhance(screen) {
+  const pause = screen.closest("[data-wall]").querySelector("[data-wall-pause]");
+  const words = { running: pause.textContent, paused: pause.dataset.wallPause };
+  const sections = () => [...screen.querySelectorAll("section")];
+  let place = sections().findIndex((section) => section.matches(".tz-wall-shown"));
+  let isPaused = matchMedia("(max-width: 720px)").matches;
+  let timer = null;
+
+  const draw = () => {
+    const all = sections();
+    if (!all.length) return;
+    place = (place + all.length) % all.length;
+    all.forEach((section, index) => section.classList.toggle("tz-wall-shown", index === place));
+    for (const link of screen.querySelectorAll("nav a")) {
+      link.setAttribute("aria-current", link.dataset.subject === all[place].dataset.subject);
+    }
+    pause.hidden = all.length < 2;
+    pause.textContent = isPaused ? words.paused : words.running;
+  };
+  const show = (index) => {
+    place = index;
+    draw();
+    clearTimeout(timer);
+    // Nothing is taken away from under the keyboard's focus.
+    if (!isPaused) timer = setTimeout(() => show(screen.querySelector("section :focus-visible") ? place : place + 1), TURN);
+  };
+  const toggle = () => {
+    isPaused = !isPaused;
+    show(place);
+  };
+  const keys = { p: toggle, " ": toggle, arrowright: () => show(place + 1), arrowleft: () => show(place - 1) };
+
+  pause.addEventListener("click", toggle);
+  screen.addEventListener("htmx:afterSwap", draw);
+  screen.addEventListener("htmx:afterSettle", draw);
+  screen.addEventListener("click", (event) => {
+    const subject = event.target.closest("nav a")?.dataset.subject;
+    if (!subject) return;
+    event.preventDefault();
+    const isNext = [place, place + 1].every((index) => sections()[index]?.dataset.subject === subject);
+    show(isNext ? place + 1 : sections().findIndex((section) => section.dataset.subject === subject));
+  });
+  document.addEventListener("keydown", (event) => {
+    const act = keys[event.key.toLowerCase()];
+    const isTaken = event.target.closest(event.key === " " ? "input, select, button, summary" : "input, select");
+    if (!act || isTaken || event.ctrlKey || event.metaKey || event.altKey) return;
+    event.preventDefault();
+    act();
+  });
+  show(place);
+}

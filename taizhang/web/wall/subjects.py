@@ -1,0 +1,140 @@
+"""Build the subjects that the wall screen shows in turn; one that has nothing to say is left out."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+from django.db.models import Count, Window
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import active_language, in_words
+from taizhang.domain.duties import measures, queries
+from taizhang.domain.duties.measures import NOTHING
+from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.measures import Measure
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, join_periods
+from taizhang.web.duties.lists import MONTH
+from taizhang.web.records.lists import STANDING, find_records
+from taizhang.web.ui.pages import PageRequest
+from taizhang.web.wall import tiles
+
+MOST_BARS = 8  # on one screen
+MOST_LATEST = 4
+MOST_NAMED = 2  # of the institutions that a gathering counts for
+
+
+class Subject(NamedTuple):
+    """What stays at the left (`facts`, for the macro named `code`), and the screens that take turns at the right."""
+
+    code: str
+    name: str
+    facts: Mapping[str, Any]
+    screens: Sequence[Any]
+
+
+class Bar(NamedTuple):
+    """The completion of one institution or month, and the address of its duties."""
+
+    name: str
+    met: Measure
+    url: str
+
+
+class Latest(NamedTuple):
+    """A gathering without its title, which may name a person."""
+
+    what: str
+    organization: str
+    held_on: date
+    url: str
+
+
+@dataclass(frozen=True)
+class Wall:
+    """The wall screen of an organisation with all below it, as of the page's day."""
+
+    request: PageRequest
+    place: Placement
+    rules: PackRules
+    parts: tiles.Parts
+
+    @property
+    def subjects(self) -> list[Subject]:
+        """The subjects in the order of their turns."""
+        return [*self._count_lights(), self._count_month(), *self._count_year(), *self._count_gatherings()]
+
+    @property
+    def month(self) -> Period:
+        """The running month."""
+        return Period.containing(self.request.on, Kind.MONTH)
+
+    @property
+    def past_day(self) -> str:
+        """The day of the page, if that is not today."""
+        return "" if self.request.on == self.request.today else self.request.on.isoformat()
+
+    def _count_lights(self) -> Iterator[Subject]:
+        if not self.parts.own:
+            return
+        seen = queries.find_published_day(self.request.on)
+        lights = queries.count_lights(self.place.path, seen)
+        total = sum(lights.values(), tiles.Spread())
+        if total:
+            url = self._build_url("/organizations/", street=self.place.organization.code)
+            facts = {"counts": total, "percent": tiles.calculate_green_percent(total), "seen": seen, "url": url}
+            facts["own"] = lights.get(self.place.path, tiles.Spread())  # the office's own light is in no tile
+            pictures = tiles.build_pictures(self.place, self.parts, lights, self.past_day)
+            yield Subject("lights", gettext("Lights"), facts, pictures)
+
+    def _count_month(self) -> Subject:
+        counts = measures.completions_to_date(self.place.path, self.month, on=self.request.on, by="institution")
+        url = self._list_duties(self.month)
+        bars = [
+            Bar(in_words(rule.short), counts[rule.code].met, f"{url}&institution={rule.code}")
+            for rule in self.rules.institutions
+            if rule.code in counts
+        ]
+        facts = {"total": sum(counts.values(), NOTHING), "month": self._name_month(self.month), "url": url}
+        return Subject("month", gettext("This month"), facts, tiles.split_evenly(bars, MOST_BARS) or [[]])
+
+    def _count_year(self) -> Iterator[Subject]:
+        year = Period.of_year(self.request.on.year)
+        counts = measures.completions_to_date(self.place.path, year, on=self.request.on, by="month")
+        bars = [
+            Bar(self._name_month(month), counts[str(month)].met, self._list_duties(month))
+            for month in year.split(Kind.MONTH)
+            if month.first <= self.request.on and str(month) in counts
+        ]
+        if len(bars) > 1:
+            total = sum(counts.values(), NOTHING).met
+            facts = {"met": total, "month": self._name_month(self.month), "url": self._list_duties(year)}
+            yield Subject("year", pgettext("wall", "This year"), facts, tiles.split_evenly(bars, MOST_BARS))
+
+    def _count_gatherings(self) -> Iterator[Subject]:
+        code = self.place.organization.code
+        records: Any = find_records(self.request, code, self.place).in_period(self.month).standing()
+        latest = records.annotate(total=Window(Count("pk"))).order_by("-held_on", "-recorded_at", "-id")[:MOST_LATEST]
+        if latest:
+            url = self._build_url("/records/", organization=code, period=self.month, state=STANDING)
+            facts = {"count": latest[0].total, "month": self._name_month(self.month), "url": url}
+            yield Subject("gatherings", pgettext("wall", "News"), facts, [list(map(self._describe, latest))])
+
+    def _describe(self, record: Any) -> Latest:
+        names = [in_words(rule.short) for rule in self.rules.institutions if rule.code in record.institutions]
+        what = gettext(", ").join(names[:MOST_NAMED])
+        if len(names) > MOST_NAMED:
+            what = pgettext("wall", "{names} and more").format(names=what)
+        return Latest(what, record.org_name, record.held_on, f"/records/{record.pk}/")
+
+    def _name_month(self, month: Period) -> str:
+        return join_periods([month], active_language(), month.year)
+
+    def _list_duties(self, period: Period) -> str:
+        return self._build_url("/duties/", organization=self.place.organization.code, period=period, also=MONTH)
+
+    def _build_url(self, path: str, **query: object) -> str:
+        return f"{path}?{urlencode({**query, 'on': self.past_day} if self.past_day else query)}"
