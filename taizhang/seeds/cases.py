@@ -17,6 +17,7 @@ from taizhang.seeds.gatherings import ZONE
 
 SEED = "2018年4月样本 · 二七区"  # a real draw takes its seed from the machine
 CODE = "DEMO-2018-CASE-CODE"  # of the anonymous case: the receipt page shows its answer
+UNIT_BRANCH = "410103U06-01"  # below the second office that the sign-in page offers
 COMPLAINT, SUGGESTION = CaseKind.COMPLAINT, CaseKind.SUGGESTION
 REMARKS = (
     "议定事项写明了责任人和时限，值得学习。",
@@ -39,7 +40,7 @@ def at(day: int, hour: int = 10, month: int = 5) -> datetime:
 
 
 def cases() -> None:
-    """Create an answered complaint, an answered anonymous suggestion, an overdue case and a waiting one."""
+    """Create an answered complaint, an answered anonymous suggestion, an overdue case and two waiting ones."""
     secretary, member = _holder(Role.SECRETARY), _member()
     complaint = _file(secretary, COMPLAINT, "同一份党员名册一个月报了三次", at(9, month=4),
                  "组织、宣传、社区三条线各要一次党员名册，格式还不一样。能不能只报一次？")  # fmt: skip
@@ -51,6 +52,8 @@ def cases() -> None:
     hidden = file_case(entry=entry, by=build_anonymous_actor(at(3)))
     _answer(hidden, "照片从来不是必备佐证：有记录和名单即可，任何人不得要求补照片，已在工作群重申。", at(11))
     _file(member, SUGGESTION, "希望会议通知能提前三天", at(24), "在外务工，临时通知赶不回来。")
+    in_a_unit = Grant.objects.filter(role=Role.SECRETARY, organization__code=UNIT_BRANCH).earliest("id").person
+    _file(in_a_unit, SUGGESTION, "机关支部的党课能否合并来上", at(28), "几个支部人数都不多，合起来请一位老师就够了。")
 
 
 def support() -> None:

@@ -1,12 +1,14 @@
 """Elections of the demo's first street: one in preparation, one with too few present, one counted after a tie.
 
-None is submitted: its record would be one more than the gatherings that the source article counts.
+None is submitted: its record would be one more than the gatherings that the source article counts. The term of
+the second secretary whom the sign-in page offers ends soon, so that a visitor sees the reminder.
 """
 
 from datetime import date, datetime, time
 from uuid import UUID
 
 from taizhang.core.actor import Actor, Channel
+from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
@@ -22,6 +24,7 @@ from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.steps import Step
 
 PREPARING, SHORT, COUNTED = "410103001001-01", "410103001010-02", "410103001001-02"
+REMINDED, LAST_ELECTION = "410103U69-03", date(2015, 10, 16)
 GROUNDS = {"exempt": "immobile", "floating": "floating", "abroad": "abroad"}  # by what the register says
 CONSENT = "街道党工委2018年5月25日批复"
 
@@ -33,7 +36,9 @@ def list_steps() -> list[Step]:
 
 
 def create_elections() -> None:
-    """Create the three elections."""
+    """Create the three elections, and the reminder of a fourth."""
+    reminded = _Meeting(REMINDED, date(2018, 5, 29))
+    update_description(organization=reminded.organization, facts={"elected_on": LAST_ELECTION}, by=reminded.by)
     _Meeting(PREPARING, date(2018, 5, 29)).prepare(date(2018, 9, 14))
     _Meeting(SHORT, date(2018, 5, 30)).fall_short()
     _Meeting(COUNTED, date(2018, 5, 30)).hold()

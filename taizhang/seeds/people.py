@@ -352,9 +352,9 @@ def _above(roster: BranchRoster, above: DemoOrganization, *, first: bool) -> Ite
     if above.kind == "community":
         yield Officer(roster.people[2], Role.LEADER, above, Reach.SUBTREE, shown=first)
     else:
-        shown = above.code in ("410103001", "410103U06")
+        offered = {"410103001": 2, "410103U06": 1}.get(above.code, 0)  # the street's second checks its reports
         for place, person in enumerate(roster.people[OFFICE_STAFF][:2]):
-            yield Officer(person, Role.OFFICE, above, Reach.SUBTREE, shown=shown and place == 0)
+            yield Officer(person, Role.OFFICE, above, Reach.SUBTREE, shown=place < offered)
 
 
 def _district(rosters: Sequence[BranchRoster], root: DemoOrganization) -> Iterator[Officer]:

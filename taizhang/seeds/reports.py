@@ -278,7 +278,7 @@ def _street_steps() -> Iterator[Step]:
 
 
 def _check_earlier_report(office: Organization) -> None:
-    """Let an officer of the district check the report of March, who is then proposed for that of April."""
+    """Let an officer of the district check the report of March, which then waits for its signature."""
     day = date(2018, 5, 3)
     writer = next(_find_holders(Role.OFFICE, office, day))
     reader = next(holder for holder in _find_holders(Role.DISTRICT_OFFICE, None, day) if holder.name == CHECKER)

@@ -8,7 +8,7 @@ import segno
 from taizhang.config.doctor.address import check_public_address
 from taizhang.config.doctor.remark import State
 from taizhang.domain.policies.switches import Switch
-from taizhang.web.ui.public_address import find_public_address
+from taizhang.web.ui.public_address import draw_qr_code, find_public_address
 from tests.config.test_doctor import told
 from tests.factories import policies
 from tests.web.district import actor
@@ -42,6 +42,14 @@ def test_a_check_in_code_leads_to_the_public_address_or_is_not_shown(signed_in, 
     settings.SITE_URL = PUBLIC
     assert "TAIZHANG_URL" not in browser.get(page, headers={"Host": "localhost"}).text
     assert re.fullmatch(rf"{PUBLIC}/check-in/\S+/", *drawn)
+
+
+@pytest.mark.parametrize("is_demo", [True, False])
+def test_only_the_demo_prints_its_local_address_and_marks_codes_as_samples(rf, settings, is_demo):
+    settings.DEMO, settings.SITE_URL = is_demo, ""
+    address = find_public_address(rf.get("/", headers={"Host": "localhost"}), "/vote/")
+    assert address == ("http://localhost/vote/" if is_demo else "")
+    assert ("样张" in draw_qr_code(PUBLIC)) is is_demo
 
 
 def test_the_doctor_says_what_is_missing_without_a_public_address():

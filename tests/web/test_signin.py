@@ -148,6 +148,16 @@ def test_whoever_is_awake_stays(account, settings):
     assert client.session["seen"] >= int(time.time()) - 5
 
 
+def test_the_demo_features_one_person_of_a_role_and_folds_the_others(tree, settings):
+    settings.DEMO = True
+    hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)
+    hold(someone("demo2", "钱芳", demo=True), Role.SECRETARY, tree.east_first)
+    someone("demo3", "孙平", demo=True)
+    cards, folded = Client().get("/accounts/login/").text.split("tz-demo-cards")[1].split("<details", 1)
+    assert [name in cards for name in ("赵静", "两下记完一次会", "孙平", "钱芳")] == [True, True, True, False]
+    assert "钱芳" in folded
+
+
 def test_the_demo_signs_in_with_one_tap(tree, settings):
     settings.DEMO = True
     hold(someone("demo1", "赵静", demo=True), Role.SECRETARY, tree.east_first)

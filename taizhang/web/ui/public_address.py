@@ -6,17 +6,21 @@ from urllib.parse import urlsplit
 import segno
 from django.conf import settings
 from django.http import HttpRequest
+from django.utils.translation import pgettext
 from markupsafe import Markup
 
 QUIET_ZONE = 4  # light modules around a QR code: ISO/IEC 18004
 
 
 def find_public_address(request: HttpRequest, path: str = "") -> str:
-    """Return the address of a path under TAIZHANG_URL, else under the host of the request; "" if that is local."""
+    """Return the address of a path under TAIZHANG_URL, else under the host of the request; "" if that is local.
+
+    The demo has only a local address. It uses that one, so that visitors see what slips and posters look like.
+    """
     if settings.SITE_URL:
         return f"{settings.SITE_URL}{path}"
     site = request.build_absolute_uri("/").rstrip("/")
-    return "" if is_local_address(site) else site + path
+    return "" if is_local_address(site) and not settings.DEMO else site + path
 
 
 def find_phone_address(request: HttpRequest, path: str) -> str:
@@ -37,6 +41,12 @@ def is_local_address(address: str) -> bool:
 
 
 def draw_qr_code(address: str, *, scale: int = 6, fluid: bool = False) -> Markup:
-    """Draw an address, dark on white in either theme; a `fluid` drawing takes its size from the style sheet."""
+    """Draw an address, dark on white in either theme; a `fluid` drawing takes its size from the style sheet.
+
+    The demo marks the drawing as a sample, because no phone can open its address.
+    """
     code = segno.make(address, error="m")
-    return Markup(code.svg_inline(scale=scale, border=QUIET_ZONE, light="#fff", omitsize=fluid))  # noqa: S704  # ours
+    drawing = Markup(code.svg_inline(scale=scale, border=QUIET_ZONE, light="#fff", omitsize=fluid))  # noqa: S704
+    if settings.DEMO:
+        return drawing + Markup('<span class="tz-specimen">{}</span>').format(pgettext("printed paper", "Sample"))
+    return drawing

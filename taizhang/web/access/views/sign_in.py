@@ -1,7 +1,6 @@
 """Sign in with a password, a one-time code, or in the demo with one tap."""
 
 from typing import Any
-from uuid import UUID
 
 from allauth.account.views import LoginView, LogoutView, PasswordChangeView
 from django.conf import settings
@@ -13,11 +12,10 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.actions.accounts import choose_password
 from taizhang.domain.access.actions.networks import Entrance
-from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.models import Account
 from taizhang.domain.access.password_age import find_password_age
-from taizhang.domain.access.rights import ROLES
-from taizhang.domain.access.roles import Role
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.access.demo_people import list_demo_people
 from taizhang.web.access.forms import PasswordForm
 from taizhang.web.access.networks import check_network, find_network_refusal, is_proxied
 from taizhang.web.outside.pending import find_identity
@@ -29,7 +27,6 @@ from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 LOOPBACK = {"127.0.0.1", "::1"}
-MOST_DEMO_PEOPLE = 13  # demo people on the sign-in page
 
 
 class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
@@ -50,7 +47,8 @@ class SignIn(LoginView):  # type: ignore[misc]  # allauth ships no types
         linking = name_service(identity.service) if identity else ""
         refusal = find_network_refusal(self.request) if context["form"].non_field_errors() else None
         network = refusal_sentence(refusal) if refusal else ""
-        return {**context, "demo_people": demo_people(self.request), "linking": linking, "network": network}
+        people = list_demo_people() if demo_allowed(self.request) else []
+        return {**context, "demo_people": people, "linking": linking, "network": network}
 
 
 class SignOut(LogoutView):  # type: ignore[misc]  # allauth ships no types
@@ -102,20 +100,6 @@ def demo_allowed(request: HttpRequest) -> bool:
     return bool(settings.DEMO) and local
 
 
-def demo_people(request: HttpRequest) -> list[dict[str, str]]:
-    """List those offered for one-tap sign-in: name, post, username."""
-    if not demo_allowed(request):
-        return []
-    accounts = (
-        Account.objects.filter(demo=True, is_active=True).select_related("person").order_by("id")[:MOST_DEMO_PEOPLE]
-    )
-    posts, member = _posts([account.person_id for account in accounts]), gettext("Member")
-    return [
-        {"name": account.person.name, "post": posts.get(account.person_id, member), "username": account.username}
-        for account in accounts
-    ]
-
-
 @page(signed_in=True, methods=("GET", "POST"))
 def first_password(request: PageRequest) -> HttpResponse:
     """Choose a password of one's own in the place of the one-time code."""
@@ -134,16 +118,6 @@ def first_password(request: PageRequest) -> HttpResponse:
 def _find_start(request: HttpRequest) -> str:
     """Return where a user goes after choosing a password: to an identity that waits to be linked, else home."""
     return reverse("outside_first") if find_identity(request) else "/"
-
-
-def _posts(people: list[UUID]) -> dict[UUID, str]:
-    """Return the role of each person, by the first grant."""
-    today = clock.today()
-    grants = Grant.objects.on(today).placed(today).filter(person__in=people).order_by("-starts_on", "-id")
-    return {
-        person: f"{ROLES[Role(role)].name} · {name}"
-        for person, role, name in grants.values_list("person_id", "role", "org_short")
-    }
 
 
 def _next(request: HttpRequest) -> str:

@@ -6,9 +6,11 @@ from datetime import date, datetime
 from functools import partial
 from uuid import UUID
 
+from django.conf import settings
 from django.db.models import Count
 from django.http import HttpResponse
 from django.utils import timezone
+from django.utils.translation import pgettext
 
 from taizhang.core.cache import cached_as
 from taizhang.domain.access.actions.accounts import CODE_LIFETIME, create_one_time_codes
@@ -89,8 +91,11 @@ def _build_slips(request: PageRequest, codes: dict[UUID, str]) -> list[SignInSli
     """Build one slip per account, those of one organisation together."""
     accounts = with_last_role(Account.objects.filter(pk__in=codes)).order_by("org_path", "username")
     address = find_public_address(request)
+    name = pgettext("printed paper", "{name} (sample)") if settings.DEMO else "{name}"
     return [
-        SignInSlip(account.person.name, account.org_name or "", address, account.username, codes[account.pk])
+        SignInSlip(
+            name.format(name=account.person.name), account.org_name or "", address, account.username, codes[account.pk]
+        )
         for account in accounts
     ]
 

@@ -1,0 +1,67 @@
+"""List the people as whom a visitor of the demo signs in with one tap, and what to try as each."""
+
+from collections.abc import Mapping
+from typing import NamedTuple
+from uuid import UUID
+
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrPromise
+
+from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Role
+from taizhang.web.ui import clock
+
+# The first person with each of these roles gets a large card, with a promise and the first thing to try.
+# The key None stands for a member without a role.
+SUGGESTIONS: Mapping[Role | None, tuple[StrPromise, StrPromise]] = {
+    Role.SECRETARY: (
+        _("Record a meeting in two taps"),
+        _("Press “Record” beside the meeting that is due, and hand it in."),
+    ),
+    Role.OFFICE: (
+        _("See which branch needs help"),
+        _("Review the records that wait, and open a cell of the table on the home page."),
+    ),
+    Role.DISTRICT_OFFICE: (
+        _("Ask a question and get the list"),
+        _("Ask the search box which branches have a red light, and then open the wall screen."),
+    ),
+    None: (
+        _("Find everything of yours on one page"),
+        _("Ask for leave from the next gathering, and see where each point comes from."),
+    ),
+}
+
+
+class DemoPerson(NamedTuple):
+    """A person of the demo; only those on large cards have a promise and a first step."""
+
+    name: str
+    username: str
+    post: str
+    promise: StrPromise | str = ""
+    first_step: StrPromise | str = ""
+
+
+def list_demo_people() -> list[DemoPerson]:
+    """List the people in the order in which their accounts were created."""
+    accounts = Account.objects.filter(demo=True, is_active=True).select_related("person").order_by("id")
+    posts = _find_posts([account.person_id for account in accounts])
+    unused = dict(SUGGESTIONS)
+    people = []
+    for account in accounts:
+        role, post = posts.get(account.person_id, (None, gettext("Member")))
+        people.append(DemoPerson(account.person.name, account.username, post, *unused.pop(role, ("", ""))))
+    return people
+
+
+def _find_posts(people: list[UUID]) -> dict[UUID, tuple[Role | None, str]]:
+    """Return the role of each person's first grant, and its name with that of the organisation."""
+    today = clock.today()
+    grants = Grant.objects.on(today).placed(today).filter(person__in=people).order_by("-starts_on", "-id")
+    return {
+        person: (Role(role), f"{ROLES[Role(role)].name} · {name}")
+        for person, role, name in grants.values_list("person_id", "role", "org_short")
+    }
