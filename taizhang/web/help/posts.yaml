@@ -5,28 +5,28 @@
   first: [record]
   second: [returned, light, points, not-applicable, drafts, burden]
   steps:
-    - at: .tz-light
+    - at: .tz-own-light
       text: {zh: "先看灯。它说本月还有几项没办；支部自己先看到，上级晚一天，不计入考核。", en: "Look at the light first. It shows how many duties are left this month. You see it a day before the office above you does, and it does not count in any assessment."}
-    - at: .tz-duties, .tz-tucked
-      text: {zh: "“{To do this month}”列着要办的事、哪天到期。点名称看依据；办完的自己移到下面。", en: "“{To do this month}” lists your duties and when they are due. Select a name to see the rule behind it. Completed duties move down the page automatically."}
+    - at: "#waiting"
+      text: {zh: "“{Things to do}”按日期排，今天的在最前：任务、活动安排、整改、退回的记录都在这里。", en: "“{Things to do}” is in order of day, today first. It has your duties, planned gatherings, findings and returned records."}
     - at: "a[href^='/records/new/']"
       text: {zh: "活动办完，点“{Record a gathering}”。一次活动记一次，几项任务一起完成，九十秒够了。", en: "After a gathering, press “{Record a gathering}”. Record it only once, even if it completes several duties. Ninety seconds is enough."}
     - at: .tz-figure
       text: {zh: "积分从审核通过的记录里来，每一分都能点开，不用也不能手工填。", en: "Points come from approved records. Select any point to see where it came from. You do not need to enter points by hand, and nobody can."}
-    - at: "#waiting"
-      text: {zh: "“{Waiting for me}”放着该您办的事和没填完的草稿。退回的记录显示在页面最上面，写明原因。", en: "“{Waiting for me}” shows what you need to do and your unfinished drafts. Returned records appear at the top of the page, with the reason."}
+    - at: .tz-bell
+      text: {zh: "这个数字是还有几件事要办，在哪一页都能点开。", en: "This number counts your things to do. You can open them from every page."}
     - at: .tz-top-help
       text: {zh: "不明白就点问号：每个页面的问号都通到那一页的说明。", en: "If something is unclear, press the question mark. On every page, it opens the help for that page."}
 - code: recorder
   first: [record, roll]
   second: [vote, drafts, returned, evidence, burden, sign-in]
   steps:
-    - at: .tz-duties, .tz-tucked
-      text: {zh: "这里是支部“{To do this month}”。您替书记把办过的活动记下来。", en: "This is your branch's “{To do this month}” list. You record the gatherings that have taken place, on behalf of the secretary."}
+    - at: "#waiting"
+      text: {zh: "这里是支部“{Things to do}”。您替书记把办过的活动记下来。", en: "This is your branch's “{Things to do}” list. You record the gatherings that have taken place, on behalf of the secretary."}
     - at: "a[href^='/records/new/']"
       text: {zh: "点“{Record a gathering}”：默认全到，只点没来的人。", en: "Press “{Record a gathering}”. Everyone is marked as present, so you select only those who did not come."}
     - at: "#waiting"
-      text: {zh: "草稿在这里，换一台电脑也能接着填。退回的记录显示在页面最上面。", en: "Your drafts are here. You can continue them on another computer. Returned records appear at the top of the page."}
+      text: {zh: "草稿和退回的记录也在这里，换一台电脑也能接着填。", en: "Your drafts and returned records are here too. You can continue them on another computer."}
     - at: .tz-top-help
       text: {zh: "不明白就点问号。", en: "If something is unclear, press the question mark."}
 - code: office
@@ -40,7 +40,7 @@
     - at: .tz-gaps
       text: {zh: "各组织按名称列出还没有登记的任务，每个数字都能点开。", en: "This shows the duties without a record for each organisation, in order of name. Select any number to see them."}
     - at: .tz-search
-      text: {zh: "找人找组织用搜索：汉字、拼音、首字母都行，Ctrl+K 直达。", en: "Use search to find people and organisations. You can type Chinese characters, pinyin or initials. Press Ctrl+K to go straight to the search box."}
+      text: {zh: "搜索框能找人找组织，也能直接问：哪些支部是红灯。", en: "The search box finds people and organisations, and answers questions such as “Which branches have a red light?”"}
     - at: .tz-top-help
       text: {zh: "每个页面的问号都通到那一页的说明。", en: "The question mark on every page opens the help for that page."}
 - code: district_office
@@ -77,7 +77,7 @@
   steps:
     - at: .tz-next, .tz-mine .tz-head
       text: {zh: "下一次活动是哪一天，在最上面。", en: "The day of the next gathering is shown at the top."}
-    - at: .tz-mine-tiles
+    - at: .tz-mine-lines
       text: {zh: "每一项都能点开看来历；有红色按钮的才需要您办。不用打卡，也没有在线时间。", en: "Open a line to see where it comes from. Only a red button asks something of you. You do not have to check in, and your time online is not counted."}
     - at: .tz-mine-rights
       text: {zh: "系统记着您的信息，可以要求改正，也可以带走一份。", en: "You can ask for your data to be corrected, and take a copy."}

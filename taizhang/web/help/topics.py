@@ -1,7 +1,7 @@
 """Load help topics and tours from their files, in Chinese and English."""
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
@@ -17,7 +17,7 @@ from taizhang.core.yaml_files import load_yaml
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.kinds import DistrictWord
-from taizhang.web.ui.navigation import MENU
+from taizhang.web.ui.navigation import name_page
 
 DISTRICT_PLACEHOLDER = "{district}"  # 区, 县, 市 or 旗
 LABEL = re.compile(r"\{(?!district\})([^{}]+)\}")  # {Hand in for review}: the label of a button or heading
@@ -27,6 +27,7 @@ FOLDER = Path(__file__).with_name("topics")
 FILES = (
     "begin",
     "records",
+    "plans",
     "gatherings",
     "duties",
     "offices",
@@ -65,11 +66,12 @@ class HelpText:
 
     def plain(self) -> str:
         """Return the text with the real names in it."""
-        return "".join(text for text, _address in self._parts())
+        return "".join(text for text, _address in self._parts(()))
 
-    def marked(self) -> Markup:
-        """Return the text for a page: names of buttons bold, items of the menu as links."""
-        return Markup("").join(_render_label(text, address) for text, address in self._parts())
+    def marked(self, posts: Iterable["Post"] = ()) -> Markup:
+        """Return the text for a page, with buttons in bold and with pages as links, named as in the menu of `posts`."""
+        roles = [Role(post.code) for post in posts if post.code != MEMBER]
+        return Markup("").join(_render_label(text, address) for text, address in self._parts(roles))
 
     def labels(self) -> set[str]:
         """Return the message ids that it mentions."""
@@ -79,7 +81,7 @@ class HelpText:
         """Return the addresses that it mentions."""
         return {found for text in (self.zh, self.en) for found in PLACE.findall(text)}
 
-    def _parts(self) -> Iterator[tuple[str, str | None]]:
+    def _parts(self, roles: Sequence[Role]) -> Iterator[tuple[str, str | None]]:
         """Pieces of the text: plain ones, labels (with an empty address) and menu items (with theirs)."""
         for part in PARTS.split(localized(zh=self.zh, en=self.en)):
             if part == DISTRICT_PLACEHOLDER:
@@ -87,14 +89,9 @@ class HelpText:
             elif part.startswith("{"):
                 yield gettext(part[1:-1]), ""
             elif part.startswith("["):
-                yield menu_name(part[1:-1]), part[1:-1]
+                yield name_page(part[1:-1], roles), part[1:-1]
             elif part:
                 yield part, None
-
-
-def menu_name(address: str) -> str:
-    """Return the name of an address in the menu."""
-    return next((str(item.label) for item in MENU if item.url == address), address)
 
 
 def _render_label(text: str, address: str | None) -> Markup:

@@ -9,6 +9,7 @@ urlpatterns = [
     path("help/", views.index, name="index"),
     path("help/guides/<slug:code>/", views.guide, name="guide"),
     path("help/institutions/<str:code>/", views.institution, name="institution"),
+    path("help/manuals/<slug:code>/", views.manual, name="manual"),
     path("help/tours/<slug:code>/", views.tour, name="tour"),
     path("help/tours/<slug:code>/beginning/", views.beginning, name="beginning"),
     path("help/tours/<slug:code>/ending/", views.ending, name="ending"),

@@ -1,4 +1,4 @@
-"""Show help topics, printable guides, tours and the rules of institutions."""
+"""Show help topics, manuals, printable guides, tours and the rules of institutions."""
 
 from django.http import HttpResponse
 from django.utils.translation import gettext
@@ -10,6 +10,7 @@ from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.preferences.actions import dismiss_tour, is_tour_offered, offer_tour
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.help.manuals import POSTS_WITH_MANUAL, build_manual, find_picture
 from taizhang.web.help.topics import MEMBER, Post, list_topics_for_post, load_posts, load_topics
 from taizhang.web.help.topics import get_post as find_post
 from taizhang.web.help.topics import get_topic as find_topic
@@ -33,6 +34,7 @@ def index(request: PageRequest) -> HttpResponse:
         "rules": _rules(request, sought),
         "own": own_posts,
         "posts": load_posts(),
+        "manuals": [post for post in load_posts() if post.code in POSTS_WITH_MANUAL],
     }
     return render_page(request, "help/index.html", context)
 
@@ -45,17 +47,24 @@ def topic(request: PageRequest, code: str) -> HttpResponse:
         raise unknown_page_error(code)
     near = [each for each in load_topics() if set(each.posts) & set(found.posts) and each is not found]
     concerned = [post for post in load_posts() if post.code in found.posts]
-    context = {"topic": found, "near": near[:6], "concerned": concerned}
+    own_posts = list_own_posts(request)
+    picture = next(filter(None, (find_picture(post.code, code) for post in own_posts)), "")
+    context = {"topic": found, "near": near[:6], "concerned": concerned, "own": own_posts, "picture": picture}
     return render_page(request, "help/topic.html", context)
 
 
 @page(public=True)
 def guide(request: PageRequest, code: str) -> HttpResponse:
     """Show two pages to print: a first overview, and what the post needs most."""
-    post = find_post(code)
-    if post is None:
+    return render_page(request, "help/guide.html", {"post": _get_post(code)})
+
+
+@page(public=True)
+def manual(request: PageRequest, code: str) -> HttpResponse:
+    """Show all topics of a post in chapters and with pictures, to read or to print for a training day."""
+    if code not in POSTS_WITH_MANUAL:
         raise unknown_page_error(code)
-    return render_page(request, "help/guide.html", {"post": post})
+    return render_page(request, "help/manual.html", {"post": _get_post(code), "chapters": build_manual(code)})
 
 
 def list_own_posts(request: PageRequest) -> list[Post]:

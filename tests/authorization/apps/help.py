@@ -11,7 +11,8 @@ def post(_world: Any, _at: Any) -> dict[str, str]:
 
 
 rows("public", "help:index")
-rows("public", "help:guide", "help:tour", keys=post, over="whole")
+rows("signed-in", "site_map")
+rows("public", "help:guide", "help:manual", "help:tour", keys=post, over="whole")
 rows("public", "help:topic", keys=lambda _world, _at: {"code": "today"}, over="whole")
 rows("signed-in", "help:institution", keys=lambda _world, _at: {"code": "L05"}, over="whole")
 rows("signed-in", "help:beginning", "help:ending", keys=post, over="whole")

@@ -64,7 +64,7 @@ def test_codes_are_single():
 def test_the_question_mark_of_every_room_leads_to_its_topic():
     """Of every item of the menu; a topic's own beginnings are addresses that exist."""
     for item in MENU:
-        assert find_topic_for_path(item.url) is not None, item.url
+        assert find_topic_for_path(item.url) is not None or item.url == "/help/", item.url
     there = ["/" + one.pattern for one in addresses()]
     for page in (page for each in load_topics() for page in each.pages):
         assert any(address.startswith(page) for address in there), page

@@ -4,11 +4,11 @@
   posts: [secretary, recorder]
   question: {zh: "民主评议党员的结果怎么登记？", en: "How do we enter the appraisal of members?"}
   answer:
-    zh: 先像其他活动一样登记会议，再从记录页打开评议表。优秀一般不超过支部正式党员总数的三分之一；预备党员参加评议，不评定等次。公布后党员看到本人的等次，上级只看到汇总数。
-    en: "Record the gathering like any other, then open the sheet from its page. As a rule, at most a third of the formal members on the roll can be excellent; probationary members take part without a grade. After the announcement each member reads their own grade, and offices see only totals."
+    zh: 点“{Begin an appraisal}”登记会议，再打开评议表。优秀一般不超过支部正式党员总数的三分之一；预备党员参加评议，不评定等次。公布后党员看到本人的等次，上级只看到汇总数。
+    en: "Press “{Begin an appraisal}” to record the gathering, then open the sheet. As a rule, at most a third of the formal members on the roll can be excellent; probationary members take part without a grade. After the announcement each member reads their own grade, and offices see only totals."
   steps:
     - {zh: "民主测评可以用纸质测评表，也可以点“{Vote on phones}”打印投票码，再由另一人点“{Open the voting on phones}”。过半数人投票后，由打印人以外的人结束测评。", en: "For the ballot use paper, or press “{Vote on phones}” to print codes. A second person presses “{Open the voting on phones}”, and closes the ballot once more than half have voted."}
-    - {zh: "点“{Fill in the sheet}”，选出优秀的，其余可以一次记为合格。", en: "Press “{Fill in the sheet}” and choose who is excellent; all others can be saved as qualified at once."}
+    - {zh: "点“{Fill in the sheet}”，点一下优秀党员的名字，其余可以一次记为合格。", en: "Press “{Fill in the sheet}” and tap the names of those who are excellent; all others can be saved as qualified at once."}
     - {zh: "点“{Announce the grades}”。此后更正要写明理由。", en: "Press “{Announce the grades}”. After that a correction needs a reason."}
 - code: talks
   pages: [/appraisals/talks/]

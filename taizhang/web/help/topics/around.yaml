@@ -4,8 +4,8 @@
   posts: [office, district_office, leader]
   question: {zh: "大屏怎么用？", en: "How do I use the wall screen?"}
   answer:
-    zh: "在会议室的电脑上打开[/wall/]，按F键全屏，数字每分钟自动更新。只有数量，没有个人；各街道按位置排列，不排名；灯色比下级自己看到的晚一天。"
-    en: Open [/wall/] on the computer in the meeting room and press F for full screen. The numbers update automatically every minute. The screen shows totals only, not individual people. Streets are arranged by location and are not ranked. The colours appear a day after the organisations below have seen their own.
+    zh: "在会议室的电脑上打开[/wall/]，按F键全屏，几个主题轮流显示，按P键暂停，按左右方向键切换，数字每分钟自动更新。只有数量，没有个人；各街道按位置排列，不排名；灯色比下级自己看到的晚一天。"
+    en: Open [/wall/] on the computer in the meeting room and press F for full screen. The subjects take turns; P pauses, and the arrow keys turn. The numbers update automatically every minute. The screen shows totals only, not individual people. Streets are arranged by location and are not ranked. The colours appear a day after the organisations below have seen their own.
   steps:
     - {zh: "每个数字都能点开，看到它背后的明细。", en: "Select any number to see the details behind it."}
     - {zh: "手机上打开的是同一页，自上而下排列；“{Another screen}”换一个组织。", en: "On a phone, the same page appears in a single column. Press “{Another screen}” to see another organisation."}

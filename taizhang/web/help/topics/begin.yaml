@@ -8,8 +8,8 @@
     zh: 首页回答一个问题：现在该做什么。您的岗位决定首页显示什么；有几个岗位的，在页面上方切换。
     en: "The home page answers one question: what do I need to do now? Your post decides what the page shows. If you have several posts, you can switch between them at the top of the page."
   steps:
-    - {zh: "看“{To do this month}”或“{To review}”，最急的排在最前。", en: "Look at “{To do this month}” or “{To review}”. The most urgent items come first."}
-    - {zh: "[/inbox/]汇总等您办的事，逾期的在最前。不常用的页面在顶部菜单的最后一项里。", en: "[/inbox/] lists everything that is waiting for you, with overdue items first. Pages that you seldom need are under the last entry of the menu."}
+    - {zh: "看“{Things to do}”：按日期排，今天的在最前，办完就消失。", en: "Look at “{Things to do}”. It is in order of day, today first, and a line goes when it is done."}
+    - {zh: "顶栏的数字就是要办的件数。只是告知的消息不计数，在“{Notices}”里看。", en: "The number in the top bar counts that list. Messages that only inform you are not counted; read them under “{Notices}”."}
     - {zh: "每个数字都能点开，看到它背后的记录。", en: "Select any number to see the records behind it."}
     - {zh: "做错了不要紧：保存后有“撤销”，已审核通过的可以更正。", en: "Do not worry about mistakes. After you save, you can press “Undo”. You can still correct what is already in the ledger."}
 
@@ -26,6 +26,18 @@
     - {zh: "系统管理员在[/accounts-admin/]打印登录条，交给书记。", en: "The system administrator prints the sign-in slips in [/accounts-admin/] and gives them to the secretaries."}
     - {zh: "在[/packs/]看一遍规则，再点“{Issue duties}”。", en: "Read through the rules in [/packs/], then press “{Issue duties}”."}
     - {zh: "书记登记第一次活动，上级在[/reviews/]审核。", en: "A secretary records the first gathering, and the office above reviews it in [/reviews/]."}
+
+- code: first-sign-in
+  pages: []
+  posts: [secretary, recorder, office, district_office, leader, member]
+  question: {zh: "第一次怎么登录？", en: "How do I sign in for the first time?"}
+  answer:
+    zh: 您会领到一张登录条，上面有网址、登录名和登录码。登录码只用于第一次登录；过期或丢了，请系统管理员重发。不用安装任何软件。
+    en: "You receive a sign-in slip with the web address, your username and a sign-in code. The code is for the first sign-in only. If it has expired or is lost, ask the system administrator for a new one. You need not install anything."
+  steps:
+    - {zh: "在电脑或手机的浏览器里打开网址。", en: "Open the address in the browser of a computer or phone."}
+    - {zh: "输入登录名，在“{Password}”一栏输入登录码，点“{Sign in}”。", en: "Enter your username, enter the code under “{Password}”, and press “{Sign in}”."}
+    - {zh: "设一个自己的密码，至少8位，点“{Save and start}”。", en: "Choose your own password of at least 8 characters, and press “{Save and start}”."}
 
 - code: sign-in
   pages: [/accounts/login/, /accounts/password/, /accounts/2fa/, /accounts/, /setup/]
@@ -50,12 +62,12 @@
     - {zh: "字小就点旁边的“{Large letters}”，或用浏览器放大（Ctrl 和加号），到两倍页面仍然完整。", en: "If the text is too small, press “{Large letters}” beside them, or zoom in with your browser (Ctrl and plus). The whole page still works at twice the size."}
 
 - code: search
-  pages: [/search/]
+  pages: [/search/, /site-map/]
   posts: [secretary, office, district_office, leader]
-  question: {zh: "怎么最快找到一个组织或一个人？", en: "What is the quickest way to find an organisation or a person?"}
+  question: {zh: "搜索框能找什么、能问什么？", en: "What can the search box find and answer?"}
   answer:
-    zh: 页面上方的搜索框认汉字、拼音和首字母，例如 hjsq；只找得到您权限以内的。
-    en: Use the search box at the top of the page. You can type Chinese characters, pinyin or initials, for example hjsq. You can find only what you have permission to see.
+    zh: 找组织和人，认汉字、拼音和首字母（hjsq）。也能直接问：“哪些支部是红灯”“写月报”。没看懂的词会标出来。
+    en: It finds organisations and people by characters, pinyin or initials (hjsq). It also answers questions such as “Which branches have a red light?”, and names any word that it did not understand.
   steps:
     - {zh: "按 Ctrl+K（苹果电脑 ⌘K）光标就进搜索框，用上下键选、回车打开。", en: "Press Ctrl+K (⌘K on a Mac) to go to the search box. Choose a result with the up and down arrow keys and press Enter to open it."}
 
@@ -75,8 +87,8 @@
   posts: [member, secretary]
   question: {zh: "我的积分、我的出席、谁能看我的信息？", en: "Where do I find my points, my attendance and who can see my data?"}
   answer:
-    zh: "都在[/me/]：每一分来自哪次活动，今年参加了几次，系统记着我什么，谁看过完整号码、理由是什么。"
-    en: "It is all in [/me/]: which gathering each point came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
+    zh: "都在[/me/]，不常用的在“其他”里：每一分来自哪次活动，今年参加了几次，系统记着我什么，谁看过完整号码、理由是什么。"
+    en: "It is all in [/me/] or its last row: which gathering each point came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
   steps:
     - {zh: "换了电话，点“{Change my number}”，保存后马上生效。", en: "If you have a new number, press “{Change my number}”. It applies as soon as you save."}
     - {zh: "发现记错了，找支部书记更正；积分不能手改，只能另记一笔更正，原来的也看得到。", en: "If something is wrong, ask your branch secretary to correct it. Nobody can edit points by hand. A correction is added as a new entry, and you can still see the original."}

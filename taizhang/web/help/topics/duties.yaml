@@ -38,6 +38,7 @@
     en: "When a record is approved, its points are calculated automatically by the rule pack. You can open every point to see the gathering it came from. No one can enter points by hand. Mistakes can be corrected, and the original entry is kept."
   steps:
     - {zh: "同一次活动同一个项目只计一次；封顶的分在总分下面写明。", en: "The same item counts once per gathering. Points over the limit are shown below the total."}
+    - {zh: "有党员积分方案时，党员的积分按方案算；制度标准记的分叫活动分。", en: "Under a scheme for members, its score is a member's points. The rule pack's sum is then called activity points."}
     - {zh: "志愿服务只加分、从不扣分。", en: "Volunteering only adds points. It never takes any away."}
 
 - code: calendar

@@ -8,7 +8,7 @@
     en: "Your home page reminds you six months ahead. Four fifths of those entitled must be present, and a candidate needs the votes of more than half of all entitled. After a tie, or if too few are elected, the next round is set up for you. The meeting is entered once: submitting the result records it. The elected members take over the posts on the day the office above confirms."
   steps:
     - {zh: "在[/elections/]点“{Prepare the election}”，核对应到会人员，勾选候选人，打印选票。", en: "In [/elections/], press “{Prepare the election}”, check who counts, tick the candidates and print the papers."}
-    - {zh: "当天先“{Call the roll}”，再“{Enter the count}”，也可以用手机投票。", en: "On the day, press “{Call the roll}” and then “{Enter the count}”, or vote on phones."}
+    - {zh: "当天先“{Call the roll}”，再“{Enter the count}”，也可以整轮改用手机投票。监票人和计票人必须到会。计票后可“{Show the result in the room}”。", en: "On the day, press “{Call the roll}” and then “{Enter the count}”, or hold the whole round on phones. Scrutineers and tellers must be present. After the count, press “{Show the result in the room}”."}
     - {zh: "用手机投票时，一人打印投票码，由不是候选人的另一人（记录员、监票人或上级）点“{Open the voting on phones}”并结束投票。没有第二人时，请用纸质选票。", en: "On phones, one person prints the codes. Another who is no candidate (a recorder, a scrutineer or the office above) presses “{Open the voting on phones}” and ends the voting. Without a second person, vote on paper."}
     - {zh: "填写委员分工，点“{Submit the result}”。", en: "Enter the posts and press “{Submit the result}”."}
 - code: own-election
@@ -20,3 +20,4 @@
     en: "Papers bear no numbers and voting codes no names. Only the total of each candidate is stored."
   steps:
     - {zh: "支部有选举时，在[/me/]可以看到日期和候选人。", en: "When your branch has an election, [/me/] leads to its day and its candidates."}
+    - {zh: "用手机投票时，在会场领取投票码，在[/me/]点“{Enter the voting code}”。勾选后先核对，再点“{Cast my vote}”。", en: "For a vote on phones, get a code in the room and press “{Enter the voting code}” on [/me/]. Tick the names, check them, and press “{Cast my vote}”."}

@@ -42,6 +42,16 @@
   steps:
     - {zh: "没提交的都在“{My drafts}”里。", en: "Everything you have not submitted is under “{My drafts}”."}
 
+- code: late-record
+  pages: []
+  posts: [secretary, recorder]
+  question: {zh: "以前开过的会忘了记，怎么补录？", en: "How do I enter a gathering that I forgot to record?"}
+  answer:
+    zh: "和平时一样点“{Record a gathering}”，把日期改成实际开会的那一天，上个月的也可以。任务按开会的日子算。"
+    en: "Press “{Record a gathering}” as usual, and set the day on which it was held, even if that was last month. Duties count by that day."
+  steps:
+    - {zh: "活动后七天以上才记的，盖“补录”字样，不扣分。", en: "Records entered over seven days after the gathering are marked late, but lose no points."}
+
 - code: returned
   pages: []
   posts: [secretary, recorder]

@@ -1,13 +1,13 @@
 # Setting and sitting exams. How these files are read: taizhang/web/help/topics.py
 - code: exams
-  pages: [/exams/, /exams/new/]
+  pages: [/exams/, /exams/new/, /exams/file/]
   posts: [secretary, office, district_office]
   question: {zh: "怎么组织一次微考场或党性体检？", en: "How do I hold a short exam or a Party spirit check-up?"}
   answer:
-    zh: 选一份本级或上级已开放练习的试卷，定下范围、日期、时长和合格线。没有文件依据的考试一律自愿参加。支部只看得到谁答了；组织者从十人起看得到平均分和每道题的情况，看不到任何人的成绩。答案有误的，更正后自动重新判分。
-    en: "Choose your own paper or one released for practice, whom it is for, the days, the minutes and the pass mark. Without a document that requires it, an exam is voluntary. A branch sees only who has sat it. Those who set it see the mean and how each question did from ten people on, and nobody's marks. If a key was wrong, correct it, and everybody is marked again."
+    zh: 党建办上传 Word 试题就能出一场考试，满分100分；支部用上级已开放练习的试卷。没有文件依据的考试一律自愿参加。支部只看得到谁答了；组织者从十人起看得到平均分和每道题的情况，看不到任何人的成绩。答案有误的，更正后自动重新判分。
+    en: "An office sets an exam of 100 marks from a Word file; a branch uses a paper released for practice. Without a document that requires it, an exam is voluntary. A branch sees only who has sat it. Those who set it see the mean and how each question did from ten people on, and nobody's marks. If a key was wrong, correct it, and everybody is marked again."
   steps:
-    - {zh: "在[/exams/]点“{Set an exam}”。", en: "In [/exams/], press “{Set an exam}”."}
+    - {zh: "在[/exams/]点“{Set an exam from Word}”（支部点“{Set an exam}”）。", en: "In [/exams/], press “{Set an exam from Word}”, or in a branch “{Set an exam}”."}
     - {zh: "支部打开这次考试，点“{Print the slips}”，发给没有账号的党员。", en: "The branch opens the exam and presses “{Print the slips}” for members without an account."}
     - {zh: "用纸笔作答的，点“{Enter paper sheets}”，每人录入一行。", en: "For those who answer on paper, press “{Enter paper sheets}” and type one line for each."}
 - code: sitting
@@ -20,4 +20,4 @@
   steps:
     - {zh: "扫答题条上的二维码，或打开[/me/]。", en: "Scan the code on your slip, or open [/me/]."}
     - {zh: "点“{Begin the exam}”，一屏答一题。", en: "Press “{Begin the exam}” and answer one question a screen."}
-    - {zh: "点“{Submit the exam}”，查看成绩和解析。", en: "Press “{Submit the exam}” and read your marks and the reasons."}
+    - {zh: "点“{Submit the exam}”看成绩，还可以“{Practise the wrong ones}”。", en: "Press “{Submit the exam}” for your result, then “{Practise the wrong ones}”."}

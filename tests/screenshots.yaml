@@ -1,0 +1,59 @@
+# The pictures that screenshots.py takes. Each has an address, and then the selectors of what to click there.
+users: {secretary: liuzhen, office: liangdong, district_office: lijiayan, member: tianyulin}
+
+# The name of the file in docs/pictures, and the post that sees the page.
+readme:
+  today-desktop: [secretary, /]
+  search-desktop: [district_office, "/search/?q=哪些支部4月没开支委会"]
+  table-desktop: [office, "/ledger/table/?institution=L02"]
+  wall-desktop: [district_office, /wall/]
+
+# For each post, the code of the help topic that the picture illustrates.
+manuals:
+  secretary:
+    today: [/]
+    search: ["/search/?q=谁还没交党费"]
+    calendar: [/calendar/]
+    plan: [/calendar/, "text=安排活动"]
+    record: [/records/new/]
+    paper: [/paper/]
+    people: [/people/]
+    dues: [/dues/]
+    hours: [/learning/]
+    ledger: [/ledger/]
+    registers: [/registers/]
+    findings: [/findings/]
+    appraisal: [/appraisals/]
+    scores: [/scores/]
+  office:
+    today: [/]
+    search: ["/search/?q=哪些支部4月没开支委会"]
+    review: [/reviews/]
+    organizations: [/organizations/]
+    dues: [/dues/]
+    exams: [/exams/]
+    elections: [/elections/]
+    ledger: ["/ledger/table/?institution=L02"]
+    registers: [/registers/investment-projects/]
+    reports: [/reports/]
+    visits: [/visits/]
+    year-end: [/year-end/]
+  district_office:
+    today: [/]
+    search: ["/search/?q=哪些支部是红灯"]
+    imports: [/imports/]
+    ledger: [/ledger/]
+    registers: [/registers/]
+    reports: [/reports/new/]
+    wall: [/wall/]
+    packs: [/packs/erqi-2018/1/]
+    schemes: [/schemes/]
+    scores: [/scores/]
+    statistics: [/statistics/]
+    year-end: [/year-end/]
+  member:
+    mine: [/me/]
+    leave: [/me/leave/]
+    points: [/me/points/]
+    own-dues: [/dues/mine/]
+    hours: [/me/hours/]
