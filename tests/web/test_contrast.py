@@ -14,7 +14,8 @@ PAIRS = [
     *[(letter, soft) for letter in ("ink", "muted") for soft in SOFT.values()],
     *[("on-fill", fill) for fill in ("red-fill", "red-fill-hover", "green-fill", "amber-fill")],
     ("card", "bar"),
-    *[("ink", tone) for tone in ("tone-1", "tone-2")],
+    ("on-strong", "amber-strong"),
+    *[("ink", ground) for ground in ("bar-rest", *(f"step-{number}" for number in range(5)))],
 ]
 EDGES = [("edge", ground) for ground in ("paper", "card")] + [("bar", "bar-rest"), ("bar", "card")]
 
