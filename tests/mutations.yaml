@@ -94,8 +94,8 @@
 - subject: grades
   fault: The marks of a partly right answer are rounded down.
   file: taizhang/modules/exams/results.py
-  old: .quantize(HUNDREDTH, ROUND_HALF_UP)
-  new: .quantize(HUNDREDTH, "ROUND_DOWN")
+  old: .quantize(step, ROUND_HALF_UP)
+  new: .quantize(step, "ROUND_DOWN")
   test: tests/modules/exams/test_pass_mark.py::test_the_marks_of_a_question_are_rounded_half_up_to_hundredths
 
 - subject: grades
@@ -192,8 +192,8 @@
 - subject: permissions
   fault: A member's own page shows the birthday cards of all members of the district.
   file: taizhang/modules/birthdays/views.py
-  old: has_birthday(request.on.year), person=request.account.person_id
-  new: has_birthday(request.on.year)
+  old: has_birthday(year), person=request.account.person_id
+  new: has_birthday(year)
   test: tests/modules/birthdays/test_access.py::test_a_member_gets_only_their_own_card
 
 - subject: permissions

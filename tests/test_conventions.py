@@ -29,7 +29,8 @@ DRAWERS = {"utils", "util", "helpers", "helper", "common", "services", "service"
 # Pages that ask nothing of whoever comes: signing in and what surrounds it.
 PUBLIC = {
     "outside_sign_in", "outside_callback", "outside_wecom_domain_file",
-    "setup", "language", "demo_sign_in", "help:index", "help:topic", "help:guide", "help:tour", "feeds:feed",
+    "setup", "language", "demo_sign_in", "feeds:feed",
+    "help:index", "help:topic", "help:guide", "help:manual", "help:tour",
     "case_new", "case_receipt", "case_summary", "case_receipt_reopening", "case_receipt_rating",
     "registers:certificate_search", "registers:certificate",
     "exams:entrance", "exams:answering", "exams:sitting", "exams:leaving",

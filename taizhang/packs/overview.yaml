@@ -36,8 +36,8 @@ sections:
           zh: "{life.institutions}项组织生活制度按项目、台账和积分管理。"
           en: "{life.institutions} institutions are kept as projects, ledgers and points."
       - text:
-          zh: 今年以来记录的组织生活有{life.records}场。
-          en: "{life.records} gatherings were recorded this year."
+          zh: 今年以来记录的组织生活有{life.records}场（不含中心组学习）。
+          en: "{life.records} gatherings were recorded this year, not counting the study groups of committees."
       - text:
           zh: 参加党员活动日的人数，最少的一个月有{activity_day.members}人；没有主题的月份有{activity_day.months_without_theme}个。
           en: "In the month with the fewest, {activity_day.members} members came to the activity day; {activity_day.months_without_theme} months had no theme."

@@ -1,6 +1,7 @@
 """The web layer as a Django app: it has templates, static files and the layout's messages."""
 
 from django.apps import AppConfig
+from django.utils.module_loading import autodiscover_modules
 from django.utils.translation import gettext_lazy as _
 
 
@@ -12,10 +13,14 @@ class WebConfig(AppConfig):
     verbose_name = _("Pages")
 
     def ready(self) -> None:
-        """Connect the signals through which signing in leaves its trace, the inbox, and the parts of archives."""
+        """Connect the signals of signing in, the inbox, the parts of archives, and the concerns of the menu."""
         from taizhang.web.access import receivers  # noqa: F401
         from taizhang.web.archives.additions import register_parts
         from taizhang.web.home.sources import register_sources
+        from taizhang.web.menu import concerns  # noqa: F401
+        from taizhang.web.search.additions import register_questions
 
         register_sources()
         register_parts()
+        register_questions()
+        autodiscover_modules("concerns")

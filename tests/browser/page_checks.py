@@ -26,13 +26,25 @@ SETTLED = """async theme => {
 # What Python or JavaScript would write of a value that is no words.
 CODE = r"""document.body.innerText.match(
   /UUID\(|Decimal\(|datetime\.|<[\w.]+ object at|\{'|\bNone\b|undefined|\[object /g) ?? []"""
+# On the page of a list, how far the first line of the first row is below a phone's first screen. The ribbon of the demo
+# is not on these pages, so its height is added.
+BURIED_ROW = """() => {
+  const RIBBON = 30, LINE = 40
+  if (!document.querySelector("main :is(#list, .tz-listed) tbody tr")) return []
+  if (document.querySelector("#list .tz-chart")) return []  // A trial shows its result first, and then the rows.
+  const row = [...document.querySelectorAll("main tbody tr")].find(one => one.checkVisibility())
+  if (!row) return []  // The list is folded away on purpose.
+  const end = document.querySelector(".tz-tabbar")?.getBoundingClientRect().top ?? innerHeight
+  const excess = row.getBoundingClientRect().top + scrollY + RIBBON + LINE - end
+  return excess > 0 ? [`${Math.round(excess)} px`] : []
+}"""
 
 
 def seen(page: Page, url: str) -> dict[str, list[str]]:
     """What is wrong with the page at an address, by where it was looked at."""
     _on_a_desk(page)
     page.goto(url, wait_until="load")
-    return _looked(page)
+    return _looked(page) | {"first row on a phone": page.evaluate(BURIED_ROW)}
 
 
 def looked(page: Page) -> dict[str, list[str]]:

@@ -107,7 +107,13 @@ def test_a_member_votes_on_a_phone(district, live, old_page):
     page.locator("[name=code]").press("Enter")
     for option in ("好", "白露"):
         page.get_by_label(option, exact=True).check()
-    page.locator("main").get_by_role("button").click()
+    expect(page.locator("main")).to_contain_text("已选1人，还可选1人")
+    second, third = (page.locator(f"[name=q2][value={key}]") for key in "ac")
+    second.check()
+    expect(third).to_be_disabled()
+    second.uncheck()
+    page.get_by_role("button", name="下一步：核对").click()
+    page.get_by_role("button", name="确认投票").click()
     page.wait_for_url(f"{live}/vote/thanks/")
     counts = Count.objects.order_by("question__position")
     assert [count.marks for count in counts] == [Marks({"good": 1}), Marks({"b": 1})]

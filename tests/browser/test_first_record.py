@@ -120,12 +120,12 @@ def test_how_many_a_vote_takes_follows_what_is_typed_and_tapped(district, live, 
     screen.locator("summary", has_text="表决").click()
     screen.get_by_role("spinbutton", name="赞成").fill("5")
     passed = screen.locator("[data-quorum]").nth(1)
-    expect(passed).to_contain_text("需要 5")
+    expect(passed).to_contain_text("至少5票")
     screen.get_by_role("spinbutton", name="赞成").fill("4")
-    expect(passed).to_contain_text("需要 5")
+    expect(passed).to_contain_text("至少5票")
     for number in range(5):
         screen.locator(".tz-seat > label").nth(number).click()
     enough = screen.locator("[data-quorum]").first
     expect(enough).to_contain_text("未达到")
-    expect(enough).to_contain_text("到会 4 · 应到会有表决权 9")
+    expect(enough).to_contain_text("应到会有表决权9人，实到4人")
     photograph("8-vote")

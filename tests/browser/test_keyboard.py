@@ -93,7 +93,6 @@ def test_the_first_stop_leads_past_the_menu_and_escape_closes_what_is_open(distr
     still.keyboard.press("Tab")
     assert still.evaluate("document.querySelector('#main').contains(document.activeElement)")
     for opener, opened in (
-        (".tz-nav-group > summary", ".tz-nav-group .tz-menu-box"),
         (".tz-me summary", ".tz-me .tz-menu-box"),
         (".tz-drop > summary", ".tz-drop .tz-drop-box"),
     ):

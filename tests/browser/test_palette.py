@@ -56,7 +56,7 @@ def test_nothing_found_is_said_aloud_and_a_lost_line_too(seat: Page):
     seat.keyboard.press("Control+k")
     box = seat.locator("#palette input[type=search]")
     box.fill("xyzzy")
-    expect(seat.locator("#palette [role=status]")).to_have_text("在您的权限范围内没有找到。")
+    expect(seat.locator("#palette [role=status]")).to_have_text("没有这个名称，当作问题也没看懂。")
     assert box.get_attribute("aria-expanded") == "false"
     seat.context.set_offline(True)
     box.fill("hj")

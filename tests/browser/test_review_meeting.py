@@ -115,5 +115,7 @@ def _vote(live: str, screen: Page, code: str, grade: str, look) -> None:
     press(screen, "打开测评表")
     screen.get_by_role("radio", name=grade, exact=True).check(force=True)
     look("review-ballot")
-    press(screen, "提交测评表")
+    press(screen, "下一步：核对")
+    expect(screen.locator(".tz-chosen dd")).to_have_text(grade)
+    press(screen, "确认投票")
     expect(screen.get_by_role("heading", name="测评表已提交")).to_be_visible()

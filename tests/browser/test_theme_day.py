@@ -57,7 +57,7 @@ def send_back(screen: Page, photograph: Callable[[str], None]) -> None:
 
 def mend(screen: Page, photograph: Callable[[str], None]) -> None:
     """The reason stands before everything else and leads into the form."""
-    reason = screen.locator(".tz-alert", has_text=REASON)
+    reason = screen.locator(".tz-duty, .tz-alert", has_text=REASON)
     expect(reason).to_be_in_viewport()
     photograph("theme-day-7-sent-back")
     reason.get_by_role("link", name="修改").click()
@@ -98,7 +98,7 @@ def test_a_theme_day_is_done_once_handed_in_and_mended_when_sent_back(district, 
     home(district.street_officer)
     review(screen)
     send_back(screen, photograph)
-    expect(home(district.secretary)).to_contain_text(f"退回：{REASON}")
+    expect(home(district.secretary)).to_have_count(0)  # the returned record stands for the duty
     mend(screen, photograph)
     expect(home(district.secretary)).to_contain_text("等五里堡街道审核")
 

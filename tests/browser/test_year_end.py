@@ -109,7 +109,7 @@ def _find_the_page(screen: Page, live: str, photograph) -> None:
     expect(screen.locator("#list a").filter(has_text=OFFER)).to_have_count(1)
     screen.goto(live)
     photograph("year-end-home")
-    press(screen.get_by_role("status").filter(has_text=OFFER), "去办理")
+    press(screen.locator(".tz-to-do li").filter(has_text=OFFER), "去办理")
     expect(screen.locator("#assess")).to_contain_text("2019年1月1日起可以办理")
     photograph("year-end-december")
 

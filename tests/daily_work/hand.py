@@ -13,12 +13,25 @@ next field is free, as with Tab. What is done with `hand.page` itself is not cou
 
 import re
 
+from django.utils import translation
 from playwright.sync_api import Browser, Locator, Page, expect
+
+from taizhang.web.ui.subjects import BRANCH_MENU, OFFICE_MENU
 
 PASSWORD = "Taizhang-2018"
 DESK = {"width": 1280, "height": 800}
 PATIENCE = 60_000  # milliseconds, for a busy machine
 DAY = re.compile(r"\d{4}-\d\d-\d\d")
+
+
+def find_way(name: str, entries: list[str]) -> tuple[str, str]:
+    """Find the entry and the tab of a page in the menu that has these entries; its first page needs no tab."""
+    with translation.override("zh-hans"):
+        subjects = BRANCH_MENU if set(entries) <= {str(subject.label) for subject in BRANCH_MENU} else OFFICE_MENU
+        subject, item = next(
+            (subject, item) for subject in subjects for item in subject.items if name in (item.label, item.tab)
+        )
+        return str(subject.label), "" if item == subject.items[0] else str(item.tab or item.label)
 
 
 class Hand:
@@ -67,13 +80,17 @@ class Hand:
         (target if isinstance(target, Locator) else self.find(target)).first.click()
         self.clicks += 1
 
-    def open_from_menu(self, entry: str) -> None:
-        """Open a page from the menu, by way of the part that holds it if that is folded."""
-        menu = self.page.locator(".tz-nav")
-        link = self.page.get_by_role("link", name=entry, exact=True, include_hidden=True)
-        if not menu.locator(link).filter(visible=True).count():
-            self.tap(menu.locator("details", has=link).locator("summary"))
-        self.tap(menu.locator(link).filter(visible=True))
+    def open_from_menu(self, name: str) -> None:
+        """Open an entry of the menu, or a page by its title or its tab, by way of its subject."""
+        entries, tabs = self.page.locator(".tz-nav a"), self.page.locator(".tz-subject-tabs a")
+        expect(entries.first).to_be_visible(timeout=PATIENCE)
+        offered = entries.all_inner_texts()
+        subject, tab = (name, "") if name in offered else find_way(name, offered)
+        if not (tab and tabs.get_by_text(tab, exact=True).count()):
+            self.tap(entries.get_by_text(subject, exact=True))
+            self.page.wait_for_load_state()
+        if tab:
+            self.tap(tabs.get_by_text(tab, exact=True))
 
     def write(self, target: Locator | str, text: str) -> None:
         """Fill a field in, or the one whose label begins so."""
@@ -83,6 +100,7 @@ class Hand:
 
     def choose(self, target: Locator | str, option: str | int) -> None:
         """Choose from a list, by the words of an option or by its place."""
+        self.page.wait_for_load_state()  # Scripts that react to the choice must have started.
         field = target if isinstance(target, Locator) else self.page.get_by_label(target, exact=True)
         field.first.select_option(**{"index" if isinstance(option, int) else "label": option})
         self.clicks += 2

@@ -6,8 +6,8 @@ from tests.daily_work.hand import Hand
 
 
 def first_line(hand: Hand, card: str) -> tuple[str, Locator]:
-    """The name and the button of the first person who waits on a card."""
-    line = hand.page.locator(".tz-card", has=hand.page.get_by_role("heading", name=card)).locator(".tz-held").first
+    """The name and the button of the first person who waits for a task."""
+    line = hand.page.locator(".tz-duty", has=hand.page.get_by_role("link", name=card)).locator(".tz-held").first
     return line.locator("b").inner_text(), line.get_by_role("button")
 
 

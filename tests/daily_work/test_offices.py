@@ -12,9 +12,9 @@ def test_the_monthly_report_is_issued_by_two_people(hand):
     title = "淮河路街道2018年4月基层党建工作情况"
     hand.become("liangdong")
     hand.tap(f"草稿：{title}")
-    hand.tap("送李佳艳核稿")
-    hand.expect_text("已送李佳艳核稿")
-    hand.become("lijiayan")
+    hand.tap("送王辉核稿")
+    hand.expect_text("已送王辉核稿")
+    hand.become("wanghui")
     hand.expect_text(title)
     hand.tap(re.compile("^核稿"))
     hand.expect_text("印发给下级的书记")

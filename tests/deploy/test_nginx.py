@@ -101,7 +101,8 @@ def test_a_member_votes(cast, phone):
     assert phone.open("/vote").url == f"{phone.site}/vote/"
     assert phone.submit(code="K7QD").status_code == 422
     phone.submit(code=code)
-    assert phone.submit(q1="good", q2="a").url == f"{phone.site}/vote/thanks/"
+    phone.submit(q1="good", q2="a")
+    assert phone.submit().url == f"{phone.site}/vote/thanks/"
     assert count_turnout(ballot).online == 1
 
 
@@ -110,7 +111,8 @@ def test_a_member_of_a_panel_votes(cast, phone):
     phone.open("/panel/")
     phone.submit(code=review.codes["甲"])
     grades = dict.fromkeys(phone.find("//input[@type='radio']/@name"), "good")
-    assert phone.submit(**grades).url == f"{phone.site}/panel/thanks/"
+    phone.submit(**grades)
+    assert phone.submit().url == f"{phone.site}/panel/thanks/"
 
 
 def test_a_resident_answers_a_survey_once_and_follows_a_wish(cast, phone):

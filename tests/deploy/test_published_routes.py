@@ -27,7 +27,7 @@ PUBLISHED = {
 WITHHELD = {
     *("setup", "demo_sign_in", "outside_sign_in", "outside_callback", "outside_wecom_domain_file"),
     "api:description",
-    *("help:index", "help:guide", "help:tour"),
+    *("help:index", "help:guide", "help:manual", "help:tour"),
     *("feeds:feed", "reports:code"),
     *("rounds:draws", "rounds:draw", "rounds:frame", "rounds:proof", "inspections:script"),
 }

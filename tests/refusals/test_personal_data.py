@@ -100,7 +100,7 @@ def business_pages() -> list[str]:
     """The addresses of pages that need no identifier, without those open to everybody signed in."""
     open_to_all = re.compile(
         r"^(accounts|audit|grants|roles|demo|setup|language|gallery|healthz|static|me/|records/<"
-        r"|cases/(new|receipt|summary)|samples/mine|retention|notices|help|api/v1/(me|openapi)"
+        r"|cases/(new|receipt|summary)|samples/mine|retention|notices|help|site-map|api/v1/(me|openapi)"
         r"|connectors|keys/|recoveries/|inbox/|home/clock/"  # the work of administrators: no record of anybody
         r"|exams/mine/|dues/mine/|dues/bands/$"  # one's own, and the public rules of dues
         r"|draws/|reports/verification|certificates/"  # whether something is genuine, anybody may check

@@ -16,15 +16,9 @@ from taizhang.web.ui.navigation import MenuLine
 
 SITE = "http://gallery.test"
 WHO = {"name": "周文静", "post": "示例社区第一支部 书记", "url": "/me/"}
-NAV = (
-    *(
-        MenuLine(label, f"/{icon}/", icon, current=icon == "home", phone=True, desk=True, group="")
-        for label, icon in (("今天", "home"), ("台账", "ledger"), ("积分", "points"), ("我", "person"))
-    ),
-    *(
-        MenuLine(label, f"/{icon}/", icon, current=False, phone=False, desk=True, group="规则与减负")
-        for label, icon in (("减负", "heart"), ("制度标准", "pack"))
-    ),
+NAV = tuple(
+    MenuLine(label, f"/{icon}/", icon, current=icon == "home", phone=True)
+    for label, icon in (("今天", "home"), ("台账", "ledger"), ("积分", "points"), ("我", "person"))
 )
 
 

@@ -34,6 +34,7 @@ LISTS = ("/people/", "/organizations/", "/records/", "/duties/", "/ledger/", "/f
          "/ledger/?by=child&institution=L05", "/people/?q=何", "/wall/", "/figures/", "/staffing/",
          "/elections/")  # fmt: skip
 ANEW = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")  # identifiers that a form is given each time
+BADGE = re.compile(r'<span class="tz-bell-count".*?</span>')  # without a cache, the browser fetches it later
 TABLE = re.compile(r'(?:FROM|JOIN) "?([a-z]+_[a-z]+)')
 LONG_AGO = date(2018, 1, 31)
 
@@ -60,7 +61,7 @@ def test_readers_see_their_own_whoever_came_before_and_whatever_changed(own_data
     def shown(counts: dict) -> dict[tuple[str, str], tuple[int, str]]:
         settings.CACHES = {**caching, "counts": counts}
         answers = {(name, address): each.get(address) for name, each in browsers.items() for address in addresses}
-        return {key: (each.status_code, ANEW.sub("", each.content.decode())) for key, each in answers.items()}
+        return {key: (each.status_code, ANEW.sub("", BADGE.sub("", each.text))) for key, each in answers.items()}
 
     before = shown(caching["counts"])
     grow(cast, "甲", branches=1)

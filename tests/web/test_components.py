@@ -48,7 +48,7 @@ def test_the_roll_counts_who_was_not_there_and_the_quorum_follows(page: Page) ->
     expect(count).to_have_text("应到 6 人，到会 3 人，未到 3 人")
     enough = page.locator(".tz-quorum", has_text="到会人数")
     expect(enough).to_contain_text("未达到")
-    expect(enough).to_contain_text("需要 4")
+    expect(enough).to_contain_text("至少4人")
     page.click("label[for=absent-7]")  # a probationary member does not count
     expect(count).to_have_text("应到 6 人，到会 3 人，未到 3 人")
 
@@ -58,7 +58,7 @@ def test_a_vote_shows_how_many_it_takes_while_one_types(page: Page) -> None:
     shown.visit(page, "forms")
     page.fill("[name=favour]", "12")
     vote = page.locator(".tz-quorum", has_text="赞成人数过半数为通过")
-    expect(vote).to_contain_text("需要 12")
+    expect(vote).to_contain_text("须超过半数（至少12票）")
     expect(vote.locator("[data-quorum-word]")).to_have_text("达到")
     page.fill("[name=entitled]", "0")
     expect(vote.locator("[data-quorum-word]")).to_have_text("无人有表决权，不能表决。")
@@ -101,18 +101,6 @@ def test_dark_is_remembered_and_the_keyboard_finds_search_and_closes_menus(page:
     assert {one["name"]: one["value"] for one in page.context.cookies()}["theme"] == "dark"
     page.keyboard.press("Escape")
     expect(page.locator(".tz-me .tz-menu-box")).to_be_hidden()
-
-
-def test_a_group_of_the_menu_opens_by_key_and_closes_by_escape(page: Page) -> None:
-    shown.serve(page)
-    shown.visit(page, "work")
-    group = page.locator(".tz-nav-group > summary")
-    group.press("Enter")
-    expect(page.get_by_role("link", name="制度标准")).to_be_visible()
-    page.keyboard.press("Tab")
-    page.keyboard.press("Escape")
-    expect(page.get_by_role("link", name="制度标准")).to_be_hidden()
-    expect(group).to_be_focused()
 
 
 def test_all_rows_are_selected_at_once_and_counted(page: Page) -> None:

@@ -1,5 +1,7 @@
 """The first day of a district in a real browser: set up, open an account, give a role, verify the trail."""
 
+import re
+
 import pytest
 from playwright.sync_api import Page, expect
 
@@ -63,14 +65,15 @@ def test_the_list_is_filtered_without_a_reload_and_the_address_says_so(live: str
     fill_set_up(page, live, **COMMITTEE)
     slips = finish_set_up(page)
     sign_in(page, live, *slips["audit_admin"])
-    page.goto(f"{live}/audit/")
+    page.goto(f"{live}/audit/?verb=grants.give")  # a short list has a filter above it once it is filtered
     page.evaluate("window.same = true")
     page.click(".tz-filter-more summary")
     page.select_option("[name=verb]", "accounts.open")
+    expect(page).to_have_url(re.compile("verb=accounts.open"))
     expect(page.locator("#list tbody tr")).to_have_count(4)
-    assert "verb=accounts.open" in page.url
     assert page.evaluate("window.same")
     page.select_option("[name=verb]", "grants.give")
+    expect(page).to_have_url(re.compile("verb=grants.give"))
     expect(page.locator("#list")).to_have_count(1)
     expect(page.locator(".tz-chip")).to_have_count(1)
 

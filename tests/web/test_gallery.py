@@ -73,7 +73,7 @@ def test_more_than_is_owed_is_shown_as_it_is() -> None:
 
 def test_a_fraction_says_how_many_it_takes() -> None:
     html = rendered("forms", "zh-hans")
-    assert re.findall(r"需要 <b data-quorum-needed>(\d+)<", html)[:3] == ["12", "4", "16"]
+    assert re.findall(r"至少<b data-quorum-needed>(\d+)<", html)[:3] == ["12", "4", "16"]
     assert "无人有表决权，不能表决。" in html
 
 
@@ -84,6 +84,7 @@ def test_the_light_says_that_it_is_no_mark() -> None:
 # Drawn by the frame around every page, or of a list with its own filter, columns and rows: those pages are walked.
 ELSEWHERE = {"frame_parts.html", "browser.html", "menu.html", "nav.html", "bell.html", "list.html", "kept.html"}
 INSIDE = {
+    "kept_query",
     "frame",
     "baseline",
     "conflict",
@@ -93,6 +94,7 @@ INSIDE = {
     "heading",
     "light_word",
     "light_sign",
+    "live",
     "institution_told",
 }  # drawn by another one
 

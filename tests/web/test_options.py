@@ -21,7 +21,7 @@ def test_more_than_anybody_looks_through_are_not_all_read_but_the_chosen_one_is(
 @pytest.mark.parametrize("address", ["/figures/", "/people/", "/summary/", "/ledger/", "/cases/"])
 def test_where_they_are_many_the_code_is_typed_with_suggestions(cast, address, monkeypatch):
     officer = browser_of(cast.district_officer)
-    assert '<datalist id="filter_' not in officer.get(address).content.decode()
+    assert '-choices"></datalist>' not in officer.get(address).content.decode()
     monkeypatch.setattr(templating, "MOST", 1)
     page = officer.get(address).content.decode()
-    assert 'hx-get="/organizations/choices/"' in page and '<datalist id="filter_' in page
+    assert 'hx-get="/organizations/choices/"' in page and '-choices"></datalist>' in page

@@ -20,7 +20,7 @@ from taizhang.domain.records.birthdays import (
     list_birthday_codes,
 )
 from taizhang.domain.records.models import Activity
-from taizhang.modules.birthdays.labels import birthday_of, describe_day, explain
+from taizhang.modules.birthdays.labels import birthday_of, choose_own_year, describe_day, explain, find_known_day
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.home.desk import Desk, View
 from taizhang.web.me.cards import Line
@@ -77,16 +77,19 @@ def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addi
 
 def list_own_lines(request: PageRequest) -> Iterator[Line]:
     """Say when the member's own birthday is, and whether it was held."""
-    birthday = birthday_of(request.account.person, request.on.year)
+    year = choose_own_year(request.account.person, request.on)
+    birthday, known_on = birthday_of(request.account.person, year), find_known_day(year, request.on)
     if birthday is None:
         return
-    own = find_members(request.on).filter(has_birthday(request.on.year), person=request.account.person_id)
-    membership = annotate_held(own.select_related("person"), request.on).first()
+    own = find_members(request.on).filter(has_birthday(year), person=request.account.person_id)
+    membership = annotate_held(own.select_related("person"), known_on).first()
     if membership is None:
         return
     value = gettext("%(day)s · anniversary no. %(n)s") % {"day": describe_day(birthday), "n": birthday.years}
-    note = explain(membership, request.on)
+    note = explain(membership, known_on)
     if membership.held_on:
         note = gettext("Held together on %(day)s") % {"day": format_day(membership.held_on, "short")}
     url = url_on_day(reverse("birthdays:own_card"), request)
-    yield Line(gettext("Political birthday"), value, url, note, is_done=bool(membership.held_on))
+    is_its_month = birthday.month_only and birthday.day.replace(day=1) == request.on.replace(day=1)
+    day = request.on if is_its_month else birthday.day
+    yield Line(gettext("Political birthday"), value, url, note, is_done=bool(membership.held_on), day=day)

@@ -14,7 +14,7 @@ class BirthdaysConfig(AppConfig):
         from taizhang.domain.records.birthdays import count_birthdays_held
         from taizhang.domain.reports.figure_source import Source
         from taizhang.domain.reports.figures import register_figure
-        from taizhang.modules.birthdays import additions, measures
+        from taizhang.modules.birthdays import additions, asking, measures
         from taizhang.web.additions import FACTS, gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines
 
@@ -23,3 +23,4 @@ class BirthdaysConfig(AppConfig):
         gathering_page.register(self.label, additions.add_to_gathering, order=70)
         organization_page.register(self.label, additions.add_to_organization, order=70)
         register_lines(self.label, additions.list_own_lines, order=70)
+        asking.register()

@@ -10,12 +10,25 @@ from taizhang.domain.orgs.models.person import Standing
 from taizhang.kernel.birthdays import Birthday, find_birthday
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+from taizhang.web.me.cards import is_near
 from taizhang.web.ui.formats import format_day, format_period
 
 
 def birthday_of(person: Person, year: int) -> Birthday | None:
     """Return a person's birthday in a year."""
     return find_birthday(person.joined_on, year, month_only=person.joined_month_only)
+
+
+def choose_own_year(person: Person, on: date) -> int:
+    """Choose the year of the birthday that a member's page shows: around New Year, that of the one in its weeks."""
+    birthdays = {year: birthday_of(person, year) for year in (on.year - 1, on.year + 1)}
+    return next((year for year, birthday in birthdays.items() if birthday and is_near(birthday.day, on)), on.year)
+
+
+def find_known_day(year: int, on: date) -> date:
+    """Return the day of a year that is nearest to a day: up to then its birthdays count as held."""
+    days = Period.of_year(year)
+    return max(days.first, min(on, days.last))
 
 
 def describe_day(birthday: Birthday) -> str:

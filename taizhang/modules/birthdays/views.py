@@ -25,7 +25,14 @@ from taizhang.domain.records.birthdays import (
     list_birthday_codes,
 )
 from taizhang.kernel.periods import Period
-from taizhang.modules.birthdays.labels import birthday_of, describe_admission, describe_day, explain
+from taizhang.modules.birthdays.labels import (
+    birthday_of,
+    choose_own_year,
+    describe_admission,
+    describe_day,
+    explain,
+    find_known_day,
+)
 from taizhang.modules.birthdays.lists import LISTING, PROBATION, UNKNOWN, BirthdayFilter, match_month
 from taizhang.web.orgs.context import day_context, has_permission_over
 from taizhang.web.records.lookups import find_record
@@ -62,7 +69,7 @@ def member_list(request: PageRequest) -> HttpResponseBase:
     """List whose birthday falls in a month, and whether it was held."""
     chosen = BirthdayFilter.from_query(request.GET)
     month, period = chosen.chosen_month(request.on), chosen.chosen_period(request.on)
-    request.period_end, known_on = period.last, _find_known_day(period, request.on)
+    request.period_end, known_on = period.last, find_known_day(period.year, request.on)
     place = _find_place(request, chosen)
     members = _find_members(request, chosen, place)
     listing = replace(LISTING, table=replace(LISTING.table, load=partial(_describe, known_on)))
@@ -89,7 +96,7 @@ def cards(request: PageRequest) -> HttpResponse:
     request.period_end = period.last
     members = _find_members(request, chosen, _find_place(request, chosen)).filter(_is_member(request.today, "person"))
     members = members.filter(match_month(chosen.chosen_month(request.on), period.year), standing=Standing.FORMAL)
-    rows = chosen.apply(_order_by_day(annotate_held(members, _find_known_day(period, request.on))))
+    rows = chosen.apply(_order_by_day(annotate_held(members, find_known_day(period.year, request.on))))
     rows = rows.order_by("org_path", "place_in_year", "id")[: MOST_CARDS + 1]
     shown = [_build_card(row.person, row.org_name, period.year) for row in rows]
     return _render_cards(request, shown, reverse("birthdays:members") + chosen.query_string())
@@ -110,9 +117,10 @@ def gathering_cards(request: PageRequest, key: UUID) -> HttpResponse:
 @page(signed_in=True)
 def own_card(request: PageRequest) -> HttpResponse:
     """Show the member's own card."""
-    own: Any = find_members(request.on).filter(has_birthday(request.on.year), person=request.account.person_id)
+    year = choose_own_year(request.account.person, request.on)
+    own: Any = find_members(request.on).filter(has_birthday(year), person=request.account.person_id)
     rows = own.placed(request.on).select_related("person")
-    return _render_cards(request, [_build_card(row.person, row.org_name, request.on.year) for row in rows], "/me/")
+    return _render_cards(request, [_build_card(row.person, row.org_name, year) for row in rows], "/me/")
 
 
 def _find_place(request: PageRequest, chosen: BirthdayFilter) -> Placement | None:
@@ -130,12 +138,6 @@ def _find_members(request: PageRequest, chosen: BirthdayFilter, place: Placement
 def _is_member(on: date, person: str) -> Exists:
     """Build the condition that the person in a field has neither died nor left."""
     return Exists(find_members(on).filter(person=OuterRef(person)))
-
-
-def _find_known_day(period: Period, on: date) -> date:
-    """Return the day of a period's year that is nearest to a day: up to then its birthdays count as held."""
-    year = Period.of_year(period.year)
-    return max(year.first, min(on, year.last))
 
 
 def _list_years(chosen: int, on: date) -> list[tuple[str, str]]:

@@ -53,6 +53,7 @@ class Open:
     pk: UUID
     text: str
     owner: str
+    duty: UUID
     duty__organization: UUID
     duty__due_on: date
 
@@ -81,7 +82,9 @@ def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:
         day = meeting.meeting_sheet__planned_on
         what = gettext("Committee meeting on %(day)s") % {"day": format_day(day, "short")}
         note = gettext("The agenda is ready to print.") if day > today else gettext("Record that it was held.")
-        yield ToDo(what, note, reverse("committees:meeting", args=[meeting.pk]), "calendar")
+        yield ToDo(
+            what, note, reverse("committees:meeting", args=[meeting.pk]), "calendar", due_on=day, is_appointment=True
+        )
 
 
 def _describe_open(own: UUID, resolutions: list[Open]) -> Iterator[ToDo]:
@@ -107,7 +110,15 @@ def _describe_own(resolution: Open) -> ToDo:
         "when": gettext("due by %(day)s") % {"day": format_day(resolution.duty__due_on, "short")},
     }
     url = reverse("committees:resolution", args=[resolution.pk])
-    return ToDo(resolution.text, note, url, "calendar", gettext("Close it"), due_on=resolution.duty__due_on)
+    return ToDo(
+        resolution.text,
+        note,
+        url,
+        "calendar",
+        gettext("Close it"),
+        due_on=resolution.duty__due_on,
+        about=resolution.duty,
+    )
 
 
 def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:

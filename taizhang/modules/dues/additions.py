@@ -140,7 +140,8 @@ def _describe_open_roll(code: str, organization_id: UUID, on: date, members: lis
     if any(months and months[0].first <= on for months in payable):
         what = gettext("Party dues of %(month)s") % {"month": labels.describe_month(on)}
         note = gettext("Members see their payment once you have ticked it.")
-        yield ToDo(what, note, reverse("dues:roll", args=[code]), ICON, gettext("Tick who paid"))
+        meets = tuple(filter(None, [find_dues_requirement(on)]))
+        yield ToDo(what, note, reverse("dues:roll", args=[code]), ICON, gettext("Tick who paid"), meets=meets)
 
 
 def _describe_incoming(url: str, totals: list[Total]) -> Iterator[ToDo]:

@@ -110,17 +110,6 @@ class AssessmentForm(EntryForm):
         self.fields = {name: field for name, field in self.fields.items() if name not in hidden}
 
 
-class PaidThroughForm(forms.Form):
-    """The month up to which those have paid who are assessed for the first time."""
-
-    paid_through = PaidThroughField(label=_("Dues are already paid up to"))
-
-    def __init__(self, data: Any, today: date) -> None:
-        super().__init__(data)
-        field: Any = self.fields["paid_through"]
-        field.offer(today.year)
-
-
 class BaseRowForm(forms.Form):
     """One member in the list of those to assess."""
 
@@ -130,11 +119,11 @@ class BaseRowForm(forms.Form):
     income = MoneyField(label=_("Base for dues, in yuan a month"), most=MAX_INCOME, required=False)
 
 
-class BranchForm(PaidThroughForm):
+class BranchForm(forms.Form):
     """What holds for all members who are assessed together."""
 
     kind = forms.TypedChoiceField(
-        label=_("Kind of payer for all"),
+        label=_("All others pay as"),
         choices=[NO_CHOICE, *PAYER_CHOICES],
         coerce=Payer,
         required=False,
@@ -145,10 +134,13 @@ class BranchForm(PaidThroughForm):
         required=False,
         help_text=_("Without one, the lowest amount applies."),
     )
-    field_order = ["kind", "chosen"]
+    paid_through = PaidThroughField(label=_("Up to which month are dues paid?"))
 
     def __init__(self, data: Any, today: date, *, has_first: bool) -> None:
-        super().__init__(data, today)
+        super().__init__(data)
+        paid_through: Any = self.fields["paid_through"]
+        # No answer is proposed: a wrong one would put the whole branch in arrears.
+        paid_through.choices, paid_through.required = [NO_CHOICE, *list_paid_through(today.year)], True
         if not has_first:
             del self.fields["paid_through"]
 

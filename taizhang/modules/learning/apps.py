@@ -23,15 +23,16 @@ class LearningConfig(AppConfig):
         """Add hours and courses to a person's own page and data, to homes and to reports; let courses meet duties."""
         from taizhang.domain.records.facts import register_facts
         from taizhang.domain.reports.fields.catalogue import register_fields
-        from taizhang.modules.learning import additions, columns, duty_facts, personal, receivers, reports  # noqa: F401
+        from taizhang.modules.learning import additions, asking, columns, duty_facts, personal, receivers, reports  # noqa: F401
         from taizhang.web.additions import home_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.people.columns import ModuleColumn, register_column
 
         register_facts(duty_facts.build_source())
         register_fields("study", reports.build_study_fields())
-        register_lines("hours", personal.list_hour_lines, order=10)
+        register_lines("hours", personal.list_hour_lines, order=10, is_permanent=True)
         register_lines("courses", personal.list_course_lines, order=15)
         register_sheets("learning", personal.list_sheets)
         home_page.register("courses", additions.add_to_home, order=40, reads=HOME_TABLES)
         register_column(ModuleColumn("hours", _("Hours this year"), columns.read_hours, order=30))
+        asking.register()

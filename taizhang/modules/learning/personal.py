@@ -50,9 +50,11 @@ def list_course_lines(request: PageRequest) -> Iterator[Line]:
             {"day": format_day(day, "short")},
         )
         if answer == Answer.NONE:
-            yield Line(label, gettext("Invited for %(day)s") % values, url, action=pgettext("invitation", "Reply"))
+            yield Line(
+                label, gettext("Invited for %(day)s") % values, url, action=pgettext("invitation", "Reply"), day=day
+            )
         else:
-            yield Line(label, values["day"], url, note=str(ANSWER_LABELS[answer]))
+            yield Line(label, values["day"], url, note=str(ANSWER_LABELS[answer]), day=day)
 
 
 def list_sheets(request: PageRequest) -> Iterator[Sheet]:

@@ -71,6 +71,7 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
             gettext("Five questions, until {day}").format(day=format_day(last_day, "short")),
             reverse("surveys:answering", args=[link]),
             note=pgettext("survey", "anonymous"),
+            day=request.on,  # news for as long as it is open
         )
 
 
@@ -79,7 +80,7 @@ def _describe_open(row: SurveyRow, today: date) -> ToDo:
     if row.last_day < today:
         return ToDo(row.title, gettext("The last day has passed. Close it to see the result."), url, "star")
     note = gettext("People can answer until {day}. Put up the poster.").format(day=date_format(row.last_day))
-    return ToDo(row.title, note, url, "star")
+    return ToDo(row.title, note, url, "star", due_on=row.last_day)
 
 
 def _describe_result(row: SurveyRow) -> ToDo:

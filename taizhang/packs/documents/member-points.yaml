@@ -6,10 +6,10 @@ of: member
 period: year
 form: bulletin
 mark: 党员积分台账
-title: "{{member.name}}{{period.name}}积分台账"
+title: "{{member.name}}{{period.name}}{{member.points_name}}台账"
 text: |
   所在组织：{{office.name}}。入党日期：{{member.joined}}。
-  截至{{period.known}}，本年积分{{member.points}}分。
+  截至{{period.known}}，本年{{member.points_name}}{{member.points}}分。{{member.points_note}}
   【表：积分明细】
 tables:
   - name: 积分明细

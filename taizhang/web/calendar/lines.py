@@ -1,30 +1,53 @@
-"""Offer a planned gathering on its branch's home page, from its day on."""
+"""Put a branch's planned gatherings on its to-do list: those to come, and those that wait for their record."""
 
 from collections.abc import Iterator
-from functools import partial
+from dataclasses import dataclass
+from uuid import UUID
 
 from django.utils.translation import gettext
 
+from taizhang.domain.records.models import GatheringPlan
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.calendar.plans import PlanSummary, find_plans_to_record
+from taizhang.web.calendar.leaves import Absentee, describe_absentees, filter_expected, select_absentees
+from taizhang.web.calendar.plans import OFFERED_FOR, PlanSummary
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.sources.records import may_record
-from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 
 
-def list_plans_to_record(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Lead those who record to the form that a plan fills in."""
+@dataclass(frozen=True, slots=True)
+class ListedPlan(PlanSummary):
+    """A plan with the identifier of its record, and the leave that was asked for its day."""
+
+    reserved_id: UUID
+    absentees: list[Absentee]
+
+
+def list_plans(request: PageRequest, desk: Desk) -> Iterator[Addition]:
+    """Yield the plans without a record, until the end of next month, for those who record."""
     if may_record(request, desk):
-        plans = find_plans_to_record(desk.place.organization_id, request.today)
-        yield Lookup(plans, PlanSummary, partial(_describe, request, desk.code))
+        key, today = desk.place.organization_id, request.today
+        days = today - OFFERED_FOR, Period.containing(today, Kind.MONTH).next.last
+        plans = GatheringPlan.objects.filter(organization=key, day__range=days).unrecorded()
+        plans = plans.annotate(absentees=select_absentees(key, today))
+        yield Lookup(plans, ListedPlan, lambda rows: (_describe(request, desk.code, plan) for plan in rows))
 
 
-def _describe(request: PageRequest, code: str, plans: list[PlanSummary]) -> Iterator[ToDo]:
-    for plan in plans:
-        sentence = gettext("Today: %(kinds)s") if plan.day == request.today else gettext("%(kinds)s of %(day)s")
-        what = sentence % {"kinds": plan.kinds, "day": format_day(plan.day, "short")}
-        note = " · ".join(filter(None, (plan.details, gettext("its record is filled in for you"))))
-        yield ToDo(
-            what, note, plan.url, "record", gettext("Record"), plan.record_url(code), urgent=plan.day == request.today
-        )
+def _describe(request: PageRequest, code: str, plan: ListedPlan) -> ToDo:
+    leave = describe_absentees(filter_expected(plan.absentees, plan.institutions, plan.day), keeps_roll=True)
+    has_come = plan.day <= request.today
+    return ToDo(
+        gettext(": ").join(filter(None, (plan.kinds, plan.theme))),
+        " · ".join(filter(None, (plan.hour, plan.place, leave))),
+        plan.url,
+        "people",
+        gettext("Record") if has_come else gettext("See the plan"),
+        plan.record_url(code) if has_come else "",
+        due_on=plan.day,
+        urgent=plan.day == request.today,
+        is_appointment=True,
+        about=plan.reserved_id,
+        meets=tuple(plan.institutions),
+    )

@@ -39,6 +39,14 @@ STATE_LABELS: dict[str, StrPromise] = {
     "ahead": _("not begun"),
 }
 TOLD_OFFICE = ("submitted", "explained", "noted")  # reported to an office, so that the state alone does not say enough
+BADGES = {  # the kind of kit/badge.html for each state; the others are plain
+    "done": "good",
+    "submitted": "waiting",
+    "explained": "waiting",
+    "open": "warn",
+    "soon": "warn",
+    "overdue": "wrong",
+}
 DRAWN = {"ahead": "open", "explained": "submitted", "noted": "waived"}  # states without a look in kit/duty.html
 
 
@@ -84,6 +92,11 @@ class DutyDetail:
     def drawn(self) -> str:
         """Its state as kit/duty.html draws it."""
         return DRAWN.get(self.state, self.state)
+
+    @property
+    def badge(self) -> str:
+        """Its state as kit/badge.html draws it."""
+        return BADGES.get(self.state, "plain")
 
     @property
     def finished(self) -> bool:

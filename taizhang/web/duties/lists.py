@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any
 
 from django.db.models import Case, Count, F, Q, Value, When
@@ -25,16 +25,18 @@ from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, full_duty_name, institution_choices
 from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_or_past
+from taizhang.web.duties.reminders import REMINDED_STATES, list_calls, with_contacts, write_reminder
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Filter, condition, search_organizations
-from taizhang.web.ui.lists.tables import ASKED, Column, Table
+from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Table
 from taizhang.web.ui.lists.tables import Count as RowCount
 from taizhang.web.ui.lists.views import FILE_FORMATS, Listing, render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, page, tree_day, within_or_past
 
 VIEW_DUTIES = Permission.DUTIES_VIEW
 LATER = "later"  # duties that are due later in the period
+MONTH = "month"  # duties that are due later in the running month, as `counted_to_date` selects them
 DECIDED = "decided"  # duties that follow from decisions and from steps of registers
 SHOWN = ("overdue", "open", "submitted", "explained", "noted", "done")  # as chips
 
@@ -63,7 +65,7 @@ class DutyFilter(Filter):
     )
     period: Period | None = condition(_("Period"), _leave_to_view, default=None, front=True)
     on: str = condition(_("As of"), _leave_to_view, default="", type="hidden")
-    also: str = condition("", _leave_to_view, default="", type="carried")  # DECIDED or LATER: with these too
+    also: str = condition("", _leave_to_view, default="", type="carried")  # DECIDED, LATER or MONTH: these too
 
 
 def find_counted_rows(path: str, chosen: DutyFilter, request: PageRequest) -> DutyQuerySet:
@@ -72,9 +74,12 @@ def find_counted_rows(path: str, chosen: DutyFilter, request: PageRequest) -> Du
     if chosen.state == "waived":
         rows = Duty.objects.filter(waived(on), standard__isnull=False).in_period(period)
         return rows.placed(Least(F("due_on"), Value(on))).under(path)
-    rows = measures.find_counted_duties(
-        path, period, on=on, due_so_far=chosen.also != LATER, decided=chosen.also == DECIDED
-    )
+    if chosen.also == MONTH:
+        rows = measures.find_duties_to_date(path, period, on=on)
+    else:
+        rows = measures.find_counted_duties(
+            path, period, on=on, due_so_far=chosen.also != LATER, decided=chosen.also == DECIDED
+        )
     state = _build_state_conditions(on).get(chosen.state)
     return rows if state is None else rows.filter(state)
 
@@ -108,23 +113,32 @@ def duties(request: PageRequest) -> HttpResponseBase:
     """List the duties of an organisation and of those below it that are due in a period."""
     chosen = DutyFilter.from_query(request.GET)
     place, rules = find_chosen_or_past(request, VIEW_DUTIES), find_pack(tree_day(request))
-    locked_on, table = show_as_locked(request, place, chosen.period), _table(rules, request)
     urgent, is_long = () if chosen.state else rank_by_urgency(request.on), place.kind not in BRANCHES
+    locked_on = show_as_locked(request, place, chosen.period)
+    reminds = is_long and chosen.state in REMINDED_STATES and request.on == request.today
+    table = _table(rules, request, reminds)
     listing = Listing(str(_("Duties")), table, "duties/list.html", urgent=urgent, cached=is_long, place=place.path)
     if request.GET.get("format") not in FILE_FORMATS:
         totals = count_states(request, chosen, place)
         chips = build_chips("state", [(code, STATE_LABELS[code]) for code in SHOWN], alarm=("overdue",), counts=totals)
         listing = replace(listing, chips=chips, count=_count_chosen(totals, chosen.state))
     period = chosen.period or Period.containing(request.on, Kind.MONTH)
-    options = {
+    context = {"place": place, "period": period, "told": describe_duty, "rules": rules, "locked_on": locked_on}
+    context["may_waive"] = policy.may(request.account, Permission.DUTIES_WAIVE, on=request.today)
+    rows = find_chosen_duties(request, chosen, place)
+    if reminds:
+        context |= {"reminder": partial(write_reminder, chosen.apply(rows), rules, request.on), "calls": list_calls}
+    if reminds or "secretary" in chosen.columns:
+        rows = with_contacts(rows, request.on)
+    return render_list(request, listing, chosen, rows, options=_list_options(request, place, period), context=context)
+
+
+def _list_options(request: PageRequest, place: Placement, period: Period) -> dict[str, Sequence[tuple[str, str]]]:
+    return {
         "institution": institution_choices(period.last) or institution_choices(tree_day(request)),
         "period": _periods(tree_day(request).year),
         "organization": [(place.organization.code, place.short_name)],
     }
-    context = {"place": place, "period": period, "told": describe_duty, "rules": rules, "locked_on": locked_on}
-    context["may_waive"] = policy.may(request.account, Permission.DUTIES_WAIVE, on=request.today)
-    rows = find_chosen_duties(request, chosen, place)
-    return render_list(request, listing, chosen, rows, options=options, context=context)
 
 
 def find_chosen_duties(request: PageRequest, chosen: DutyFilter, place: Placement) -> DutyQuerySet:
@@ -172,7 +186,7 @@ def _write_period(duty: Duty) -> str:
     return "" if duty.source_id else written(duty.occurrence)
 
 
-def _table(rules: Any, request: PageRequest) -> Table:
+def _table(rules: Any, request: PageRequest, reminds: bool) -> Table:
     """Build the columns, in the reader's language and as of the day."""
 
     def standing(duty: Duty) -> str:
@@ -193,6 +207,7 @@ def _table(rules: Any, request: PageRequest) -> Table:
                 shown=ASKED,
                 heading=pgettext_lazy("workbook", "Books close on"),
             ),
+            Column("secretary", _("Secretary"), shown=ALWAYS if reminds else ASKED),
         ),
         order=("due_on", "institution", "id"),
         phone=("name", "due_on"),

@@ -12,9 +12,9 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.models import Finding, FindingState
 
 BADGES = {
-    FindingState.TOLD: "note",
-    FindingState.UNDER_WAY: "note",
-    FindingState.HANDED_IN: "warn",
+    FindingState.TOLD: "warn",
+    FindingState.UNDER_WAY: "warn",
+    FindingState.HANDED_IN: "waiting",
     FindingState.RETURNED: "warn",
     FindingState.CLOSED: "good",
     FindingState.WITHDRAWN: "plain",

@@ -157,6 +157,11 @@ class FindingFilter(Filter):
     overdue: bool = condition(
         _("Overdue"), lambda rows, _on: rows.overdue(clock.today()), default=False, type="checkbox"
     )
+    open: bool = condition(
+        _("Still to be corrected"), lambda rows, _on: rows.filter(IS_OPEN), default=False, type="checkbox"
+    )
+    since: date | None = condition(_("Found from"), "seen_on__gte", default=None, type="hidden")
+    through: date | None = condition(_("Found until"), "seen_on__lte", default=None, type="hidden")
     recheck: bool = condition(
         _("To be re-checked"), lambda rows, _on: rows.to_recheck(clock.today()), default=False, type="checkbox"
     )

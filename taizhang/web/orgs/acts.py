@@ -2,9 +2,11 @@
 
 import re
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import F, Func, OuterRef, Subquery, Value
+from django.db.models.functions import Coalesce, NullIf
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
@@ -14,12 +16,15 @@ from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.inspections.models import Plan
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Post
 from taizhang.domain.reviews.models import Submission
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.pages import PageRequest
 
 FIRST_NUMBER = re.compile(r"\+?\d(?:[-() ]{0,2}\d){4,11}")  # before an extension or a second number
 NOT_DIALLED = re.compile(r"[^+\d]")
+ANSWERING_POSTS = (PostKind.OFFICE_STAFF, PostKind.SECRETARY)
 
 
 @dataclass(frozen=True, slots=True)
@@ -36,15 +41,23 @@ def build_phone_url(phone: str) -> str:
     return "tel:" + NOT_DIALLED.sub("", number[0]) if number else ""
 
 
-def offer_call(phone: str) -> list[Act]:
-    """Offer to ring an office's number; it stands on the button, as a desktop computer cannot dial."""
+def offer_call(phone: str, name: str = "") -> list[Act]:
+    """Offer to ring a person at an office's number; it stands on the button, as a desktop computer cannot dial."""
     url = build_phone_url(phone)
-    return [Act(gettext("Ring %(phone)s") % {"phone": phone}, url)] if url else []
+    label = gettext("Ring %(name)s, %(phone)s") if name else gettext("Ring %(phone)s")
+    return [Act(label % {"name": name, "phone": phone}, url)] if url else []
+
+
+def select_contact(on: date) -> Func:
+    """Within a query of placements: whom to ask for. The contact, else somebody of the office, else the secretary."""
+    posts = Post.objects.on(on).filter(organization=OuterRef("organization")).order_by("starts_on", "pk")
+    holders = (Subquery(posts.filter(kind=kind).values("person__name")[:1]) for kind in ANSWERING_POSTS)
+    return Coalesce(NullIf(F("organization__contact_name"), Value("")), *holders, Value(""))
 
 
 def select_act_columns(request: PageRequest) -> dict[str, Any]:
     """Within a query of placements: what `list_acts` needs, as far as the user may act at all."""
-    columns: dict[str, Any] = {}
+    columns: dict[str, Any] = {"contact": select_contact(request.today)}
     if policy.may(request.account, Permission.RECORDS_REVIEW, on=request.today):
         waiting: Any = Submission.objects.waiting().of_records().placed(request.today)
         columns |= count_columns({"to_review": waiting.filter(org_path__startswith=OuterRef("path"))})
@@ -67,7 +80,8 @@ def list_acts(request: PageRequest, place: Any) -> list[Act]:
     """List the acts for a placement with its organisation and `select_act_columns`; a past day has none."""
     if request.on != request.today:
         return []
-    acts, query = offer_call(place.organization.contact_phone), urlencode({"organization": place.organization.code})
+    acts = offer_call(place.organization.contact_phone, place.contact)
+    query = urlencode({"organization": place.organization.code})
     if has_permission_over(request, Permission.VISITS_PLAN, place):
         plan = place.visit_plan  # without the year's plan nobody is visited
         url = f"{reverse('inspections:arranging', args=[plan])}?{query}" if plan else reverse("inspections:new_plan")

@@ -60,7 +60,7 @@ class OrganizationFigures:
         return found
 
     def completion(self, path: str) -> Measure:
-        """Return what is met of what was due this month up to the day, by it and those below."""
+        """Return what is met of what is due this month, by it and those below."""
         return self._completion.get(path, UNKNOWN)
 
     def light(self, organization_id: UUID) -> LightStatus:
@@ -118,10 +118,10 @@ def _members(paths: tuple[str, ...], on: date) -> Counter[str]:
 
 @cached
 def _completion(paths: tuple[str, ...], on: date) -> dict[str, Measure]:
-    """Sum up what is met of what was due this month up to the day, by each and those below."""
+    """Sum up what is met of what is due this month, by each and those below."""
     summed: dict[str, Measure] = {}
     month = Period.containing(on, Kind.MONTH)
-    rows = measures.find_counted_duties(trees.ROOT, month, on=on, due_so_far=True).filter(_below(paths, "org_path"))
+    rows = measures.find_duties_to_date(trees.ROOT, month, on=on).filter(_below(paths, "org_path"))
     completions = measures.grouped(rows, on, "organization")
     for key, path in _places(paths, on):
         completion = completions.get(str(key))

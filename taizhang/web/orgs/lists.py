@@ -25,6 +25,7 @@ from django.utils.translation import pgettext_lazy
 from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind, by_tier
 from taizhang.domain.orgs.models import Office, Placement, Post
 from taizhang.domain.orgs.models.placement import on_day
@@ -91,6 +92,10 @@ class OrganizationFilter(Filter):
     category: Category | None = condition(_("Category"), "category", default=None, options=Category.choices)
     street: str = condition(by_tier(_("Street or unit"), _("Town or unit")), applied_by_view, default="")
     light: Light | None = condition(_("Light"), applied_by_view, default=None, options=LIGHTS)
+    not_green: bool = condition(_("Red or yellow light"), applied_by_view, default=False, type="hidden")
+    branches: bool = condition(
+        _("Branches only"), lambda rows, _is_set: rows.filter(kind__in=BRANCHES), default=False, type="hidden"
+    )
     closed: bool = condition(_("Closed ones"), applied_by_view, default=False, type="checkbox")
 
 
@@ -136,6 +141,8 @@ def _build_scope_check(request: PageRequest) -> Callable[[Placement], bool]:
 
 
 def _keep_shining(figures: OrganizationFigures, rows: QuerySet[Any], asked: OrganizationFilter) -> QuerySet[Any]:
+    if asked.not_green:
+        rows = rows.filter(organization_id__in=[*figures.shining(Light.RED), *figures.shining(Light.YELLOW)])
     return rows.filter(organization_id__in=figures.shining(asked.light)) if asked.light else rows
 
 

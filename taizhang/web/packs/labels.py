@@ -100,18 +100,17 @@ def quorum(rule: InstitutionRule) -> str:
     parts = []
     if rule.quorum is not None:
         word = (
-            gettext("present for a vote: %(share)s")
+            gettext("for a vote, present: %(share)s")
             if rule.attendance.quorum_for_votes_only
-            else gettext("present %(share)s")
+            else gettext("present: %(share)s")
         )
-        parts.append(word % {"share": rule.quorum})
+        parts.append(word % {"share": in_words(rule.quorum)})
     if rule.passing is not None:
-        parts.append(
-            gettext("in favour: %(share)s of those entitled to vote and expected to attend") % {"share": rule.passing}
-        )
+        word = gettext("in favour: %(share)s of the voters who are expected to attend")
+        parts.append(word % {"share": in_words(rule.passing)})
     if rule.attendance.ceiling is not None:
-        share = rule.attendance.ceiling
-        parts.append(gettext("top grade for at most %(num)s/%(den)s") % {"num": share.num, "den": share.den})
+        fraction = rule.attendance.ceiling.name_fraction(active_language())
+        parts.append(gettext("top grade for at most %(share)s") % {"share": fraction})
     return gettext("; ").join(parts)
 
 

@@ -9,7 +9,12 @@ from django_stubs_ext import StrOrPromise
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models.person import Ending, Ground, Registration, Sex, Standing
 
-SEX_LABELS = {Sex.MALE: _("Male"), Sex.FEMALE: _("Female"), Sex.UNKNOWN: "", Sex.UNSTATED: _("Not stated")}
+SEX_LABELS: dict[Sex, StrOrPromise] = {
+    Sex.MALE: _("Male"),
+    Sex.FEMALE: _("Female"),
+    Sex.UNKNOWN: "",
+    Sex.UNSTATED: _("Not stated"),
+}
 STANDING_LABELS = {Standing.FORMAL: _("Formal member"), Standing.PROBATIONARY: _("Probationary member")}
 REGISTRATION_LABELS = {
     Registration.NORMAL: pgettext_lazy("registration", "Normal"),

@@ -43,8 +43,9 @@ NAME = "person__sort_key"
 KEEP = Permission.RECORDS_WRITE  # only those who keep a branch's own records hold it
 BRANCH, REGISTER = "branch", "register"  # values of ?view=
 OF_THE_REGISTER = {"format", "columns", "sort"}  # without ?view=, these parameters mean the columns of the register
+OLDEST = 150
 # Age bands in full years, as the yearly statistics part them (rules of 党内统计).
-AGES = {"30": (0, 30), "31-45": (31, 45), "46-60": (46, 60), "61": (61, 150)}
+AGES = {"30": (0, 30), "31-45": (31, 45), "46-60": (46, 60), "61": (61, OLDEST)}
 AGE_CHOICES = [("30", _("30 or younger")), ("31-45", "31–45"), ("46-60", "46–60"), ("61", _("61 or older"))]
 
 
@@ -67,6 +68,10 @@ class PersonFilter(Filter):
     standing: Standing | None = condition(_("Standing"), "standing", default=None, options=STANDING_CHOICES)
     sex: str = condition(_("Sex"), _of_sex, default="", options=SEX_CHOICES)
     age: str = condition(_("Age"), applied_by_view, default="", options=AGE_CHOICES)
+    youngest: int | None = condition(_("Age from"), applied_by_view, default=None, type="hidden")
+    oldest: int | None = condition(_("Age up to"), applied_by_view, default=None, type="hidden")
+    joined_since: date | None = condition(_("Admitted from"), "person__joined_on__gte", default=None, type="hidden")
+    joined_until: date | None = condition(_("Admitted until"), "person__joined_on__lte", default=None, type="hidden")
     post: PostKind | None = condition(_("Post"), applied_by_view, default=None, options=PostKind.choices)
     exempt: Ground | None = condition(_("Exempt"), applied_by_view, default=None, options=GROUND_FILTER_CHOICES)
     floating: bool = condition(_("Floating"), applied_by_view, default=False, type="checkbox")
@@ -216,10 +221,9 @@ def get_shown_phone(row: Any) -> str:
 def _by_person(found: QuerySet[Any], filters: PersonFilter, on: date) -> QuerySet[Any]:
     """Narrowed by what holds of a person on a day."""
     if filters.age in AGES:
-        youngest, oldest = AGES[filters.age]
-        found = found.filter(
-            person__born_on__lte=add_years(on, -youngest), person__born_on__gt=add_years(on, -oldest - 1)
-        )
+        found = found.filter(_is_aged(*AGES[filters.age], on))
+    if filters.youngest is not None or filters.oldest is not None:
+        found = found.filter(_is_aged(filters.youngest or 0, OLDEST if filters.oldest is None else filters.oldest, on))
     if filters.post:
         found = found.filter(person_id__in=Post.objects.on(on).filter(kind=filters.post).values("person_id"))
     if filters.exempt:
@@ -227,6 +231,12 @@ def _by_person(found: QuerySet[Any], filters: PersonFilter, on: date) -> QuerySe
     if filters.floating:
         found = found.filter(is_absent(AbsenceKind.FLOATING, on))
     return found.filter(is_absent(AbsenceKind.LOST_CONTACT, on)) if filters.lost else found
+
+
+def _is_aged(youngest: int, oldest: int, on: date) -> Q:
+    """Build the condition that a member's full years on a day lie between two numbers, both included."""
+    latest, too_early = (add_years(on, -min(max(years, 0), OLDEST)) for years in (youngest, oldest + 1))
+    return Q(person__born_on__lte=latest, person__born_on__gt=too_early)
 
 
 def calculate_age(born_on: date | None, on: date) -> int | None:

@@ -31,7 +31,7 @@ from taizhang.web.duties.labels import describe_missed
 from taizhang.web.ui.formats import format_period
 
 STATES: dict[str, tuple[StrPromise, str]] = {
-    State.SUBMITTED: (_("Waiting for review"), "note"),
+    State.SUBMITTED: (_("Waiting for review"), "waiting"),
     State.RETURNED: (_("Sent back"), "warn"),
     State.APPROVED: (_("Passed review"), "good"),
     State.WITHDRAWN: (_("Withdrawn"), "plain"),

@@ -1,6 +1,6 @@
 """List the entries that registers show on the page of their person, such as honours."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
@@ -15,7 +15,6 @@ from taizhang.domain.registers.definitions.fields import REFERENCES
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.past import recall_entries
 from taizhang.domain.registers.sealing import is_sealed
-from taizhang.web.me.cards import Line
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.registers.showing import show_value
 from taizhang.web.ui.pages import PageRequest
@@ -43,13 +42,6 @@ def list_personal_entries(request: PageRequest, person: Person) -> Mapping[str, 
     for entry in recall_entries(list(entries.select_related("register").annotate(is_readable=is_readable)), request.on):
         by_title.setdefault(in_words(entry.register.title), []).append(_describe(entry, request.on))
     return by_title
-
-
-def list_own_entry_lines(request: PageRequest) -> Iterator[Line]:
-    """Yield for a member's own page the latest open entry of each of these registers."""
-    for title, entries in list_personal_entries(request, request.account.person).items():
-        if latest := next((entry for entry in entries if not entry.closed_as), None):
-            yield Line(title, latest.name, reverse("me:more", fragment="entries"))
 
 
 @cached_by_table(Register._meta.db_table)

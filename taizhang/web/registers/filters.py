@@ -58,7 +58,7 @@ class EntryFilter(Filter):
 
     q: str = condition(_("Name or number"), _search, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="")
-    step: str = condition(_("Step"), _at_step, default="", front=True)
+    step: str = condition(_("Step"), _at_step, default="")
     light: str = condition("", applied_by_view, default="", type="carried")
     due: str = condition("", applied_by_view, default="", type="carried")
     view: str = condition("", applied_by_view, default="", type="carried")
@@ -76,7 +76,7 @@ def build_filter(definition: RegisterDefinition, by_light: Narrowing, by_deadlin
         conditions.insert(0, (f"{PREFIX}{period}", str, condition(label, _in_period(period), default="", front=True)))
     if definition.lights:
         label = gettext("Light")
-        conditions.append(("light", str, condition(label, by_light, default="", options=COLOURS, front=True)))
+        conditions.append(("light", str, condition(label, by_light, default="", options=COLOURS)))
     if has_deadlines(definition):
         label = gettext("Next deadline")
         conditions.append(("due", str, condition(label, by_deadline, default="", options=DEADLINES)))

@@ -40,6 +40,7 @@ ICON = "ledger"
 class DueStep:
     """A step that an entry owes; the title of its duty names no person."""
 
+    pk: UUID
     entry_id: UUID
     version: UUID
     step: str
@@ -140,7 +141,7 @@ def _find_due_steps(request: PageRequest, desk: Desk) -> Lookup[DueStep]:
             definition = _find_definition(request, desk, row.version)
             if definition and row.step in definition.steps and _fills(desk, definition.steps[row.step].filled_by):
                 address, title = reverse("registers:entry", args=[row.entry_id]), in_words(definition.title)
-                yield ToDo(row.title, title, address, ICON, gettext("Enter the step"), due_on=row.due_on)
+                yield ToDo(row.title, title, address, ICON, gettext("Enter the step"), due_on=row.due_on, about=row.pk)
 
     deadline = Deadline.objects.filter(pk=OuterRef("source_id"))
     own = Deadline.objects.filter(entry__organization=desk.place.organization_id, entry__removed_at=None)

@@ -29,6 +29,7 @@ from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organizatio
 
 REVIEW = Permission.RECORDS_REVIEW
 MOST_CHOICES = 200
+LATEST_APPROVALS = 5
 Options = Sequence[tuple[str, str]]
 
 
@@ -75,6 +76,13 @@ class QueueFilter(Filter):
     days: int = condition(_("Days waiting"), applied_by_view, default=0, options=_days)
     late: bool = condition(_("Late entries only"), "late", default=False, type="checkbox")
     everyone: bool = condition(_("Include other offices"), applied_by_view, default=False, type="checkbox")
+
+
+def find_approved_lately(request: PageRequest) -> ActivityQuerySet:
+    """Return the records that the user's own offices approved last."""
+    offices = [grant.organization_id for grant in policy.held(request.account, request.today)]
+    approved = find_within_reach(request).filter(submission__state=State.APPROVED, submission__reviewer__in=offices)
+    return approved.order_by("-submission__decided_at", "-pk")[:LATEST_APPROVALS]
 
 
 def find_within_reach(request: PageRequest) -> ActivityQuerySet:

@@ -1,6 +1,7 @@
 """Review records, one or many at once."""
 
 from datetime import datetime
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -34,6 +35,7 @@ from taizhang.web.reviews.lists import (
     build_listing,
     filter_choices,
     find_addressed,
+    find_approved_lately,
     find_following,
     find_waiting,
     find_within_reach,
@@ -53,8 +55,12 @@ def reviews(request: PageRequest) -> HttpResponseBase:
     queue = QueueFilter.from_query(request.GET)
     rows = find_addressed(request, queue)
     offered = filter_choices(request, queue, rows)
-    steps = _count_waiting_steps(request)
-    return render_list(request, build_listing(), queue, rows, options=offered, context={"queue": queue, "steps": steps})
+    context = {
+        "queue": queue,
+        "steps": _count_waiting_steps(request),
+        "find_approved": partial(find_approved_lately, request),
+    }
+    return render_list(request, build_listing(), queue, rows, options=offered, context=context)
 
 
 def _count_waiting_steps(request: PageRequest) -> int:

@@ -77,6 +77,6 @@ def _before_and_after(labels: list[str], before: list[int], after: list[int]) ->
         "yAxis": {"type": "value", "minInterval": 1},
         "series": [
             {"name": pgettext("scheme", "Today"), "type": "bar", "data": before},
-            {"name": gettext("Under the draft"), "type": "bar", "data": after, "itemStyle": {"color": "@amber-fill"}},
+            {"name": gettext("Under the draft"), "type": "bar", "data": after},
         ],
     }

@@ -7,7 +7,9 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.domain.assessments.scores import list_marked_measures
 from taizhang.domain.orgs.search import matches_words
+from taizhang.kernel.periods import Period
 from taizhang.web.scores import labels
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
@@ -91,7 +93,7 @@ def build_mark_table(names: dict[str, str]) -> Table:
             Column(
                 "measure",
                 _("Item marked"),
-                lambda row: names.get(row.measure, row.measure),
+                lambda row: names.get(row.measure) or _name_former_measure(row),
                 by=("measure",),
             ),
             Column(
@@ -113,3 +115,9 @@ def build_mark_table(names: dict[str, str]) -> Table:
         phone=("measure", "period"),
         state="numerator",
     )
+
+
+def _name_former_measure(mark: Any) -> str:
+    """Name what a mark was given for by the schemes of its own period, when today's no longer ask for it."""
+    names = dict(list_marked_measures(Period.parse(mark.period).last))
+    return names.get(mark.measure, str(mark.measure))

@@ -15,7 +15,7 @@ from taizhang.domain.orgs.past_places import select_name
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.ui.pages import PageRequest, within_or_past
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past, within_or_past
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW = Permission.SCORES_VIEW
@@ -119,6 +119,14 @@ def find_markable_periods(request: PageRequest) -> list[Period]:
         periods = [period for period in year.split(kind) if period.first <= request.today]
         found += [*reversed(periods), year.previous.split(kind)[-1]]
     return [*found, year, year.previous]
+
+
+def name_chosen_organization(request: PageRequest, code: str) -> list[tuple[str, str]]:
+    """Return the option that shows a filter's organisation by its name; one out of reach stays as it was given."""
+    try:
+        return [(code, find_organization_or_past(request, code, VIEW).short_name)] if code else []
+    except Refused:
+        return [(code, code)]
 
 
 def _no_assessment() -> Refused:

@@ -87,6 +87,11 @@ def format_day(value: date | KnownDay | str | None, style: str = "full") -> str:
     return _write_day(value, style, get_language())
 
 
+def format_month(day: date) -> str:
+    """Name the month of a day briefly, without its year."""
+    return gettext("{month:%b}").format(month=day)
+
+
 def format_days_in(text: str) -> str:
     """Write out the days and periods that a stored sentence has as "2018-05-01" or "2018-Q2"."""
     return format_periods_in(_ISO_DAY_IN_TEXT.sub(lambda day: format_day(day[0]), text))

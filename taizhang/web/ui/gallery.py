@@ -12,6 +12,7 @@ from django.conf import settings
 from django.http import Http404, HttpResponse
 from django.utils.translation import gettext
 
+from taizhang.kernel.quorum import MORE_THAN_HALF, TWO_THIRDS
 from taizhang.web.ui.editing import Conflict
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -223,6 +224,8 @@ def all_samples() -> dict[str, Any]:
         "events": EVENTS,
         "stages": STAGES,
         "people": PEOPLE,
+        "majority": MORE_THAN_HALF,
+        "two_thirds": TWO_THIRDS,
         "reasons": [("", "原因"), ("ill", "生病"), ("away", "外出"), ("leave", "请假")],
         "filters": FILTERS,
         "kinds": [("1", "主题党日"), ("2", "党课"), ("3", "党员大会"), ("4", "党小组会")],

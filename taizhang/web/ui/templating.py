@@ -15,6 +15,7 @@ from taizhang.domain.orgs.kinds import DistrictWord, by_tier
 from taizhang.domain.orgs.models.placement import Placement, PlacementQuerySet
 from taizhang.domain.orgs.past_places import nearest_day
 from taizhang.kernel.identity import mask_numbers
+from taizhang.web.home.badge import find_badge_count
 from taizhang.web.outside.registry import list_services
 from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES, script_addresses
@@ -23,6 +24,7 @@ from taizhang.web.ui.formats import (
     format_day,
     format_days_in,
     format_moment,
+    format_month,
     format_number,
     format_percent,
     format_period,
@@ -41,6 +43,8 @@ from taizhang.web.ui.pages import PageRequest, tree_day
 MOST = 200  # options that a user can scan; more organisations are typed, with suggestions
 SHORT = {"zh-hans": "简", "zh-hant": "繁", "en": "EN"}  # each in its own language, for those who cannot read the page
 TAGS = {"zh-hans": "zh-Hans", "zh-hant": "zh-Hant"}
+# With its own cache size, Jinja would keep 400 templates, and compile the others again and again.
+DEFAULT_OPTIONS: dict[str, Any] = {"trim_blocks": True, "lstrip_blocks": True, "cache_size": -1}
 FILTERS: dict[str, Callable[..., Any]] = {
     "amount": markup.amount,
     "day": format_day,
@@ -50,6 +54,7 @@ FILTERS: dict[str, Callable[..., Any]] = {
     "mask": mask,
     "mask_numbers": mask_numbers,
     "moment": format_moment,
+    "month": format_month,
     "number": format_number,
     "percent": format_percent,
     "period": format_period,
@@ -84,9 +89,7 @@ class PageEnvironment(Environment):
 
 def environment(**options: Any) -> Environment:
     """Create the environment of Django's Jinja2 backend for every page."""
-    options.setdefault("trim_blocks", True)
-    options.setdefault("lstrip_blocks", True)
-    options.setdefault("cache_size", -1)  # Jinja would keep 400 templates, and compile the others again and again
+    options = DEFAULT_OPTIONS | options
     extensions = [*options.pop("extensions", ()), "jinja2.ext.i18n", "jinja2.ext.do"]
     env = PageEnvironment(autoescape=options.pop("autoescape", True), extensions=extensions, **options)
     env.policies["ext.i18n.trimmed"] = True
@@ -101,6 +104,7 @@ def environment(**options: Any) -> Environment:
         by_tier=by_tier,
         draw_cell=markup.cell,
         draw_icon=markup.icon,
+        find_badge_count=find_badge_count,
         identify_browser=identify_browser,
         keep_day=keep_day,
         keep_place_day=keep_place_day,
@@ -117,6 +121,7 @@ def environment(**options: Any) -> Environment:
         static=markup.asset,
         styles=STYLES if settings.DEBUG else (COMBINED_SHEET,),
         url=markup.url,
+        with_context=with_context,
     )
     env.filters.update(FILTERS)
     env.tests.update(many=has_many_options, laid_out=lambda rows: isinstance(rows, Layout))
@@ -144,6 +149,17 @@ def keep_place_day(request: PageRequest, place: Placement) -> str:
     if place.holds(request.today):
         return f"?on={request.on.isoformat()}" if request.GET.get("on") and place.holds(request.on) else ""
     return f"?on={nearest_day(place, tree_day(request)).isoformat()}"
+
+
+def with_context(template: str, macro: str) -> Callable[..., Any]:
+    """Return a function that calls a macro as if its caller had imported it with context."""
+
+    @pass_context
+    def call(context: Context, *arguments: Any, **named: Any) -> Any:
+        module = context.environment.get_template(template).make_module({"request": None, **context.get_all()})
+        return getattr(module, macro)(*arguments, **named)
+
+    return call
 
 
 @pass_context

@@ -3,7 +3,8 @@
 from tests.authorization import nouns
 from tests.authorization.matrix import rows
 
-rows("orgs.view", "organizations", "organization_tree", "organization_choices", "search", "search_suggestions")
+rows("orgs.view", "organizations", "organization_tree", "organization_choices")
+rows("orgs.view", "search", "search_suggestions", also="M")
 rows("people.view", "person_choices", "people")
 rows("orgs.view", "organization", "organization_profile", "organization_placements", "organization_history",
      keys=nouns.code)  # fmt: skip

@@ -109,11 +109,21 @@ def test_the_recorder_is_warned_and_nothing_is_refused(cast, members):
 def test_a_member_reads_the_own_birthday_and_card(signed_in, cast):
     update_person(person=cast.member.person, changes={"joined_on": date(2000, 2, 29)}, because="核对档案", by=SEED)
     member = signed_in("member")
-    page = read(member, "/me/")
+    assert "入党 18 周年" not in read(member, "/me/")
+    assert "入党 18 周年" in read(member, "/me/?on=2018-03-10")
+    page = read(member, "/me/more/")
     assert "2月28日 · 入党 18 周年" in page and "平年在2月28日过" in page
     honour(cast, cast.member.person)
-    assert "已于5月16日集体过" in read(member, "/me/")
+    assert "已于5月16日集体过" in read(member, "/me/more/")
     assert "2000年2月29日" in read(member, "/me/birthday/")
+
+
+@pytest.mark.slow
+def test_the_own_birthday_of_january_has_its_own_year_in_december(signed_in, cast, settings):
+    update_person(person=cast.member.person, changes={"joined_on": date(1995, 1, 12)}, because="核对档案", by=SEED)
+    settings.TODAY = date(2018, 12, 27)
+    assert "1月12日 · 入党 24 周年" in read(signed_in("member"), "/me/")
+    assert "2019年是您入党 24 周年" in read(signed_in("member"), "/me/birthday/")
 
 
 @pytest.mark.slow

@@ -79,6 +79,7 @@ def test_one_choice_assesses_all_farmers_and_one_month_settles_them(town):
     secretary, address = browser_of(town.secretary), reverse("dues:assessing", args=["HJ1"])
     cadre = town.secretary.person_id
     form = {"kind": "farmer", "chosen": "0.5", "paid_through": APRIL, f"{cadre}-income": "4000"}
+    assert secretary.post(address, {"kind": "farmer"}).status_code == 422  # The month is asked, never assumed.
     assert secretary.post(address, form).status_code == 422  # A row with a base is no farmer's.
     assert secretary.post(address, form | {f"{cadre}-kind": "employed", "chosen": "2"}).status_code == 422
     assert secretary.post(address, form | {f"{cadre}-kind": "employed"}).status_code == 303

@@ -54,6 +54,8 @@ def test_a_member_calculates_and_saves_and_the_income_is_nowhere(town, caplog):
 def test_a_bad_income_is_explained_at_its_row_and_nothing_typed_is_lost(town):
     secretary, good, bad = browser_of(town.secretary), town.member.person_id, town.recorder.person_id
     form = {f"{good}-kind": "retired", f"{good}-income": "3,000", f"{bad}-kind": "employed"}
+    nothing_paid = {"paid_through": "2017-12-01"}
+    form |= nothing_paid
     for income, cause in (
         ("三千五", "用文字写的"),
         ("0.8", "以元为单位"),
@@ -67,6 +69,7 @@ def test_a_bad_income_is_explained_at_its_row_and_nothing_typed_is_lost(town):
     assert secretary.post(at("assessing", "HJ1"), form | {f"{bad}-income": "1.2万"}).status_code == 303
     assert sorted(Assessment.objects.values_list("amount", flat=True)) == [15, 240]
     everybody = {f"{key}-kind": "student" for key in town.second.memberships.values_list("person", flat=True)}
+    everybody |= nothing_paid
     other = browser_of(town.other_secretary)
     assert [other.post(at("assessing", "HJ2"), everybody).status_code for _twice in range(2)] == [303, 303]
 

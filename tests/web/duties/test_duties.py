@@ -126,14 +126,11 @@ def test_the_rows_leave_as_a_workbook(signed_in):
     assert response.headers["Content-Type"].endswith("sheet")
 
 
-def test_what_does_not_apply_says_why_as_a_page_and_as_a_part(signed_in):
+def test_what_does_not_apply_says_why(signed_in):
     client = signed_in("secretary")
     page = read(client, "/duties/not-applicable/?organization=HJ1")
     assert "民主生活会" in page
     assert "组织种类：党支部" in page
-    part = client.get("/duties/not-applicable/?organization=HJ1", headers={"HX-Request": "true"}).content.decode()
-    assert "民主生活会" in part
-    assert "<html" not in part
 
 
 def test_the_district_issues_a_month_and_twice_does_no_harm(signed_in):

@@ -45,8 +45,8 @@ def test_what_is_overdue_of_one_institution_several_times_is_one_line(signed_in,
             occurrence=f"2018-M{month:02}",
             defaults={**days, "standard": first.standard, "closes_on": first.closes_on, "issued_at": first.issued_at},
         )
-    for who, address in (("secretary", "/"), ("street_officer", f"/organizations/{cast.first.code}/")):
-        page = signed_in(who).get(address).content.decode()
+    for who in ("secretary", "street_officer"):
+        page = signed_in(who).get(f"/organizations/{cast.first.code}/").content.decode()
         assert "主题党日：2–4月</summary>" in page
         assert "逾期 3 项" in page
         assert ("#explain" in page) == (who == "secretary")

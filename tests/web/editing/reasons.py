@@ -7,7 +7,7 @@ REASONS = {
     """,
     "creates something, or adds a row beside the others; the form shows nothing that is stored": """
         archives:request
-        exams:new exams:sheets
+        exams:new exams:sheets exams:from_word exams:file_preview
         elections:new elections:count
         access_account_new access_grant_new form_new form_sending case_new support_asking duties:issuances
         duties:waivers duties:waiver duties:explanation feeds:feeds filters:filters findings:new findings:self_check

@@ -224,7 +224,7 @@ def election_scene(there: World, held: elections.Meeting, route: str, name: Any,
 @scene("elections:details")
 def election_details(there: World) -> Scene:
     held = elections.meeting(there.cast.first, members=0)
-    return election_scene(there, held, "details", "place", *WORDS, other={"tellers": "王师傅"})
+    return election_scene(there, held, "details", "place", *WORDS, other={"consent": "街道已批复"})
 
 
 @scene("elections:exclusions")

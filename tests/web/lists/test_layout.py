@@ -9,10 +9,10 @@ import pytest
 from django.utils import translation
 from markupsafe import Markup
 
-from taizhang.web.ui.lists.chips import Chip
+from taizhang.web.ui.lists.chips import ALL, Chip, ChipLink
 from taizhang.web.ui.lists.filter_bar import arrange_filter
 from taizhang.web.ui.lists.layout import Layout
-from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.lists.tables import Column, Count, Table
 
 TABLE = Table(
     (
@@ -83,15 +83,46 @@ def test_a_phone_shows_the_state_and_two_columns_and_says_what_a_day_is():
     assert marked == [("brief", "", "地点"), ("brief", " tz-labelled", "期限"), ("state", "", "状态")]
 
 
+def field(name, kind="select", options="", value="", front=False):
+    choices = [(code, code) for code in ("", *options)]
+    return {"name": name, "type": kind, "value": value, "options": choices, "front": front}
+
+
+def names(fields):
+    return " ".join(field["name"] for field in fields)
+
+
 def test_the_search_stands_in_front_and_what_can_choose_nothing_is_not_drawn():
-    def field(name, kind="select", options="", value=""):
-        return {"name": name, "type": kind, "value": value, "options": [(code, code) for code in ("", *options)]}
-
-    def names(fields):
-        return " ".join(field["name"] for field in fields)
-
     fields = [field("kind", options="ab"), field("q", "search"), field("step"), field("street", options="a")]
     fields += [field("state", options="x", value="x"), field("since", "date")]
     bar = arrange_filter(fields, [Chip("X", "state", "x")])
-    assert (names(bar.front), names(bar.folded), names(bar.hidden), bar.is_open) == ("q", "kind since", "state", False)
-    assert arrange_filter([*fields, field("until", "date", value="2018-05-01")]).is_open
+    assert (names(bar.front), names(bar.folded), names(bar.hidden)) == ("q", "kind since", "state")
+
+
+def test_a_condition_that_is_in_sight_is_not_repeated_as_a_chip():
+    fields = [field("q", "search", value="a"), field("month", options="45", value="4", front=True)]
+    bar = arrange_filter([*fields, field("kind", options="ab", value="b")])
+    assert (names(bar.front), names(bar.used), bar.offers_clearing) == ("q month", "kind", True)
+    (kind,) = arrange_filter([fields[0], field("kind", options="ab")], [Chip("A", "kind", "a")]).folded
+    assert [code for code, _label in kind["options"]] == ["", "b"]
+
+
+@pytest.mark.parametrize(
+    ("count", "other", "front", "is_above"),
+    [
+        (20, field("kind", options="ab"), "", False),
+        (21, field("kind", options="ab"), "q", True),
+        (3, field("kind", options="ab", value="a"), "", True),
+        (3, field("month", options="45", front=True), "month", True),
+    ],
+)
+def test_a_short_list_keeps_above_its_rows_only_what_says_which_rows_they_are(count, other, front, is_above):
+    bar = arrange_filter([field("q", "search"), other], count=count)
+    assert (names(bar.front), bar.is_form_above) == (front, is_above)
+
+
+@pytest.mark.parametrize(("label", "others", "is_above"), [(ALL, 2, False), (ALL, 50, True), ("Open", 2, True)])
+def test_a_short_list_keeps_the_chips_that_lead_to_other_rows(label, others, is_above):
+    links = [ChipLink(Chip(label, "state", ""), "?", Count(3), is_current=True)]
+    links.append(ChipLink(Chip("Closed", "state", "closed"), "?state=closed", Count(others), is_current=False))
+    assert arrange_filter([], links=links, count=3).are_chips_above == is_above

@@ -44,7 +44,6 @@ def test_a_chip_keeps_the_other_conditions_and_counts_what_it_opens(cast, signed
         (asked + "&state=approved", "1"),
     ]
     assert [label[0] == "*" for _url, label, _count in chips(shown)] == [False, False, True]
-    assert '<details class="tz-filter-more">' in shown
 
 
 def test_selections_are_counted_in_one_query_each_up_to_its_limit(tree):
@@ -73,9 +72,9 @@ def test_the_ledger_of_a_branch_begins_with_what_is_late_and_offers_the_booklet(
     shown = page(client, "/ledger/")
     rows = shown.partition('id="rows"')[2]
     kinds = re.findall(r"tz-badge-(\w+)", rows)
-    assert kinds == sorted(kinds, key=["wrong", "plain", "good"].index)
+    assert kinds == sorted(kinds, key={"wrong": 0, "warn": 1, "plain": 1, "good": 2}.get)
     assert {"wrong", "good"} <= set(kinds)
-    assert ("?state=overdue#rows", "逾期", str(kinds.count("wrong"))) in chips(rows)
+    assert ("?state=overdue", "逾期", str(kinds.count("wrong"))) in chips(rows)
     assert 'data-label="组织"' not in rows
     assert 'data-label="组织"' in page(signed_in("district_officer"), "/ledger/").partition('id="rows"')[2]
     booklet = re.search(r'href="([^"]+year-book[^"]+)"', shown)[1]
@@ -93,3 +92,16 @@ def test_namesakes_are_told_apart_on_the_page_and_keep_their_short_name_in_the_w
     assert ">一支部<" in page(signed_in("street_officer"), "/appraisals/talks/")
     sheet = openpyxl.load_workbook(BytesIO(office.get("/appraisals/talks/?format=xlsx").getvalue())).active
     assert "一支部" in [cell.value for cell in sheet["B"]]
+
+
+def test_the_tools_stand_below_a_short_list_and_above_a_long_one(cast, signed_in, monkeypatch):
+    def find_above_and_below(address: str) -> list[list[str]]:
+        main = page(client, address).partition("<main")[2]
+        tools = ('type="search"', "data-export=", "tz-tool-menu")
+        return [[tool for tool in tools if tool in part] for part in main.split("<table")]
+
+    client, everything = signed_in("district_officer"), ['type="search"', "data-export=", "tz-tool-menu"]
+    assert find_above_and_below("/people/") == [[], everything]
+    assert find_above_and_below("/people/?q=王") == [everything[:1], everything[1:]]
+    monkeypatch.setattr("taizhang.web.ui.lists.filter_bar.SHORT_LIST", 2)
+    assert find_above_and_below("/people/") == [everything, []]

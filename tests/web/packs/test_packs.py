@@ -57,7 +57,7 @@ def test_a_version_shows_theme_mechanisms_projects_and_all_institutions(signed_i
 
 def test_an_institution_says_its_clause_and_whether_it_applies_to_us(signed_in):
     applies = read(signed_in("secretary"), f"{PAGE}L01/")
-    for words in ("第11条", "官方文本的转载", "青禾社区", "到会≥ 1/2", "照片、录像一律不作要求", "党员数：9"):
+    for words in ("第11条", "官方文本的转载", "青禾社区", "到会人数须达到半数", "照片、录像一律不作要求", "党员数：9"):
         assert words in applies
     assert "tz-badge-good" in applies.split("汇金社区第一支部</h2>")[1][:200]
     other = read(signed_in("secretary"), f"{PAGE}L10/")

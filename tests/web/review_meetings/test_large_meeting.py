@@ -35,6 +35,8 @@ def test_it_is_called_voted_on_and_printed(town):
     ballot = Client().post("/panel/", {"code": codes[0]}).content.decode()
     grades = dict.fromkeys(re.findall(r'name="(grade-[0-9a-f-]{36})"', ballot), "good")
     assert len(grades) == UNITS
+    assert Client().post("/panel/", {"code": codes[0], "step": "check"}).status_code == 422
+    assert Client().post("/panel/", {"code": codes[0], "step": "check", **grades}).text.count("<dd>") == UNITS
     for code in codes:
         assert Client().post("/panel/ballot/", {"code": code, **grades}).status_code == 303
     meetings.close_voting(meeting=meeting, by=OFFICER)

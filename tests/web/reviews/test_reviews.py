@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.duties.models import Fulfilment
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import revise_record
-from taizhang.domain.records.actions.reviews import send_back_record
+from taizhang.domain.records.actions.reviews import approve_records, send_back_record
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
@@ -33,6 +33,15 @@ def test_the_office_sees_what_waits_for_it(signed_in, cast, waiting):
     page = signed_in("street_officer").get("/reviews/").content.decode()
     assert all(each.title in page for each in waiting)
     assert unit.title not in page
+
+
+@pytest.mark.slow
+def test_an_empty_queue_shows_what_the_office_approved_last(signed_in, cast):
+    record, office = gathering(cast), signed_in("street_officer")
+    assert "最近审核过的" not in office.get("/reviews/").text
+    approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
+    assert record.title in office.get("/reviews/").text.split("最近审核过的")[1]
+    assert record.title not in signed_in("district_officer").get("/reviews/").text
 
 
 def test_the_district_sees_its_own_queue_and_every_other_when_asked(signed_in, cast, waiting):

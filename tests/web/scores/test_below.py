@@ -33,8 +33,10 @@ def test_a_branch_without_anybody_below_reads_one_sentence(secretary):
     assert "目前的等次分布" not in page
 
 
-def test_the_top_is_judged_by_nobody_here(schemed):
-    page = read(browser_of(schemed.district_officer), "/scores/?organization=410103")
+def test_the_scores_of_the_top_open_the_level_below_because_nobody_judges_it(schemed):
+    leader = browser_of(schemed.leader)
+    assert leader.get("/scores/").url == "/scores/below/?organization=410103"
+    page = read(leader, "/scores/?kind=quarter")
     assert "没有考核本组织的方案" in page
     assert "怎样会改变等次" not in page
 

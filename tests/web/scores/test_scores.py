@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from lxml import html
 
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
@@ -125,6 +126,14 @@ def test_no_page_of_scores_asks_more_than_fifteen_times(secretary, address, djan
     secretary.get(address)
     with django_assert_max_num_queries(15):
         read(secretary, address)
+
+
+@pytest.mark.slow
+def test_score_pages_show_names_instead_of_codes(secretary):
+    for address in ("/scores/objections/?organization=HJ1", "/scores/results/?organization=HJ1", "/scores/"):
+        words = html.fromstring(read(secretary, address)).text_content()
+        assert "HJ1" not in words and " v1" not in words, address
+    assert "第1版" in words
 
 
 @pytest.fixture

@@ -58,6 +58,7 @@ MEMBER_TABLE = Table(
     ),
     order=(),
 )
+MEMBER_STATES = {"owing": _("Dues still to pay"), "paid": _("Dues paid up"), "unassessed": _("Not yet assessed")}
 YEARS_OFFERED = 3
 
 
@@ -71,20 +72,27 @@ class MemberRow:
     standing: str
     url: str
     refund_url: str
+    tone: str  # the kind of badge
 
 
 @page(COLLECT)
 def member_list(request: PageRequest, code: str) -> HttpResponseBase:
     """List a branch's members with what they pay, for those who collect it."""
-    place, on, search = find_organization(request, code), request.on, request.GET.get("q", "")
-    branches = find_with_predecessors(place.organization_id, on)
-    members = load_ever_members(branches, on)
-    matching = [member for member in members if all(word in member.search for word in plain_words(search))]
-    rows = [row for member in matching if (row := _build_row(member, place, branches, on))]
+    place, search, state = find_organization(request, code), request.GET.get("q", ""), request.GET.get("state", "")
+    rows = list_member_rows(place, request.on, search, state)
     if request.GET.get("format") == "xlsx":
         return workbook_response(MEMBER_TABLE, rows, f"{place.short_name} {gettext('Party dues')}")
     context = {**build_context(request, place, "members"), "rows": rows, "columns": MEMBER_TABLE.columns, "q": search}
-    return render_page(request, "dues/members.html", context)
+    return render_page(request, "dues/members.html", context | {"state": state, "states": MEMBER_STATES})
+
+
+def list_member_rows(place: Placement, on: date, search: str = "", state: str = "") -> list[MemberRow]:
+    """List the lines of a branch's members, by name and by a key of MEMBER_STATES."""
+    key, words = place.organization_id, plain_words(search)
+    branches = find_with_predecessors(key, on)
+    members = [member for member in load_ever_members(branches, on) if all(word in member.search for word in words)]
+    matching = [member for member in members if state in ("", _find_state(member, key, on))]
+    return [row for member in matching if (row := _build_row(member, place, branches, on))]
 
 
 @sensitive_post_parameters()
@@ -171,23 +179,34 @@ def relief_reopening(request: PageRequest, key: UUID) -> HttpResponse:
     return redirect_back(request, reverse("dues:home"))
 
 
+def _find_state(member: Member, organization_id: UUID, on: date) -> str:
+    if member.schedule.list_owed(on, organization_id):
+        return "owing"
+    if member.find_organization(on) != organization_id:
+        return "former"
+    return "unassessed" if member.assessed_from is None else "paid"
+
+
 def _build_row(member: Member, place: Placement, branches: set[UUID], on: date) -> MemberRow | None:
     """Build the line of a member, or of a former one who still has a credit or recent months to pay."""
     key, schedule = place.organization_id, member.schedule
     credit = schedule.find_credit(on) if member.find_last_organization(on) in branches else ZERO
     refund_url = reverse("dues:refund", args=[place.organization.code, member.id]) if credit else ""
+    owed = schedule.list_owed(on, key)
     if member.find_organization(on) == key:
         band, month = member.band, schedule.terms.charge(month_of(on))
         due = month.due if band and schedule.terms.is_collector(key, month.first) else None
         warning = gettext("Assessed above the ceiling") if member.exceeds_ceiling(on) else ""
         standing = _join(labels.describe_standing(member, on, key), labels.describe_credit(credit), warning)
         url = reverse("dues:member", args=[member.id])
-        return MemberRow(member.name, labels.describe_band(band) if band else None, due, standing, url, refund_url)
-    owed = schedule.list_owed(on, key)
+        tone = "warn" if owed or warning or (not band and member.is_paying(on)) else "good" if band else "plain"
+        described = labels.describe_band(band) if band else None
+        return MemberRow(member.name, described, due, standing, url, refund_url, tone)
     if not credit and not any(month.first >= find_oldest_payable(on) for month in owed):
         return None
     balance = labels.describe_credit(credit) or labels.describe_standing(member, on, key)
-    return MemberRow(member.name, None, None, _join(labels.describe_departure(member, key), balance), "", refund_url)
+    standing = _join(labels.describe_departure(member, key), balance)
+    return MemberRow(member.name, None, None, standing, "", refund_url, "warn")
 
 
 def _join(*texts: str) -> str:

@@ -16,7 +16,7 @@ from taizhang.modules.learning.actions.home_lessons import record_home_lesson, r
 from taizhang.modules.learning.entries import HomeLessonEntry
 from taizhang.modules.learning.forms import HomeLessonForm
 from taizhang.modules.learning.hours import HoursRule, find_hours_rule, list_study_rows
-from taizhang.modules.learning.labels import OCCASION_LABELS, describe_progress
+from taizhang.modules.learning.labels import OCCASION_LABELS, OUTCOME_LABELS, describe_progress
 from taizhang.modules.learning.lists import MEMBER_TABLE, PLACE_TABLE, STUDY_TABLE
 from taizhang.modules.learning.lookups import (
     MEMBERS,
@@ -58,6 +58,8 @@ def hours(request: PageRequest) -> HttpResponseBase:
     if has_permission_over(request, MEMBERS, place) and (members := list_branch_hours(request, place, rule)):
         totals = Totals.of([member.progress for member in members])
         shown = [member for member in members if all(word in member.person.search for word in words)]
+        shown = [member for member in shown if request.GET.get("outcome", "") in ("", member.progress.outcome)]
+        context["outcomes"] = OUTCOME_LABELS
         return _render_table(
             request, "learning/hours.html", MEMBER_TABLE, shown, {**context, "totals": totals, "by_member": True}
         )

@@ -20,6 +20,7 @@ from taizhang.kernel.periods import Period
 from taizhang.web.calendar.plans import PlanSummary, build_planning_url
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.ui.http import is_htmx
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 VIEW = Permission.DUTIES_VIEW
@@ -47,7 +48,8 @@ def next_month(request: PageRequest) -> HttpResponse:
     plans = list(ahead) if rights["sees"] else []
     unplanned = [duty for duty in duties if not any(plan.is_for(duty) for plan in plans)]
     context = {"place": place, "month": month, "count": len(duties), "due_days": _group_by_day(unplanned, place)}
-    context |= {"plans": [PlanSummary.of(plan) for plan in plans], **rights}
+    is_on_to_do_list = is_htmx(request) and rights["may_plan"]  # of the home that fetches this
+    context |= {"plans": [] if is_on_to_do_list else [PlanSummary.of(plan) for plan in plans], **rights}
     return render_page(request, "calendar/next_month.html", context, block="coming")
 
 

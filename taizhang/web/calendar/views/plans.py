@@ -16,6 +16,7 @@ from taizhang.domain.records.actions.planning import cancel_plan, change_plan, p
 from taizhang.domain.records.models import GatheringPlan
 from taizhang.domain.records.planning import PlanEntry
 from taizhang.kernel.errors import Refused
+from taizhang.web.calendar.leaves import describe_absentees, find_plan_absentees
 from taizhang.web.calendar.plan_form import PlanForm, list_kinds, suggest_plan
 from taizhang.web.calendar.plans import PlanSummary, find_plan, write_notice
 from taizhang.web.duties.lookups import find_chosen_organization
@@ -52,6 +53,7 @@ def plan_page(request: PageRequest, key: UUID) -> HttpResponse:
         for permission in (WRITE, Permission.PAPER_ENTER)
     )
     context = {"plan": plan, "summary": PlanSummary.of(plan), "notice": write_notice(plan, find_site(request))}
+    context["leave"] = describe_absentees(find_plan_absentees(plan, request.today), keeps_roll=may_write)
     return render_page(request, "calendar/plan.html", {**context, "may_write": may_write, "may_print": may_print})
 
 

@@ -4,7 +4,6 @@ from uuid import UUID
 
 from django.http import HttpResponse
 
-from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty, Fulfilment
@@ -18,12 +17,11 @@ from taizhang.domain.records.actions.decisions import (
 )
 from taizhang.domain.records.facts import find_source, list_sources_of
 from taizhang.domain.records.models import Activity, ActivityQuerySet, Closing
-from taizhang.web.additions import duty_page, read_lines
+from taizhang.web.additions import duty_page, organization_page, read_lines
 from taizhang.web.duties.labels import describe_duty, find_institution
 from taizhang.web.duties.lookups import find_chosen_organization, find_deadline, find_duty
 from taizhang.web.duties.views.explanations import build_explanation_panel
 from taizhang.web.registers.lookups import find_readable_entries
-from taizhang.web.ui.http import is_htmx
 from taizhang.web.ui.pages import PageRequest, page, render_page, tree_day
 
 VIEW = Permission.DUTIES_VIEW
@@ -59,13 +57,13 @@ def duty(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(VIEW)
 def unowed(request: PageRequest) -> HttpResponse:
-    """Show which institutions do not apply to an organisation this year, and why; on its home page only their names."""
+    """Show which requirements do not apply to an organisation this year, and why; not those that it has taken up."""
     place = find_chosen_organization(request, VIEW)
     day = nearest_day(place, tree_day(request))
-    found = find_not_applicable(place.organization_id, day)
-    context = {"place": place, "found": found, "rules": find_pack(day)}
-    context["names"] = [in_words(applicable.rule.short) for applicable in found] if is_htmx(request) else []
-    return render_page(request, "duties/not_applicable.html", context, block="found")
+    lines = read_lines(organization_page.collect(request, place))  # such as an election before the end of the term
+    taken_up = {code for line in lines if line.due_on and line.due_on.year == day.year for code in line.meets}
+    found = [row for row in find_not_applicable(place.organization_id, day) if row.rule.code not in taken_up]
+    return render_page(request, "duties/not_applicable.html", {"place": place, "found": found, "rules": find_pack(day)})
 
 
 def _find_claims(request: PageRequest, found: Duty) -> ActivityQuerySet:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.member_points import select_any_scheme
 from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.models import Exemption, Membership, Person, Post
 from taizhang.domain.orgs.models.person import Ground, Sex, Standing
@@ -25,6 +26,7 @@ from taizhang.web.people.endings import describe_ending, format_registration
 from taizhang.web.people.labels import SEX_LABELS, SHORT_GROUND_LABELS, STANDING_LABELS
 from taizhang.web.people.lookups import find_person, permissions_over
 from taizhang.web.points.lists import find_balance_day
+from taizhang.web.points.member_scores import find_score
 from taizhang.web.registers.about_people import list_personal_entries
 from taizhang.web.reports.labels import list_printouts
 from taizhang.web.ui.formats import format_day
@@ -48,10 +50,13 @@ def person(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
-    memberships = _list_placed(Membership.objects.filter(person=found), request)
+    memberships = _list_placed(
+        Membership.objects.filter(person=found).annotate(has_scheme=select_any_scheme()), request
+    )
     exemptions = _as_then(Exemption.objects.filter(person=found).order_by("-starts_on"), request)
     now = next((row for row in memberships if row.holds(request.on)), None)
     heading = person_heading(request, found, "overview")
+    score = find_score(request, found.pk, request.on.year) if any(row.has_scheme for row in memberships) else None
     return {
         **heading,
         **describe_ending(request, found, memberships),
@@ -64,7 +69,8 @@ def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
         "exemptions": [(row, SHORT_GROUND_LABELS[Ground(row.ground)], row.holds(request.on)) for row in exemptions],
         "entries": list_personal_entries(request, found),
         "attended": _attended(found, request),
-        "points": _points(found, request),
+        "score": score,
+        "points": None if score else _points(found, request),
         "year": request.on.year,
         "printouts": list_printouts(Subject.MEMBER),
         "may_call": bool(now and found.phone and may_call(request, now.organization_id)),

@@ -15,6 +15,7 @@ from taizhang.domain.assessments.actions.review_reports import (
 from taizhang.domain.assessments.models import ReviewGrade
 from taizhang.domain.inspections.offices import office_names
 from taizhang.kernel.errors import Refused
+from taizhang.web.ballots.last_look import Answer, asks_last_look, build_last_look
 from taizhang.web.ballots.views import render_unstored
 from taizhang.web.cases.rate_limit import limit_guesses
 from taizhang.web.review_meetings.lists import GRADE_LABELS
@@ -26,7 +27,7 @@ PREFIX = "grade-"
 
 @page(public=True, methods=("GET", "POST"))
 def panel(request: PageRequest) -> HttpResponse:
-    """Ask for the code, and show its ballot."""
+    """Ask for the code, show its ballot, and then what was chosen."""
     if request.method == "GET":
         return render_unstored(request, "reviewing/panel.html", {})
     return _ballot(request)
@@ -62,11 +63,25 @@ def _ballot(request: PageRequest, wrong: str = "") -> HttpResponse:
     except Refused as refusal:
         return _ask_again(request, refusal)
     reports, meeting = find_ballot(seat), seat.meeting
-    names = office_names([meeting.organization_id], meeting.held_on)
+    office = office_names([meeting.organization_id], meeting.held_on)[meeting.organization_id]
+    if asks_last_look(request) and not wrong:
+        if not (missing := {report.pk for report in reports} - _grades(request).keys()):
+            return _render_last_look(request, office, reports)
+        wrong = gettext("{missing} reports have no grade yet.").format(missing=len(missing))
     context: dict[str, Any] = {"code": code, "reports": reports, "meeting": meeting, "wrong": wrong}
     context |= {"chosen": {key: grade.value for key, grade in _grades(request).items()}, "prefix": PREFIX}
-    context |= {"grades": list(GRADE_LABELS.items()), "office": names[meeting.organization_id]}
+    context |= {"grades": list(GRADE_LABELS.items()), "office": office}
     return render_unstored(request, "reviewing/ballot.html", context, 422 if wrong else 200)
+
+
+def _render_last_look(request: PageRequest, office: str, reports: list[Any]) -> HttpResponse:
+    grades = _grades(request)
+    answers = (
+        Answer(report.org_name or report.organization.code, [str(GRADE_LABELS[grades[report.pk]])])
+        for report in reports
+    )
+    context = build_last_look(request, office, answers, reverse("reviewing:casting"))
+    return render_unstored(request, "ballots/last_look.html", context)
 
 
 def _grades(request: PageRequest) -> dict[UUID, ReviewGrade]:

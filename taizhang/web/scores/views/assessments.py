@@ -92,7 +92,7 @@ def assessment_list(request: PageRequest) -> HttpResponseBase:
 
 def scheme_title(scheme: Any) -> str:
     """Return the name of a scheme with its version number."""
-    return f"{scheme.title()} v{scheme.version}"
+    return f"{scheme.title()} · {gettext('version {number}').format(number=scheme.version)}"
 
 
 @page(VIEW)

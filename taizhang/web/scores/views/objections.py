@@ -13,7 +13,13 @@ from taizhang.domain.assessments.scores import find_part_name, find_result_of_re
 from taizhang.web.scores import form_actions, labels
 from taizhang.web.scores.forms import ObjectionForm
 from taizhang.web.scores.lists import OBJECTION_LISTING, ObjectionFilter
-from taizhang.web.scores.lookups import VIEW, find_assessment, find_objection, placed_objections
+from taizhang.web.scores.lookups import (
+    VIEW,
+    find_assessment,
+    find_objection,
+    name_chosen_organization,
+    placed_objections,
+)
 from taizhang.web.scores.navigation import score_url
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import see_other, show_message
@@ -33,7 +39,7 @@ def objection_list(request: PageRequest) -> HttpResponseBase:
     rows = narrow(request, placed_objections().select_related("assessment"), VIEW)
     options = {
         "period": [(chosen.period, written(chosen.period))],
-        "organization": [(chosen.organization, chosen.organization)],
+        "organization": name_chosen_organization(request, chosen.organization),
     }
     return render_list(request, OBJECTION_LISTING, chosen, rows, options=options, context={"words": labels})
 

@@ -28,6 +28,7 @@ from taizhang.web.scores.lookups import (
     add_names,
     assessed_in_scope,
     find_result,
+    name_chosen_organization,
     readable_result,
     standing_results,
 )
@@ -105,7 +106,7 @@ def result_list(request: PageRequest) -> HttpResponseBase:
         "grade": _unique_choices(
             (band.code, in_words(band.name)) for version in closed for band in load_scheme(version).bands
         ),
-        "organization": [(chosen.organization, chosen.organization)],
+        "organization": name_chosen_organization(request, chosen.organization),
     }
     return render_list(request, listing, chosen, _shown_results(request, chosen), options=options)
 

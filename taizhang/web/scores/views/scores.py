@@ -5,9 +5,8 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.http import HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
-from django.utils.http import urlencode
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext, pgettext_lazy
 
@@ -34,6 +33,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
 from taizhang.domain.orgs.names import right_under
 from taizhang.domain.orgs.search import matches_words
+from taizhang.kernel import trees
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByCount, ByRate, Scheme, Score, walk
@@ -80,7 +80,7 @@ from taizhang.web.ui.pages import (
     within,
     within_then,
 )
-from taizhang.web.ui.templating import change_query
+from taizhang.web.ui.templating import change_query, keep_day
 
 LATEST_RESULTS = 6
 
@@ -176,9 +176,15 @@ def _neighbour_tabs(request: PageRequest, place: Placement, period: Period) -> S
 def own_score(request: PageRequest) -> HttpResponse:
     """Show an organisation's score so far in the current month, quarter, half-year or year, and its results so far."""
     place, period = find_chosen_organization(request, VIEW), running_period(request.on, request.GET.get("kind", ""))
+    version = find_scheme_version(period, request.GET.get("scheme", ""))
+    months = measures_of_months(period, request.on)
+    score = calculate_live_score(version, place, period, request.on, months) if version else None
+    if (score is None or score.score is None) and (url := _find_page_with_scores(request, place)):
+        return HttpResponseRedirect(url)
     context: dict[str, Any] = {
         "place": place,
         "period": period,
+        "found": score,
         "words": labels,
         "address_of": score_url,
         "periods": _period_tabs(place, period, request.on),
@@ -187,16 +193,23 @@ def own_score(request: PageRequest) -> HttpResponse:
         "grades": _grade_names(request),
         "help": _may_record(request),
     }
-    version = find_scheme_version(period, request.GET.get("scheme", ""))
-    score = (
-        calculate_live_score(version, place, period, request.on, measures_of_months(period, request.on))
-        if version
-        else None
-    )
-    context["found"] = score
     if score is not None and score.score is not None:
         context |= _score_context(request, place, score, score.score)
     return render_page(request, "scores/mine.html", context)
+
+
+def _find_page_with_scores(request: PageRequest, place: Placement) -> str:
+    """Return what opens instead of an empty score, unless that was asked for: another period, else the level below."""
+    if "kind" in request.GET or "scheme" in request.GET:
+        return ""
+    quarter = running_quarter(request.on)
+    if not find_judging_schemes(quarter, place.category) and trees.depth(place.path) > 1:
+        for period in running_periods(request.on, place.category).values():
+            if find_judging_schemes(period, place.category):
+                return _build_period_url(place, period) + keep_day(request, "&")
+    if within(request, right_under(place, request.on)).exists():
+        return reverse("scores:below", query={"organization": place.organization.code}) + keep_day(request, "&")
+    return ""
 
 
 def _score_context(request: PageRequest, place: Placement, found: OrganizationScore, score: Score) -> dict[str, Any]:
@@ -218,16 +231,18 @@ def _gaps(shown: dict[str, Any], lost: list[PointGap]) -> list[dict[str, Any]]:
 
 def _period_tabs(place: Placement, period: Period, on: date) -> list[dict[str, Any]]:
     """Return the month, the quarter and the year as tabs, and the half-year if a scheme judges it."""
-    found = []
-    for kind, each in running_periods(on, place.category).items():
-        query = {"organization": place.organization.code, "kind": kind}
-        first = next(iter(find_judging_schemes(each, place.category)), None)
-        if first is not None and first.overlay:  # only overlays judge it
-            query["scheme"] = first.code
-        found.append(
-            {"label": written(each), "url": f"{reverse('scores:mine')}?{urlencode(query)}", "current": each == period}
-        )
-    return found
+    return [
+        {"label": written(running), "url": _build_period_url(place, running), "current": running == period}
+        for running in running_periods(on, place.category).values()
+    ]
+
+
+def _build_period_url(place: Placement, period: Period) -> str:
+    query = {"organization": place.organization.code, "kind": period.kind.value}
+    first = next(iter(find_judging_schemes(period, place.category)), None)
+    if first is not None and first.overlay:  # only overlays judge it
+        query["scheme"] = first.code
+    return reverse("scores:mine", query=query)
 
 
 def _latest_results(place: Placement) -> Any:

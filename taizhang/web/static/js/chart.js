@@ -16,8 +16,8 @@ const load = (address) => {
 
 const token = (name) => getComputedStyle(document.documentElement).getPropertyValue(`--tz-${name}`).trim();
 
-// The order in which series take colours: ink first, red only where a page asks for it by name.
-const palette = () => ["bar", "amber-fill", "green", "blue", "gold", "muted"].map(token);
+// The order in which series take colours: none of them is that of a state, which a page asks for by name.
+const palette = () => ["bar", "violet", "step-4", "step-2", "step-3"].map(token);
 
 const axis = () => ({
   axisLine: { lineStyle: { color: token("line") } },
@@ -43,12 +43,12 @@ const theme = () => ({
   valueAxis: axis(),
   timeAxis: axis(),
   line: { symbolSize: 7, lineStyle: { width: 2.5 } },
-  bar: { barMaxWidth: 22, itemStyle: { borderRadius: [3, 3, 0, 0] } },
+  bar: { barMaxWidth: 22, itemStyle: { borderRadius: [3, 3, 0, 0] }, label: { color: token("ink") } },
   visualMap: { textStyle: { color: token("muted") }, inRange: { color: [token("bar-rest"), token("bar")] } },
   geo: { itemStyle: { areaColor: token("bar-rest"), borderColor: token("card") }, label: { color: token("ink") } },
 });
 
-// "@red" and its like in an option name one of our tokens.
+// "@done" and its like in an option name one of our tokens.
 const coloured = (value) => {
   if (typeof value === "string") return value.startsWith("@") ? token(value.slice(1)) : value;
   if (Array.isArray(value)) return value.map(coloured);

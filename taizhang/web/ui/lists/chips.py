@@ -38,6 +38,11 @@ class ChipLink:
     count: Count
     is_current: bool
 
+    @property
+    def is_all(self) -> bool:
+        """Whether it stands for all rows."""
+        return str(self.chip.label) == str(ALL)
+
 
 def build_chips(
     field: str,

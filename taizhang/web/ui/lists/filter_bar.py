@@ -1,4 +1,4 @@
-"""Arrange the fields of a filter: what stands in front, what is folded away, and what is not drawn."""
+"""Decide what stands above the rows of a list: nothing for a short one, else the search and the chips."""
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING, Any
 if TYPE_CHECKING:
     from taizhang.web.ui.lists.chips import Chip, ChipLink
 
+SHORT_LIST = 20  # rows; so few are read faster than they are searched
 UNSEEN_TYPES = ("hidden", "carried")
 ORGANIZATION_FIELDS = ("organization", "street", "office")
 
@@ -15,40 +16,67 @@ Field = Mapping[str, Any]  # as Filter.fields returns them
 
 @dataclass(frozen=True, slots=True)
 class FilterBar:
-    """The fields by their place; `used` are those that are set and that no chip shows."""
+    """The fields by their place; `used` are those that are set and that neither the front nor a counted chip shows.
+
+    A form or chips that are not above the rows stand below them.
+    """
 
     front: list[Field]
     folded: list[Field]
     hidden: list[Field]
     used: list[Field]
+    is_form_above: bool
+    are_chips_above: bool
 
     @property
-    def is_open(self) -> bool:
-        """Whether a folded condition is set."""
-        return any(field in self.used for field in self.folded)
+    def offers_clearing(self) -> bool:
+        """Whether one link removes all conditions: there are several, or one that has no chip to remove it."""
+        return len(self.used) > 1 or any(field.get("value") and not field.get("front") for field in self.front)
+
+
+def is_short_list(count: int) -> bool:
+    """Check whether a list of so many rows does without tools above it."""
+    return count <= SHORT_LIST
 
 
 def arrange_filter(
-    fields: Sequence[Field], chips: Sequence["Chip"] = (), links: Sequence["ChipLink"] = ()
+    fields: Sequence[Field], chips: Sequence["Chip"] = (), links: Sequence["ChipLink"] = (), count: int | None = None
 ) -> FilterBar:
-    """Put the search in front, else the first field, with those that ask for it; a single other one is not folded."""
+    """Put the search in front, else the first field, with those that ask for it; fold the others.
+
+    A short list keeps above its rows only what says which rows these are: the period, and whatever is set.
+    """
+    is_short = count is not None and is_short_list(count)
     drawn = [field for field in fields if field.get("type") not in UNSEEN_TYPES and _offers_choice(field, chips)]
-    searches = [field for field in drawn if field.get("type") == "search"][:1]
-    front = [*searches, *(field for field in drawn if field.get("front") and field not in searches)] or drawn[:1]
-    folded = [field for field in drawn if field not in front]
-    if len(folded) == 1 and len(front) == 1:
-        front, folded = front + folded, []
+    front = [field for field in _choose_front(drawn) if not is_short or field.get("front") or field.get("value")]
     chosen = {link.chip.field for link in links if link.is_current}
+    active = [field for field in fields if field.get("value") and field.get("type") != "carried"]
+    is_needed = not is_short or any(field in drawn and not field.get("front") for field in active)
     return FilterBar(
         front,
-        folded,
+        folded=[_leave_out_chips(field, chips) for field in drawn if field not in front],
         hidden=[field for field in fields if field not in drawn and field.get("value")],
-        used=[
-            field
-            for field in fields
-            if field.get("value") and field.get("type") != "carried" and field["name"] not in chosen
-        ],
+        used=[field for field in active if field not in front and field["name"] not in chosen],
+        is_form_above=is_needed or bool(front),
+        are_chips_above=is_needed or _leaves_rows_out(links),
     )
+
+
+def _choose_front(drawn: Sequence[Field]) -> list[Field]:
+    searches = [field for field in drawn if field.get("type") == "search"][:1]
+    return [*searches, *(field for field in drawn if field.get("front") and field not in searches)] or [*drawn[:1]]
+
+
+def _leaves_rows_out(links: Sequence["ChipLink"]) -> bool:
+    """Check whether the chips lead to rows that the list does not show."""
+    most = max((link.count.number for link in links), default=0)
+    return bool(links) and not any(link.is_current and link.is_all and link.count.number == most for link in links)
+
+
+def _leave_out_chips(field: Field, chips: Sequence["Chip"]) -> Field:
+    """Take the options that chips offer out of a field; the chosen one stays, since the form must send it."""
+    offered = {str(chip.value) for chip in chips if chip.field == field["name"]} - {"", str(field.get("value"))}
+    return {**field, "options": [option for option in field.get("options") or () if str(option[0]) not in offered]}
 
 
 def _offers_choice(field: Field, chips: Sequence["Chip"]) -> bool:

@@ -39,7 +39,7 @@ class Condition:
     apply: Callable[[Any, Any], Any] | str
     type: str = "select"  # as kit/filter.html draws it; "carried" is no condition to the reader
     options: Callable[[], Options] | Options = ()
-    front: bool = False  # drawn beside the search, not folded away
+    front: bool = False  # it chooses which list this is, as a period does, so even a short list shows it
 
 
 def condition(

@@ -20,6 +20,7 @@ from taizhang.kernel.origins import Origin
 from taizhang.web.ui.lists.chips import Chip, ChipLink, expand_chips, link_chips, select_by_chips
 from taizhang.web.ui.lists.export_names import find_export_names
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
+from taizhang.web.ui.lists.filter_bar import is_short_list
 from taizhang.web.ui.lists.filters import Filter, Options, Selection
 from taizhang.web.ui.lists.layout import Layout
 from taizhang.web.ui.lists.names import with_distinct_names
@@ -160,7 +161,7 @@ class Listing:
 
 @dataclass(frozen=True, slots=True)
 class ListTools:
-    """The tools between the filter and the rows: the count, the columns, saved filters, and exports."""
+    """The tools of a list: the count, the columns, saved filters, and exports."""
 
     count: Count
     columns: tuple[Column, ...]  # all that may be chosen
@@ -173,6 +174,11 @@ class ListTools:
     chips: Sequence[Chip] = ()
     chip_links: Sequence[ChipLink] = ()
     first: int | None = 1  # the number of the page's first row
+
+    @property
+    def is_short(self) -> bool:
+        """Whether the tools stand below the rows."""
+        return is_short_list(self.count.number)
 
 
 def render_list(

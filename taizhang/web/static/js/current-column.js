@@ -1,0 +1,7 @@
+// A row or table that is wider than the screen opens where its current item is, with those before it in sight.
+export function enhance(box) {
+  const current = box.querySelector("[aria-current]");
+  if (!current) return;
+  const scrolling = box.matches(".tz-grid-box") ? box : current.closest(".tz-chips");
+  scrolling.scrollLeft += current.getBoundingClientRect().right - scrolling.getBoundingClientRect().right + 8;
+}
