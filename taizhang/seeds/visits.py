@@ -40,14 +40,17 @@ from taizhang.domain.inspections.visits.actions.visits import (
 from taizhang.domain.inspections.visits.queries import find_visit_checklist
 from taizhang.domain.inspections.visits.recounts import draw_records
 from taizhang.domain.orgs.models import Organization, Person, Placement, Post
+from taizhang.kernel.errors import N_
 from taizhang.kernel.ids import uuid7
 from taizhang.seeds import TODAY
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.organizations import UNITS
+from taizhang.seeds.steps import Step
 from taizhang.seeds.stories import Coming, InspectedVisit
 
 BASIS = "2018年督查检查考核计划（区委批准）"
 DISTRICT, STREET = "410103", "410103001"
+UNIT = "410103U06"  # whose office the sign-in page offers
 PLANNED = {DISTRICT: date(2018, 2, 26), STREET: date(2018, 3, 12)}
 SUBJECTS = {DISTRICT: "基层党建重点任务落实情况综合检查", STREET: "支部规范化建设情况检查"}
 WIDENED = "基层党建重点任务落实和党费收缴情况综合检查"
@@ -100,6 +103,20 @@ def furnish() -> None:
     extend_scope(plan=plans[DISTRICT], subject=WIDENED, basis=BASIS, because="党费检查不再单独进行", by=district)
     cancel_visit(visit=visits[-1], because="与区里活动合并进行", by=officers[STREET].later(_at(date(2018, 5, 30))))
     _create_calendar(branches[0])
+
+
+def list_steps() -> list[Step]:
+    """List the step that is loaded while the demo is already in use."""
+    return [Step("unit's visit", N_("Visits"), Plan.objects.filter(organization__code=UNIT), _plan_visit_of_unit)]
+
+
+def _plan_visit_of_unit() -> None:
+    """Let the office of a unit plan a visit to one of its branches."""
+    unit, by = Organization.objects.get(code=UNIT), officer(UNIT, _at(date(2018, 5, 28)))
+    plan = create_plan(office=unit, year=2018, subject=SUBJECTS[STREET], basis=BASIS, by=by)
+    if branch := next(_unvisited(unit), None):
+        entry = VisitEntry(branch, date(2018, 6, 26), "机关党建办二人", "了解“三会一课”开展情况")
+        plan_visit(plan=plan, entry=entry, by=by)
 
 
 def _branches() -> Iterator[Organization]:

@@ -8,8 +8,6 @@ from lxml import html
 from tests.daily_work.hand import Hand
 
 BRANCH_POSTS = ("liuzhen", "wuyuli", "hanxiaofei", "liuqiuhuan")
-# The demo has no channel, no key, and no visit by the office of a unit. These pages say so.
-STILL_EMPTY = {("hejianzhen", "/connectors/"), ("liuyujie", "/keys/"), ("zhongbaoyan", "/visits/")}
 ENTRIES = "//ul[@class='tz-nav']//a/@href | //nav[@class='tz-tabbar']/a[not(@class)]/@href"
 TABS = "//nav[@class='tz-subject-tabs']//a/@href"
 EMPTY_STATE = "//main//*[contains(concat(' ', @class, ' '), ' tz-empty ')]"
@@ -50,7 +48,7 @@ def test_every_menu_is_short_and_leads_to_no_empty_page(hand):
         pages = read_menu_pages(hand)
         assert len(set(pages["/"].xpath(ENTRIES))) <= (12 if username in BRANCH_POSTS else 16), username
         empty += [(username, url) for url, page in pages.items() if page.xpath(EMPTY_STATE) and not page.xpath(CONTENT)]
-    assert set(empty) == STILL_EMPTY
+    assert empty == []
     assert seen >= {*BRANCH_POSTS, "tandecheng", "tianyulin"}
 
 
