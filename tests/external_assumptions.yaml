@@ -140,6 +140,13 @@ Official documents:
   tests:
     - test_a_seal_covers_name_and_day
     - test_a_letter_has_two_double_rules_and_no_number_on_its_first_page
+Page breaks in Typst:
+  assumption: a sticky block moves to the page of what follows it, and a query tells on which page a cell ends
+  source: observed in the PDFs that the test compiles
+  code:
+    - taizhang/domain/reports/typesetting/gongwen.typ
+  tests:
+    - test_the_last_row_of_a_long_table_stays_with_the_signature_under_its_heads
 PDF/A:
   assumption: >-
     a file needs a date, a description of each attachment, and a glyph for every character; veraPDF 1.31 misreads an

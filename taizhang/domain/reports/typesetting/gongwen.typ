@@ -116,25 +116,45 @@
 } else if one.kept { kept(par(runs(one.runs))) } else { par(runs(one.runs)) }
 
 // What is short moves to the next page whole, unless its cells are so full that it would leave most of a page empty.
+#let is-low(content) = measure(content, width: page-of.text_width * 1mm).height < 15 * pitch
 #let whole(content, sticky: false) = context {
-  let is-low = measure(content, width: page-of.text_width * 1mm).height < 15 * pitch
-  block(breakable: not is-low, sticky: sticky and is-low, width: 100%, content)
+  block(breakable: not is-low(content), sticky: sticky and is-low(content), width: 100%, content)
+}
+
+// Some rows of a table. `mark` goes at the end of every cell, so that a query can find its page.
+#let ruled(one, rows, headed: true, mark: none) = {
+  let heads = one.heads.map(head => table.cell(align: center + horizon, text(font: face("heiti"), head)))
+  let cells = rows.map(row => row.enumerate().map(((place, cell)) => {
+    let side = if place in one.numeric { right } else { left }
+    table.cell(align: side + horizon, [#runs(cell)#mark])
+  })).flatten()
+  table(
+    columns: one.widths.map(share => share * 1fr), stroke: 0.5pt, inset: (x: 4pt, y: 5pt),
+    ..if headed { (table.header(..heads),) },
+    ..cells,
+  )
+}
+
+// Only a block can stay with what follows, so the last row is a table of its own. It has heads if it begins a page.
+#let with-last-row-kept(one) = {
+  let last = one.rows.slice(-1)
+  block(below: 0pt, ruled(one, one.rows.slice(0, -1), mark: [#metadata(none)<cell>]))
+  block(above: 0pt, breakable: false, sticky: true, context {
+    let above = query(selector(<cell>).before(here())).at(-1, default: none)
+    ruled(one, last, headed: above != none and above.location().page() < here().page())
+  })
 }
 
 #let sheet(one) = {
   set text(size: 12pt, tracking: 0pt)
   set par(first-line-indent: 0pt, leading: 4pt, spacing: 4pt, justify: false)
   if one.caption != "" { block(sticky: true, width: 100%, above: 4pt, below: 4pt, align(center, text(font: face("heiti"), one.caption))) }
-  let cells = one.rows.map(row => row.enumerate().map(((place, cell)) => {
-    let side = if place in one.numeric { right } else { left }
-    table.cell(align: side + horizon, runs(cell))
-  })).flatten()
-  let drawn = table(
-    columns: one.widths.map(share => share * 1fr), stroke: 0.5pt, inset: (x: 4pt, y: 5pt),
-    table.header(..one.heads.map(head => table.cell(align: center + horizon, text(font: face("heiti"), head)))),
-    ..cells,
-  )
-  if one.short { whole(drawn, sticky: one.kept) } else { drawn }
+  let drawn = ruled(one, one.rows)
+  context if one.short and is-low(drawn) {
+    whole(drawn, sticky: one.kept)
+  } else if one.kept and one.rows.len() > 1 and is-low(ruled(one, one.rows.slice(-1))) {
+    with-last-row-kept(one)
+  } else { drawn }
 }
 
 #let drawing(one) = {

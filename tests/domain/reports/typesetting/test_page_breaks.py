@@ -29,6 +29,16 @@ def test_no_page_of_a_pdf_ends_within_a_short_table_or_among_the_signatures():
             assert any(all(words in page.replace(" ", "") for words in group) for page in pages), (lines, group)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("signing", [(), SIGNING[1:]], ids=["issuer", "lines to sign on"])
+def test_the_last_row_of_a_long_table_stays_with_the_signature_under_its_heads(signing):
+    for count in range(16, 50, 2):
+        table = Table(("姓名",), tuple(((f"第{number + 1}人",),) for number in range(count)), (1,), "当选人")
+        pdf = to_pdf(paper(Form.LETTER, blocks=(table, *signing), annexes=(), imprint=None))
+        *_others, last = (leaf.get_textpage().get_text_range().replace(" ", "") for leaf in pdfium.PdfDocument(pdf))
+        assert [last.count(words) for words in ("姓名", f"第{count}人", "4月9日")] == [1, 1, 1], count
+
+
 def test_word_is_told_to_keep_the_same_together():
     word = docx.Document(BytesIO(to_docx(write_letter(1))))
     rows = [bool(row.cells[0].paragraphs[0].paragraph_format.keep_with_next) for row in word.tables[0].rows]
