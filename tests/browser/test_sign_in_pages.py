@@ -2,12 +2,16 @@
 
 import pytest
 from django.core.cache import cache
+from django.templatetags.static import static
 from playwright.sync_api import Page, expect
 
+from taizhang.domain.access.actions.recoveries import remove_second_factor
 from taizhang.domain.access.roles import Role
 from tests.browser.page_checks import looked, seen
 from tests.factories.access import app_code
+from tests.factories.orgs import SEED
 from tests.web.cast import hold, plant, someone
+from tests.web.second_step import pass_second_step
 
 pytestmark = pytest.mark.browser
 CODES, PASSWORD = "/accounts/2fa/", "绿水青山2018"
@@ -64,3 +68,20 @@ def test_nobody_stumbles_over_the_pages_of_codes_to_sign_in_with(live, still: Pa
     assert still.url.startswith(live + CODES + "authenticate/")
     found["code"] = looked(still)
     assert {name: wrong(each) for name, each in found.items() if wrong(each)} == {}
+
+
+def test_the_request_of_the_badge_does_not_replace_the_secret_that_an_administrator_scans(live, page: Page):
+    account = someone("wang", password=PASSWORD)
+    hold(account, Role.SYSTEM_ADMIN, plant().district)
+    remove_second_factor(account=account, by=SEED)
+    sign_in(page, live)
+    if "reauthenticate" in page.url:
+        page.fill("input[name=password]", PASSWORD)
+        page.press("input[name=password]", "Enter")
+    page.wait_for_url("**/totp/activate/")
+    # Run the badge's script once more, because only then can the test wait for its end.
+    page.locator("[data-badge]").first.evaluate(
+        "async (badge, script) => (await import(script)).enhance(badge)", live + static("js/badge.js")
+    )
+    pass_second_step(page, "wang", PASSWORD)
+    assert "/activate/" not in page.url
