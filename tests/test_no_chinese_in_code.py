@@ -21,6 +21,7 @@ DATA = {
     "domain/assessments/members.py": "names of classes, grades and measures, beside their English",
     "modules/appraisal/facts.py": "how occupations are called in the register",
     "modules/appraisal/models.py": "the stored names of an appraisal and a round, on ballots and in the trail",
+    "modules/exams/provisional_banks.py": "the stored name of a bank whose exam is not published yet",
     "domain/burden/rules.py": "how a field is called that may not be asked for",
     "domain/burden/fields.py": "what a field is called that is known already",
     "web/templates/calendar/changing.html": "what is typed to change days",

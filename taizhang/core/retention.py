@@ -66,6 +66,7 @@ RETENTION_RULES = (
                    _("Cleared when voting closes or the meeting is cancelled"), until=_("until voting closes")),
     RetentionRule("exam-answers", _("Answers and marks in exams, after their last day"), MINIMUM_AUDIT_DAYS, SHORTEST,
                    _("Answers, marks and slips are deleted; who took part is kept"), own=True),
+    RetentionRule("exam-files", _("Files of questions whose exam was never published"), 7, SHORTEST, _DELETED),
     RetentionRule("surveys", _("Surveys: questions and counts"), None, _ARCHIVE,
                   _("Transferred to the archive; individual votes are never stored")),
     RetentionRule("audit", _("The audit trail: who did what, and who viewed masked information"), None,

@@ -10,6 +10,7 @@ from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.exams.import_kind import KIND
 from taizhang.modules.exams.models.banks import Bank, Paper, Question, QuestionImport
+from taizhang.modules.exams.provisional_banks import find_provisional_banks
 from taizhang.modules.exams.secrecy import require_bank_access
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, within
 from taizhang.web.ui.shortcuts import first_or_refuse
@@ -19,6 +20,11 @@ M = TypeVar("M", bound=Model)
 
 
 def find_visible_banks(request: PageRequest) -> QuerySet[Any]:
+    """Find the banks that lists show."""
+    return _find_banks_in_reach(request).exclude(pk__in=find_provisional_banks())
+
+
+def _find_banks_in_reach(request: PageRequest) -> QuerySet[Any]:
     """Find the banks within reach, with how many questions they can ask and how many of those nobody has checked."""
     valid = Q(questions__valid_until=None) | Q(questions__valid_until__gte=request.today)
     usable = Q(questions__retired_at=None) & valid
@@ -37,7 +43,7 @@ def find_visible_papers(request: PageRequest) -> QuerySet[Any]:
 
 def find_bank(request: PageRequest, key: UUID) -> Bank:
     """Find a bank whose answers the reader may see."""
-    bank: Bank = _find_one(find_visible_banks(request).select_related("organization"), key)
+    bank: Bank = _find_one(_find_banks_in_reach(request).select_related("organization"), key)
     _require_no_candidate(request, bank.pk)
     return bank
 

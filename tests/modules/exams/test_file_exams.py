@@ -1,6 +1,6 @@
 """A file of questions becomes an exam of 100 marks in one flow."""
 
-from datetime import date
+from datetime import date, timedelta
 from decimal import Decimal
 from fractions import Fraction
 from itertools import cycle, islice
@@ -9,13 +9,14 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.urls import reverse
 
+from taizhang.core.retention import clear_expired
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.exams.blueprints import choose_parts, count_needed_answers, scale_parts
 from taizhang.kernel.exams.grading import Key
 from taizhang.kernel.questions.drawing import Asked, Part
 from taizhang.kernel.questions.papers import read_paper
 from taizhang.kernel.questions.question import Kind
-from taizhang.modules.exams.actions.banks import create_bank
+from taizhang.modules.exams.actions.banks import add_questions, create_bank
 from taizhang.modules.exams.actions.file_exams import FileExamEntry, set_file_exam
 from taizhang.modules.exams.actions.imports import offer_questions
 from taizhang.modules.exams.models import Bank, Exam, Paper, QuestionImport
@@ -94,3 +95,20 @@ def test_a_file_is_sent_completed_and_published(town):
     assert "60分（满分100），答对2题即合格" in office.post(preview, sent, follow=True).text
     assert office.post(preview, sent).url == reverse("exams:exam", args=[Exam.objects.get().pk])
     assert office.get("/api/v1/exam-papers").status_code == 200
+
+
+@pytest.mark.slow
+def test_an_abandoned_file_is_in_no_list_of_banks_and_is_deleted_after_a_week(town):
+    office = browser_of(town.street_officer)
+    for name in ("半途而废.txt", "补过一题.txt"):
+        office.post(reverse("exams:from_word"), {"file": SimpleUploadedFile(name, "\n".join(LINES).encode())})
+    abandoned, completed = (Bank.objects.get(name__endswith=name) for name in ("半途而废", "补过一题"))
+    add_questions(bank=completed, questions=exams.ONE_OF_EACH_KIND[:1], by=SEED)
+    ordinary = offer(town, "自建题库").bank
+    listed = office.get(reverse("exams:banks")).text
+    assert [bank.name in listed for bank in (abandoned, completed, ordinary)] == [False, True, True]
+
+    clear_expired(by=SEED.later(abandoned.created_at + timedelta(days=6)))
+    assert Bank.objects.count() == 3
+    clear_expired(by=SEED.later(abandoned.created_at + timedelta(days=8)))
+    assert set(Bank.objects.all()) == {completed, ordinary}

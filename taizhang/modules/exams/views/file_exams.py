@@ -18,6 +18,7 @@ from taizhang.modules.exams.entries import BANK_NAME
 from taizhang.modules.exams.forms.banks import FileForm
 from taizhang.modules.exams.forms.exams import FileExamForm
 from taizhang.modules.exams.models import QuestionImport
+from taizhang.modules.exams.provisional_banks import name_provisional_bank
 from taizhang.modules.exams.views.exams import USUAL_MINUTES, announce_exam, list_audiences, propose_terms
 from taizhang.modules.exams.views.imports import describe_import, describe_sheets, offer_upload
 from taizhang.web.ui.http import see_other
@@ -34,7 +35,8 @@ def exam_file(request: PageRequest) -> HttpResponse:
     if form.is_valid():
         file, office = form.cleaned_data["file"], find_office(request)
         with catch_refusal(form, "file"), transaction.atomic():
-            bank = create_bank(organization=office, name=find_free_name(office, _name_file(file.name)), by=request.by)
+            name = find_free_name(office, name_provisional_bank(_name_file(file.name)))
+            bank = create_bank(organization=office, name=name, by=request.by)
             return see_other(reverse("exams:file_preview", args=[offer_upload(request, bank, file).pk]))
     return render_form(request, "exams/exam_file.html", form)
 

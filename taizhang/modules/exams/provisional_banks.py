@@ -1,0 +1,19 @@
+"""The bank that holds a file until its exam is published. No list shows it, and it is deleted if it is abandoned."""
+
+from django.db.models import QuerySet
+
+from taizhang.modules.exams.entries import BANK_NAME
+from taizhang.modules.exams.models import Bank
+
+PREFIX = "待发布·"  # Publishing replaces the name by the title of the exam.
+
+
+def name_provisional_bank(title: str) -> str:
+    """Return the name that marks a bank as provisional."""
+    return (PREFIX + title)[: BANK_NAME.max_length]
+
+
+def find_provisional_banks() -> QuerySet[Bank]:
+    """Find the marked banks that hold nothing but a waiting file. A question completed by hand keeps its bank."""
+    banks: QuerySet[Bank] = Bank.objects.filter(name__startswith=PREFIX, questions=None)
+    return banks.filter(imports__isnull=False, imports__applied_at=None)
