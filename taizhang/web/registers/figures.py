@@ -93,7 +93,8 @@ def add_up_list(selection: EntrySelection) -> tuple[list[Totals], list[Refused]]
     if len(selection.periods) < 2 or getattr(selection.filter, name):
         return [totals], list(numbers.faults.values())
     latest = selection.periods[0]
-    own = _calculate(selection, replace(selection.filter, **{name: latest[0]}))
+    of_latest: dict[str, Any] = {name: latest[0]}
+    own = _calculate(selection, replace(selection.filter, **of_latest))
     lines = [Totals(_list_sums(definition, own), latest), replace(totals, across=len(selection.periods))]
     return lines, list(numbers.faults.values())
 

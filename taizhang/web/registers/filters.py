@@ -59,6 +59,9 @@ class EntryFilter(Filter):
     q: str = condition(_("Name or number"), _search, default="", type="search")
     organization: str = condition(_("Organisation"), applied_by_view, default="")
     step: str = condition(_("Step"), _at_step, default="")
+    taken: str = condition(_("Step already taken"), applied_by_view, default="")
+    taken_since: date | None = condition(_("Step taken since"), applied_by_view, default=None, type="hidden")
+    not_taken: str = condition(_("Step not yet taken"), applied_by_view, default="")
     light: str = condition("", applied_by_view, default="", type="carried")
     due: str = condition("", applied_by_view, default="", type="carried")
     view: str = condition("", applied_by_view, default="", type="carried")
@@ -165,8 +168,11 @@ def _at_least(field: FieldDefinition) -> Callable[[Any, str], Any]:
 def list_options(definition: RegisterDefinition, keepers: Options, periods: Options = ()) -> dict[str, Options]:
     """Return the choices of the filter; one without any is not drawn."""
     steps = [(code or NOT_BEGUN, label) for code, label in list_stages(definition).items()]
+    every_step = [(code, in_words(step.label)) for code, step in definition.steps.items()]
     return {
         "step": steps if definition.steps else [],
+        "taken": every_step,
+        "not_taken": every_step,
         "organization": keepers if len(keepers) > 1 else [],
         "measure": [(code, in_words(measure.label)) for code, measure in definition.measures.items()],
         "marked": [(ANY, gettext("In any column")), *list_markable(definition).items()],
@@ -196,6 +202,16 @@ def list_stages(definition: RegisterDefinition) -> dict[str, str]:
     """Return the names of the steps at which an entry can stand; before the first one its code is empty."""
     steps = (step for step in definition.steps.values() if step.closes or not step.between)
     return {"": gettext("Not begun"), **{step.code: in_words(step.label) for step in steps}}
+
+
+def keep_by_steps(rows: EntryQuerySet, chosen: EntryFilter, on: date) -> EntryQuerySet:
+    """Keep the entries that had taken a step by a day, or had not, whichever step they stand at."""
+    steps = StepTaken.objects.standing(on).filter(confirmed=True).values("entry")
+    if chosen.taken:
+        rows = rows.filter(pk__in=steps.filter(step=chosen.taken, on__gte=chosen.taken_since or date.min))
+    if chosen.not_taken:
+        rows = rows.exclude(pk__in=steps.filter(step=chosen.not_taken))
+    return rows
 
 
 def keep_light(rows: EntryQuerySet, definition: RegisterDefinition, colour: str, on: date) -> EntryQuerySet:

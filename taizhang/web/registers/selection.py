@@ -17,7 +17,16 @@ from taizhang.domain.registers.measures import keep
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.outlook import MOST_RANKED, WARNINGS, Outlook, is_watched, rank_entries
 from taizhang.domain.registers.past import annotate_past
-from taizhang.web.registers.filters import LATE, SOON, EntryFilter, build_filter, keep_light, keep_marked, select_text
+from taizhang.web.registers.filters import (
+    LATE,
+    SOON,
+    EntryFilter,
+    build_filter,
+    keep_by_steps,
+    keep_light,
+    keep_marked,
+    select_text,
+)
 from taizhang.web.registers.lookups import VIEW
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization
@@ -54,7 +63,7 @@ class EntrySelection:
         if (measure := definition.measures.get(self.filter.measure)) and measure.where:
             counted = keep(Entry.objects.of(definition.code).standing(on), definition, measure.where, on)
             rows = rows.filter(pk__in=counted.values("pk"))
-        return rows
+        return keep_by_steps(rows, self.filter, on)
 
     @cached_property
     def periods(self) -> list[tuple[str, str]]:
