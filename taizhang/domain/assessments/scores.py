@@ -284,6 +284,7 @@ class ScoreSummary:
     quartiles: Quartiles | None
     judged: int
     marked: int
+    marks: dict[str, int]  # by the path of each organisation that has one
     means: dict[str, MeanMark]  # by the path right below
     rates: dict[tuple[str, str], Measure]  # by the path right below, and the institution
     trend: list[tuple[Period, int | None]]
@@ -307,12 +308,13 @@ def summarize_scores(path: str, period: Period, on: date, code: str = "") -> Sco
     steps = {place: own for place, own in enumerate(fact_table.paths) if own != path and trees.parent(own) == path}
     results = _list_closed_marks(path, version, period) if period.last < on else []
     lines = results or _list_live_marks(path, scheme, fact_table, period)
-    marks = [line.units for line in lines if line.units is not None]
+    marks = {line.path: line.units for line in lines if line.units is not None}
     return ScoreSummary(
         grades=dict(Counter(line.grade for line in lines)),
-        quartiles=quartiles(marks, scheme.fewest),
+        quartiles=quartiles(marks.values(), scheme.fewest),
         judged=len(lines),
         marked=len(marks),
+        marks=marks,
         means=_average_by_child(lines, path),
         rates=_completion_rates(fact_table, steps, period),
         trend=[(month, _mean_of(found, fact_table, path, month)) for month, found in months.items()],

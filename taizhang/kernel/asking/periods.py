@@ -1,4 +1,4 @@
-"""Read periods and ranges of years as clerks say them."""
+"""Read periods, and ranges of years or scores, as clerks say them."""
 
 import re
 from collections.abc import Iterator
@@ -19,7 +19,7 @@ PATTERNS = {
     name: re.compile(pattern.format(**PARTS, **SHARED["pieces"])) for name, pattern in SHARED["patterns"].items()
 }
 RANGES = [
-    (Role(role), re.compile(entry["pattern"].format(**SHARED["pieces"], **unit)), entry)
+    (Role(role), re.compile(entry["pattern"].format_map(SHARED["pieces"] | unit)), entry)
     for role, unit in SHARED["units"].items()
     for entry in SHARED["ranges"]
 ]
@@ -32,7 +32,7 @@ Match = tuple[int, Meaning]  # where it ends, and what it means
 
 
 class Bounds(NamedTuple):
-    """The least and the most full years, both included."""
+    """The least and the most full years, or hundredths of a mark, both included."""
 
     least: int | None
     most: int | None
@@ -42,6 +42,10 @@ class Bounds(NamedTuple):
         """Return what several ranges have in common."""
         least = max((bounds.least for bounds in ranges if bounds.least is not None), default=None)
         return cls(least, min((bounds.most for bounds in ranges if bounds.most is not None), default=None))
+
+    def includes(self, number: int) -> bool:
+        """Check whether a number lies within the bounds."""
+        return (self.least is None or number >= self.least) and (self.most is None or number <= self.most)
 
 
 @dataclass(frozen=True)
@@ -161,10 +165,11 @@ def _read_months(match: re.Match[str]) -> tuple[int, int] | None:
 
 
 def _match_bounds(text: str, start: int) -> Iterator[Match]:
-    """Match a range of years; its entry says how far each bound lies from the number that was typed."""
+    """Match a range; its entry says how far each bound lies from the number that was typed."""
     for role, pattern, entry in RANGES:
         if match := pattern.match(text, start):
             first, last = (read_number(match.groupdict().get(name) or match["first"]) for name in ("first", "last"))
-            least = min(first, last) + entry["least"] if "least" in entry else None
-            most = max(first, last) + entry["most"] if "most" in entry else None
+            steps = SHARED["units"][role].get("steps", 1)
+            least = min(first, last) * steps + entry["least"] if "least" in entry else None
+            most = (max(first, last) + entry.get("width", 0)) * steps + entry["most"] if "most" in entry else None
             yield match.end(), Meaning(role, Bounds(least, most))

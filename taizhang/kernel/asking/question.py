@@ -32,13 +32,18 @@ class Question:
     @property
     def is_name(self) -> bool:
         """Whether it is only the name of something, which is looked up instead of answered."""
-        is_one_word = len(self.tokens) == 1 and not self.has(Role.CONDITION)
+        is_one_word = len(self.tokens) == 1 and not self.has_only(Role.CONDITION, Role.SCORE)
         return is_one_word or self.has_only(Role.PLACE, Role.TIER)
 
     @property
     def has_meaning(self) -> bool:
         """Whether any word of it was understood that says something."""
         return any(token.role not in SILENT for token in self.tokens)
+
+    @property
+    def asks_whether(self) -> bool:
+        """Whether it asks for yes or no, so that a bare “there is none” could be taken for a no."""
+        return self.has(Role.WHETHER)
 
     @property
     def spans(self) -> list[Span]:

@@ -7,6 +7,7 @@ from functools import cache
 from itertools import permutations
 
 from taizhang.kernel.asking.periods import PeriodReader
+from taizhang.kernel.asking.quantifiers import bind_quantifiers
 from taizhang.kernel.asking.question import Question
 from taizhang.kernel.asking.tokens import Matcher, Token, cut_words
 from taizhang.kernel.asking.vocabulary import (
@@ -22,6 +23,7 @@ from taizhang.kernel.asking.vocabulary import (
 
 DONE = "done"  # what a negation denies where no condition follows it
 LACKING = frozenset(split_words(SHARED["lacking"]))
+QUANTIFIERS = frozenset(split_words(SHARED["words"]["quantifier"]))
 ALWAYS_TAKEN = frozenset({Role.FILLER, Role.SUBJECT, Role.CONDITION, Role.ITEM, Role.WHETHER, Role.UNKNOWN})
 NO_SUBJECT = Vocabulary({}, takes=frozenset({Role.PLACE, Role.OWN_PLACE, Role.PERIOD, Role.TIER}))
 
@@ -63,12 +65,13 @@ def _is_meant(question: Question, vocabulary: Vocabulary) -> bool:
 
 
 def _weigh(question: Question) -> tuple[int, int]:
-    return sum(map(len, question.unknown)), len(question.tokens)
+    """Weigh a reading. A quantifier never chooses the subject: 谁一直没交党费 asks about dues, not about duties."""
+    return sum(len(word) for word in question.unknown if word not in QUANTIFIERS), len(question.tokens)
 
 
 def _interpret(code: str, vocabulary: Vocabulary, words: Sequence[Token]) -> Question:
     """Apply the negations, join conditions, and mark every word that the subject cannot use as unknown."""
-    tokens = _bind_negations(words)
+    tokens = bind_quantifiers(_bind_negations(words))
     said = [token.value for token in tokens if token.role is Role.CONDITION]
     conditions = _join_conditions(said, vocabulary.joined)
     refused = [condition for condition in conditions if condition not in vocabulary.accepts]

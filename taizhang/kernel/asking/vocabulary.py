@@ -32,9 +32,12 @@ class Role(StrEnum):
     PERIOD = auto()
     AGE = auto()
     SENIORITY = auto()  # years in the Party
+    SCORE = auto()  # a range of scores, in hundredths of a mark
+    QUANTIFIER = auto()  # makes a negation mean “not once”
     SELF = auto()
     WHETHER = auto()  # asks for yes or no
     RANKING = auto()
+    UNSUPPORTED = auto()  # is read as one word, but no subject takes it
     UNKNOWN = auto()
 
 

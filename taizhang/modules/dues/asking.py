@@ -83,4 +83,7 @@ def _tell_sum(asked: Asked, place: Placement) -> Reply:
         year=year.year, taken=format_number(sums.taken_in, 2), passed=format_number(sums.passed_on, 2)
     )
     note = gettext("These numbers are for the whole year.") if asked.span not in (None, year.span) else ""
+    if not asked.is_about_branch:
+        own = gettext("This is the organisation's own account. Dues that are still held below it are not included.")
+        note = f"{own} {note}".strip()
     return Reply(sentence, asked.open(reverse("dues:account", args=[asked.code]), year=year.year)[1], note=note)

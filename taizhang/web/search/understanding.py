@@ -1,6 +1,6 @@
 """Say what was understood of a question, part by part, with the other values that each part can have."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import NamedTuple
@@ -64,6 +64,8 @@ def describe_parts(question: Question, subject: Subject | None, today: date) -> 
     for role, label in ((Role.AGE, gettext("Age")), (Role.SENIORITY, gettext("Years in the Party"))):
         if ranges := question.list_values(role):
             yield Part(label, [Choice(_describe_bounds(Bounds.meet(ranges)))])
+    if ranges := question.list_values(Role.SCORE):
+        yield Part(gettext("Score"), [Choice(_describe_bounds(Bounds.meet(ranges), _format_hundredths))])
 
 
 def _describe_conditions(question: Question, subject: Subject) -> Part:
@@ -76,16 +78,21 @@ def _describe_conditions(question: Question, subject: Subject) -> Part:
         condition: choose(code) for code, condition in subject.conditions.items() if condition.parameter in parameters
     }
     others = [choice for choice in alike.values() if choice.typed] if len(named) == 1 else []
-    roles = (Role.CONDITION, Role.NEGATION)
+    roles = (Role.CONDITION, Role.NEGATION, Role.QUANTIFIER)
     return Part(gettext("Condition"), list(named.values()), roles, others, len(parameters) < len(named))
 
 
-def _describe_bounds(bounds: Bounds) -> str:
-    if bounds.most is None:
-        return gettext("%(years)s or more") % {"years": bounds.least}
-    if bounds.least is None:
-        return gettext("%(years)s or less") % {"years": bounds.most}
-    return "–".join(map(str, dict.fromkeys(bounds)))
+def _describe_bounds(bounds: Bounds, write: Callable[[int], str] = str) -> str:
+    least, most = ("" if bound is None else write(bound) for bound in bounds)
+    if not most:
+        return gettext("%(years)s or more") % {"years": least}
+    if not least:
+        return gettext("%(years)s or less") % {"years": most}
+    return "–".join(dict.fromkeys((least, most)))
+
+
+def _format_hundredths(hundredths: int) -> str:
+    return f"{hundredths / 100:g}"
 
 
 def _choose_span(span: Span) -> Choice:

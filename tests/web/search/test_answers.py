@@ -73,6 +73,19 @@ def test_a_branch_learns_its_light_hours_talks_and_score(town):
     assert "2018年第2季度还没有得分" in ask(secretary, "我们支部得分多少")
 
 
+@pytest.mark.slow
+def test_a_step_counts_as_taken_although_the_entry_has_gone_further(town, office):
+    register, values = registers.register(), {"tier": "provincial", "investment": 1_000_000}
+    ahead, signed, _idle = (
+        registers.entry(register, town.street, date(2018, 1, 1), name=name, **values) for name in "甲乙丙"
+    )
+    registers.step_taken(ahead, on=date(2018, 1, 5))
+    registers.step_taken(ahead, "planned", on=date(2018, 2, 5))
+    registers.step_taken(signed, on=date(2018, 3, 5))
+    expected = {"已经签约的项目": 2, "还没签约的项目": 1, "3月签约了几个项目": 1, "1月签约了几个项目": 1}
+    assert {words: count_both(office, words) for words in expected} == {words: (n, n) for words, n in expected.items()}
+
+
 def test_a_chip_changes_one_part_and_keeps_the_others(office):
     address = re.search(r'href="([^"]*)">审核中<', ask(office, "汇金社区5月主题党日没开"))[1]
     assert re.findall(r'href="/duties/[\w-]+/">([^<]*)', office.get(address).content.decode()) == ["汇金社区第一支部"]

@@ -33,13 +33,14 @@ def describe(box: Answer, text: str) -> str:
     question = read_question(text, vocabularies, box.gazetteer.names, box.request.today)
     posts = [box.request.account.person.memberships.get().organization_id] if question.has(Role.OWN_PLACE) else []
     places = box.gazetteer.choose(question, posts) if posts or question.has(Role.PLACE) else []
-    ranges = [*question.list_values(Role.AGE), *question.list_values(Role.SENIORITY)]
+    ranges = [bounds for role in (Role.AGE, Role.SENIORITY, Role.SCORE) for bounds in question.list_values(role)]
     words = [
         question.subject,
         *(place.code for place in places),
         *("-".join(dict.fromkeys((f"{span.first:%y%m}", f"{span.last:%y%m}"))) for span in question.spans),
         *question.items,
         *(condition.replace(" ", "-") for condition in question.conditions),
+        "never" if question.has(Role.QUANTIFIER) else "",
         *(f"{least or ''}..{most or ''}" for least, most in ranges),
         *(f"?{word}" for word in question.unknown),
     ]
@@ -77,6 +78,8 @@ def test_how_to_questions_find_their_topics():
         "怎么改手机号": "mine",
         "红灯是什么意思": "light",
         "怎么给支部开账号": "accounts",
+        "怎么把党员从一个支部调到另一个支部": "people",
+        "考核方案的权重在哪里改": "schemes",
         "怎么做红烧肉": None,
     }
     assert {text: (advice := find_advice(text)) and advice.topic.code for text in expected} == expected

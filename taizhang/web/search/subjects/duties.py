@@ -1,6 +1,7 @@
 """Answer questions about duties and about records that wait for review, and lead to the form of a record."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 from datetime import date
 from typing import Any
 
@@ -13,6 +14,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import met
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.kernel.asking.vocabulary import Role, split_words
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -21,7 +23,7 @@ from taizhang.web.ledger.forms import ALL, STATES, LedgerFilter, describe_state
 from taizhang.web.ledger.ledger import Ledger
 from taizhang.web.reviews.lists import QueueFilter, find_waiting
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary, load_words
-from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_day, format_number, format_period
 from taizhang.web.ui.pages import PageRequest
 
@@ -69,21 +71,17 @@ def list_subjects(request: PageRequest, _text: str) -> Iterator[Subject]:
 def answer_duties(asked: Asked) -> Reply:
     """Count the duties of the ledger; to “has it been held?” show them in whichever state."""
     state = asked.conditions.get("state", "")
-    is_whether = asked.question.has(Role.WHETHER) and state == "met"
-    return count_duties(asked, next(iter(asked.question.items), ALL), "" if is_whether else state)
+    requirement = next(iter(asked.question.items), ALL)
+    if asked.question.has(Role.QUANTIFIER):
+        return _list_always_in_state(asked, requirement, state)
+    is_whether = asked.question.asks_whether and state == "met"
+    return count_duties(asked, requirement, "" if is_whether else state)
 
 
 def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
     """Count the duties of a requirement in a state of the ledger."""
     days = _choose_days(asked, requirement)
-    page, url = asked.open(
-        reverse("ledger:ledger"),
-        organization=asked.code,
-        institution=requirement,
-        state=state,
-        since=days.first,
-        until=days.last,
-    )
+    page, url = _open_ledger(asked, requirement, state, days)
     rows, pack = Ledger(page, LedgerFilter.from_query(page.GET)).rows, find_pack(page.today)
     counts = rows.order_by().aggregate(
         count=Count("pk"), places=Count("organization_id", distinct=True), met=Count("pk", filter=met(page.on))
@@ -94,13 +92,12 @@ def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
         return Result(duty.org_name, note, reverse("duties:duty", args=[duty.pk]))
 
     ordered = rows.order_by("due_on", "org_path", "pk")  # type: ignore[misc]  # an annotation
-    note = gettext("This counts the duties that fall due from %(first)s to %(last)s.")
     return Reply(
         _tell_duties(state, counts),
         f"{url}#rows",
         asked.list_rows(ordered, describe, url) if counts["count"] else (),
         counts["count"],
-        note % {"first": format_day(days.first), "last": format_day(days.last)},
+        _tell_days(days),
     )
 
 
@@ -123,6 +120,44 @@ def lead_to_form(asked: Asked) -> Reply:
     url = asked.open(reverse("records:new"), institution=next(iter(asked.question.items), ""))[1]
     note = gettext("Choose the day in the form.") if asked.span else ""
     return Reply("", rows=[Result(gettext("Record a gathering"), note, url)])
+
+
+def _list_always_in_state(asked: Asked, requirement: str, state: str) -> Reply:
+    """List the organisations of which every duty of the period is in a state, each with a link to its ledger."""
+    days = _choose_days(asked, requirement)
+    owed, in_state = (_count_by_organization(asked, requirement, code, days) for code in ("owed", state))
+    kinds = BRANCHES if asked.tier == BRANCH_TIER else (asked.tier,)
+    rows = [
+        Result(place.name, "", _open_ledger(replace(asked, place=place), requirement, state, days)[1])
+        for place in asked.gazetteer.places.values()
+        if place.code in in_state and in_state[place.code] == owed.get(place.code)
+        if not asked.tier or place.kind in kinds
+    ]
+    sentence = gettext("Organisations at which every such duty is “%(state)s”: %(count)s.")
+    values = {"state": STATES[state].word, "count": format_number(len(rows))}
+    return Reply(sentence % values, rows=rows, note=_tell_days(days))
+
+
+def _count_by_organization(asked: Asked, requirement: str, state: str, days: Span) -> dict[str, int]:
+    page = _open_ledger(asked, requirement, state, days)[0]
+    rows = Ledger(page, LedgerFilter.from_query(page.GET)).rows
+    return dict(rows.order_by().values_list("organization__code").annotate(count=Count("pk")))
+
+
+def _open_ledger(asked: Asked, requirement: str, state: str, days: Span) -> tuple[PageRequest, str]:
+    return asked.open(
+        reverse("ledger:ledger"),
+        organization=asked.code,
+        institution=requirement,
+        state=state,
+        since=days.first,
+        until=days.last,
+    )
+
+
+def _tell_days(days: Span) -> str:
+    note = gettext("This counts the duties that fall due from %(first)s to %(last)s.")
+    return note % {"first": format_day(days.first), "last": format_day(days.last)}
 
 
 def _tell_duties(state: str, counts: dict[str, int]) -> str:

@@ -1,5 +1,6 @@
 """Count the entries of registers. Each register is a subject, whose words come from its own definition."""
 
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import replace
 from datetime import date
@@ -8,6 +9,7 @@ from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
+from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.cache import per_request
 from taizhang.core.language import in_words
@@ -23,6 +25,9 @@ from taizhang.web.search.registry import Condition, Subject, load_vocabulary, lo
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
+
+STEP_LABELS = {"taken": _("Taken: %(step)s"), "not_taken": _("Not yet taken: %(step)s")}
+TWO_WORDS = 4  # characters of a label such as 开工建设
 
 
 def list_subjects(request: PageRequest, text: str) -> Iterator[Subject]:
@@ -47,7 +52,9 @@ def list_registers(on: date) -> list[Register]:
 
 def count_entries(code: str, asked: Asked) -> Reply:
     """Count the entries that the register's list shows."""
-    page, url = asked.open(reverse("registers:entries", args=[code]), organization=asked.code, on=asked.past_day)
+    since = asked.span.first if asked.span and "taken" in asked.conditions else None
+    address = reverse("registers:entries", args=[code])
+    page, url = asked.open(address, organization=asked.code, on=asked.past_day, taken_since=since)
     selection = EntrySelection(page, get_register(page, code).definition, find_visible_entries(page, code))
     count, listed = selection.rows.count(), []
 
@@ -83,8 +90,27 @@ def _build_subject(register: Register, definition: RegisterDefinition, names: li
     others = load_words(__file__)["entries"]["other_labels"]
     labels |= {other: code for label, code in labels.items() for other in others.get(label, ())}
     words = dict.fromkeys(names, Meaning(Role.SUBJECT))
+    for condition, phrases in _list_step_conditions(definition):
+        code = f"{condition.parameter} {condition.value}"
+        own[code] = condition
+        words |= dict.fromkeys(phrases, Meaning(Role.CONDITION, code))
     words |= {label: Meaning(Role.CONDITION, code) for label, code in labels.items() if len(label) > 1}
     words |= shared.words
     vocabulary = replace(shared, words=words, accepts=frozenset({*general, *own}))
     label = gettext("Register “%(title)s”") % {"title": in_words(register.title)}
     return Subject(register.code, label, vocabulary, partial(count_entries, register.code), VIEW, general | own)
+
+
+def _list_step_conditions(definition: RegisterDefinition) -> Iterator[tuple[Condition, list[str]]]:
+    """Yield that each step was taken and that it was not, with the phrases. A name that two steps share means none."""
+    names = {code: _list_step_names(normalize(step.label.words("zh"))) for code, step in definition.steps.items()}
+    bearers = Counter(name for step_names in names.values() for name in step_names)
+    for parameter, label in STEP_LABELS.items():
+        patterns = list(split_words(load_words(__file__)["entries"]["steps"][parameter]))
+        for code, step in definition.steps.items():
+            phrases = [pattern.format(step=name) for name in names[code] if bearers[name] == 1 for pattern in patterns]
+            yield Condition(label % {"step": in_words(step.label)}, parameter, code), phrases
+
+
+def _list_step_names(label: str) -> list[str]:
+    return [label, label[:2], label[2:]] if len(label) == TWO_WORDS else [label]

@@ -7,6 +7,7 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.inspections.models import FindingState
+from taizhang.kernel.asking.vocabulary import Role
 from taizhang.web.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
 from taizhang.web.findings.lookups import VIEW
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
@@ -48,7 +49,9 @@ def count_findings(asked: Asked) -> Reply:
     note = ""
     if count and not asked.conditions:
         note = gettext("Corrected so far: %(count)s.") % {"count": rows.in_state(FindingState.CLOSED).count()}
-    return Reply(sentence % {"count": format_number(count)}, url, asked.list_rows(rows, _describe, url), count, note)
+    compares = asked.tier and asked.question.has(Role.RANKING)
+    shown = asked.count_by_tier(rows, url) if compares else asked.list_rows(rows, _describe, url)
+    return Reply(sentence % {"count": format_number(count)}, url, shown, count, note)
 
 
 def _describe(finding: Any) -> Result:

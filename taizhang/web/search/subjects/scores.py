@@ -1,6 +1,7 @@
-"""Tell the score of an organisation, or the average of those below it. Nobody is ranked."""
+"""Tell the score of an organisation, the average of those below it, or which lie in a range. Nobody is ranked."""
 
 from collections.abc import Iterator
+from fractions import Fraction
 
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -9,16 +10,20 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.domain.assessments.scores import find_score, summarize_scores
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.asking.periods import Bounds
+from taizhang.kernel.asking.vocabulary import Role
 from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import POINT, rounded
 from taizhang.web.duties.locked_periods import find_shown_day
 from taizhang.web.scores.labels import mark
 from taizhang.web.scores.lookups import VIEW
 from taizhang.web.scores.navigation import PERIOD_KINDS, running_quarter, score_url
 from taizhang.web.search.registry import Examples, Subject, load_vocabulary
-from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_number, format_period
-from taizhang.web.ui.pages import PageRequest, find_organization_or_past
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past, within_then
 
+NOT_ASSESSED = _("The period has not been assessed yet, so the score can still change.")
 EXAMPLES = Examples(branch=_("What is our score?"), place=_("What is the score of {place}?"))
 
 
@@ -37,6 +42,8 @@ def tell_score(asked: Asked) -> Reply:
         return Reply(gettext("Scores are given for a month, a quarter, a half-year or a year. Ask about one of these."))
     page, url = asked.open(reverse("scores:below"), organization=asked.code, period=period)
     place = find_organization_or_past(page, asked.code, VIEW, until=period.last)
+    if asked.question.has(Role.SCORE) and not asked.is_about_branch:
+        return _list_scores_in_range(asked, page, place, period)._replace(url=url)
     is_own = asked.is_about_branch or not (asked.tier or place.kind == Kind.DISTRICT)
     score = find_score(place, period, page.on) if is_own else None
     counted = (score.result or score.score) if score else None
@@ -45,7 +52,7 @@ def tell_score(asked: Asked) -> Reply:
         return _tell_scores_below(asked, page, place, period)._replace(url=url)
     values = {"name": place.name, "period": format_period(period), "mark": mark(units)}
     sentence = gettext("The score of %(name)s for %(period)s is %(mark)s.") % values
-    note = gettext("The period has not been assessed yet, so the score can still change.") if score.live else ""
+    note = str(NOT_ASSESSED) if score.live else ""
     below = [] if asked.is_about_branch else [Result(gettext("Scores of organisations below"), "", url)]
     return Reply(sentence, score_url(asked.code, period), below, note=note)
 
@@ -67,6 +74,26 @@ def _tell_scores_below(asked: Asked, page: PageRequest, place: Placement, period
         values["median"] = mark(summary.quartiles.median)
     note = gettext("The rows show the average score within each organisation below.")
     return Reply(sentence % (values | {"count": format_number(summary.marked)}), rows=rows, note=note)
+
+
+def _list_scores_in_range(asked: Asked, page: PageRequest, place: Placement, period: Period) -> Reply:
+    """List the organisations below whose score, as it is printed, lies in the range; in the order of the tree."""
+    summary = summarize_scores(place.path, period, find_shown_day(page, place, period), "")
+    places = within_then(page, Placement.objects.filter(path__in=summary.marks if summary else ()), until=period.last)
+    if asked.tier:
+        places = places.branches() if asked.tier == BRANCH_TIER else places.filter(kind=asked.tier)
+    scored = list(places.order_by("path").values_list("path", "name", "organization__code"))
+    if summary is None or not scored:
+        return _tell_scores_below(asked, page, place, period)
+    bounds = Bounds.meet(asked.question.list_values(Role.SCORE))
+    rows = [
+        Result(name, mark(summary.marks[path]), score_url(code, period))
+        for path, name, code in scored
+        if bounds.includes(rounded(Fraction(summary.marks[path] * 100, POINT)))
+    ]
+    sentence = gettext("Of %(scored)s with a score for %(period)s, %(count)s are in this range.")
+    values = {"scored": format_number(len(scored)), "period": format_period(period), "count": format_number(len(rows))}
+    return Reply(sentence % values, rows=rows, note="" if summary.is_closed else str(NOT_ASSESSED))
 
 
 def _link_below(asked: Asked, code: str, period: Period) -> str:

@@ -1,0 +1,30 @@
+"""Read words such as 都 and 一直, whose meaning depends on the condition that follows them."""
+
+from collections.abc import Sequence
+
+from taizhang.kernel.asking.tokens import Token
+from taizhang.kernel.asking.vocabulary import NOT, SHARED, Role, negate, split_words
+
+ALL = frozenset(split_words(SHARED["all"]))
+
+
+def bind_quantifiers(words: Sequence[Token]) -> list[Token]:
+    """Give the quantifiers of a question their meaning, once its negations are bound.
+
+    Before a negation (都没开) they keep their role, which means “not once”. “Have all done it?” (都开了吗) asks for
+    those that have not. Anywhere else they are not understood.
+    """
+    tokens = list(words)
+    places = [place for place, token in enumerate(tokens) if token.role is Role.QUANTIFIER]
+    if not places:
+        return tokens
+    last = places[-1]
+    index = next((index for index in range(last + 1, len(tokens)) if tokens[index].role is not Role.FILLER), last)
+    following = tokens[index]
+    if following.role in (Role.NEGATION, Role.CONDITION) and following.value.startswith(NOT):
+        return tokens
+    asks_whether = any(token.role is Role.WHETHER for token in tokens)
+    if following.role is Role.CONDITION and asks_whether and tokens[last].text in ALL:
+        tokens[last] = tokens[last]._replace(role=Role.NEGATION, value=negate(following.value))
+        tokens[index] = following._replace(value=negate(following.value))
+    return [token._replace(role=Role.UNKNOWN) if token.role is Role.QUANTIFIER else token for token in tokens]
