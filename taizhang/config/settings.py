@@ -145,7 +145,7 @@ USE_TZ = True
 # Signing in.
 AUTHENTICATION_BACKENDS = ["taizhang.config.signin.Backend"]
 PASSWORD_HASHERS = [
-    "django.contrib.auth.hashers.PBKDF2PasswordHasher",
+    "taizhang.domain.access.hashers.PasswordHasher",
     "taizhang.domain.access.hashers.CodeHasher",  # of one-time codes
 ]
 AUTH_PASSWORD_VALIDATORS = [
