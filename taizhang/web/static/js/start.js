@@ -42,5 +42,15 @@ document.addEventListener("click", (event) => {
   if (event.detail > 1 && event.target.closest("form[method=post] button")) event.preventDefault();
 });
 
+// A busy server says so among the messages until it answers again. The page and what was typed stay as they are.
+const busyNotice = document.createElement("div");
+document.addEventListener("htmx:afterRequest", ({ detail: { xhr, successful } }) => {
+  const target = xhr.status === 503 && xhr.getResponseHeader("HX-Retarget");
+  if (successful) busyNotice.remove();
+  if (!target) return;
+  busyNotice.innerHTML = xhr.responseText;
+  document.querySelector(target)?.append(busyNotice);
+});
+
 start(document);
 document.addEventListener("htmx:load", (event) => start(event.detail.elt));
