@@ -2,6 +2,7 @@
 
 import logging
 import os
+import re
 from contextlib import suppress
 from datetime import date
 from ipaddress import IPv4Network, IPv6Network, ip_network
@@ -15,6 +16,7 @@ TLS = ("starttls", "ssl", "none")
 OFF = frozenset({"", "0", "no", "false", "off"})
 SWITCH = ("1", "yes", "true", "on", "0", "no", "false", "off")
 MOST_PASSWORD_DAYS = 3650
+METRICS_TOKEN = re.compile(r"[!-~]{16,}")  # visible ASCII characters, which a header can carry
 # SM4 takes a 16-byte key (GB/T 32907); HMAC-SM3 gains nothing from more than its 32-byte digest (GB/T 32905).
 KEY_LENGTHS = {"secret": 48, "field": 16, "index": 32}
 MAPPED = IPv6Network("::ffff:0:0/96")  # IPv4 addresses, as a server on :: sees them
@@ -36,6 +38,8 @@ def check_environment() -> None:
     staff_second_factor()
     admin_networks()
     audit_syslog()
+    workers()
+    metrics_token()
     for name, length in KEY_LENGTHS.items():
         _check_key(f"TAIZHANG_{name.upper()}_KEY", length)
 
@@ -63,6 +67,21 @@ def idle_minutes() -> int:
 def request_seconds() -> int:
     """Return after how many seconds a request that only reads is ended."""
     return _number("TAIZHANG_REQUEST_SECONDS", 60)
+
+
+def workers() -> int | None:
+    """Return the number of web workers; None if it follows the machine."""
+    return _number("TAIZHANG_WORKERS", 0) or None
+
+
+def metrics_token() -> str:
+    """Return the token that opens /metrics; "" if nothing is measured."""
+    name = "TAIZHANG_METRICS_TOKEN"
+    token = os.environ[name].strip() if is_on(name) else ""
+    if token and not METRICS_TOKEN.fullmatch(token):
+        sentence = N_("{name} must have at least 16 ASCII characters and no spaces. Create one: openssl rand -hex 24")
+        raise InstallationError(format_message(sentence, name=name))
+    return token
 
 
 def reveals_a_day() -> int:

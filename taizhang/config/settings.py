@@ -33,6 +33,7 @@ INDEX_KEY = load_key(HOME, "index")  # HMAC-SM3 key of their blind index
 SETUP_SECRET = derive_setup_code(HOME)  # asked for by /setup/
 REVEALS_A_DAY = environment.reveals_a_day()  # people whose protected values one user may open
 REQUEST_SECONDS = environment.request_seconds()
+METRICS_TOKEN = environment.metrics_token()  # empty: nothing is measured, and /metrics does not exist
 GALLERY = DEBUG or DEMO  # the components, for those who build pages
 ROOT_URLCONF = "taizhang.config.urls"
 WSGI_APPLICATION = "taizhang.config.wsgi.application"
@@ -48,6 +49,7 @@ INSTALLED_APPS = [
 ]
 MIDDLEWARE = [
     "taizhang.config.middleware.make_room_on_stack",
+    "taizhang.config.metrics.MetricsMiddleware",
     "taizhang.config.middleware.trust_only_proxies",
     "taizhang.config.middleware.refuse_plain_api_calls",
     "django.middleware.security.SecurityMiddleware",

@@ -178,6 +178,10 @@ def test_phones_reach_exactly_the_published_routes(proxy):
     assert reached == PUBLISHED - {"help:topic"}  # Only the topics that published pages link to are published.
 
 
+def test_phones_do_not_reach_the_metrics(proxy):
+    assert proxy.select_published(["/metrics"]) == set()
+
+
 def test_phones_reach_every_static_file(proxy):
     names = {name for finder in finders.get_finders() for name, _storage in finder.list([])}
     files = {f"/static/{name}" for name in names}
