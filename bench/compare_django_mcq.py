@@ -30,8 +30,9 @@ from bench import http_load
 from bench.__main__ import machine
 from bench.measurements import Figure
 from taizhang.config import database
+from taizhang.config.machine import measure_machine
 from taizhang.config.postgres_server import ensure_running
-from taizhang.config.server import THREADS, WORKERS
+from taizhang.config.sizing import THREADS, count_workers
 
 QUIZ, QUESTIONS, OPTIONS = "/q/1/", 20, 4
 APPS = ("auth", "contenttypes", "sessions", "messages", "staticfiles")
@@ -78,7 +79,8 @@ def measure(folder: str) -> list[Figure]:
     quiz, port = import_module("quiz.models"), http_load.find_free_port()
     phones = _create_data(quiz, port)
     database.analyze(Path(folder))
-    options = f"--bind {http_load.HOST}:{port} --workers {WORKERS} --threads {THREADS} --preload --log-level warning"
+    workers = count_workers(measure_machine())
+    options = f"--bind {http_load.HOST}:{port} --workers {workers} --threads {THREADS} --preload --log-level warning"
     command = [
         sys.executable,
         "-m",

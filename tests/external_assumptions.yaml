@@ -408,6 +408,42 @@ gunicorn:
     - taizhang/config/server.py
   tests:
     - test_no_socket_is_open_by_which_the_server_of_another_district_could_be_ended
+gunicorn's threaded worker:
+  assumption: >-
+    submits each request to the pool of get_thread_pool as it arrives; when told to stop, it calls
+    set_accept_enabled(False), answers its connections, and closes its listening sockets only after that
+  source: gunicorn 27.0, workers/gthread.py
+  code:
+    - taizhang/config/web_worker.py
+  tests:
+    - test_a_stopping_server_closes_its_port_and_answers_what_it_has_accepted
+    - test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server
+prometheus_client:
+  assumption: >-
+    if PROMETHEUS_MULTIPROC_DIR is set when it is imported, each process writes to files named after its id, also after
+    a fork, and MultiProcessCollector adds up the files of living and ended processes
+  source: prometheus_client 0.27, values.py and multiprocess.py
+  code:
+    - taizhang/config/metrics.py
+    - taizhang/config/metrics_folder.py
+  tests:
+    - test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server
+Linux TCP_INFO:
+  assumption: has the milliseconds since the last received data at byte 52, and counts them before a connection is accepted
+  source: Linux, include/uapi/linux/tcp.h, struct tcp_info
+  code:
+    - taizhang/config/waiting.py
+  tests:
+    - test_the_wait_before_a_connection_is_accepted_counts
+Linux cgroups:
+  assumption: >-
+    are mounted under /sys/fs/cgroup; version 2 has the quota and the period in cpu.max and writes "max" for no limit;
+    version 1 has a folder for each controller, a file for each of the two, and -1 for no quota
+  source: Linux, Documentation/admin-guide/cgroup-v2.rst and Documentation/scheduler/sched-bwc.rst
+  code:
+    - taizhang/config/machine.py
+  tests:
+    - test_the_tightest_limit_of_affinity_and_cgroups_counts
 psycopg_pool:
   assumption: finds broken connections one by one with growing pauses, and all at once when it is asked to check them
   source: psycopg, Connection pools, Connection quality

@@ -26,8 +26,10 @@ from psycopg.conninfo import make_conninfo
 
 from taizhang.config.data_folder import SUCCESSOR, close_data_folder
 from taizhang.config.locks import open_lock
+from taizhang.config.machine import measure_machine
 from taizhang.config.messages import InstallationError, format_message
 from taizhang.config.postgres_binaries import Binaries, find_binaries
+from taizhang.config.sizing import list_database_settings
 from taizhang.kernel.bundle import DATABASE_LOCALES, LOCALES, TIME_ZONE_LINK, TIME_ZONES
 from taizhang.kernel.errors import N_
 
@@ -42,14 +44,18 @@ WATCH = 1.0  # seconds between two checks of a watched server
 log = logging.getLogger(__name__)
 Command = list[str | Path]
 OPTIONS = (
-    *("listen_addresses=", "unix_socket_permissions=0700", "max_connections=100", "shared_buffers=256MB", "jit=off"),
+    *("listen_addresses=", "unix_socket_permissions=0700", "jit=off"),
     # This server has no replicas, so a bulk load need not be written twice nor be interrupted by checkpoints.
     *("wal_level=minimal", "max_wal_senders=0", "max_wal_size=2GB"),
     # A refused statement and its details hold names and password hashes.
     *("log_min_error_statement=panic", "log_error_verbosity=terse", "log_checkpoints=off"),
 )
 LONGEST_LOG = 5 * 1024 * 1024  # bytes; at a start a longer one is put aside, in place of the one before
-NOT_DURABLE = ("fsync=off", "synchronous_commit=off", "full_page_writes=off")
+NOT_DURABLE = (
+    *("fsync=off", "synchronous_commit=off", "full_page_writes=off"),
+    # A temporary server does not grow with the machine, because dropping a database scans all buffers.
+    *("max_connections=100", "shared_buffers=256MB"),
+)
 # These are the defaults since PostgreSQL 15. In 14, every role may create tables in the schema.
 CLOSE_PUBLIC_SCHEMA = "ALTER SCHEMA public OWNER TO pg_database_owner; REVOKE CREATE ON SCHEMA public FROM PUBLIC"
 BUILTIN_LOCALE_SINCE = 17  # the first version that can sort without the system's locales
@@ -250,7 +256,7 @@ class PostgresServer:
 
     def _try_start(self, binaries: Binaries, as_whom: ServerAccount, sockets: Path) -> bool:
         command: Command = [*as_whom.prefix, binaries / "postgres", "-D", self.data, "-k", sockets, "-p", str(PORT)]
-        for option in [*OPTIONS, *(() if self.durable else NOT_DURABLE)]:
+        for option in [*OPTIONS, *(list_database_settings(measure_machine()) if self.durable else NOT_DURABLE)]:
             command += ["-c", option]
         # A session of its own: Ctrl-C in the terminal is for us, and we stop the server when the last user has left.
         options = _list_process_options(self.data, binaries, as_whom)

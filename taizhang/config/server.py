@@ -19,12 +19,15 @@ from taizhang.config.demo_folder import set_demo_aside
 from taizhang.config.doctor.requirements import require_suitable_server
 from taizhang.config.key_check import require_current_keys
 from taizhang.config.logs import RequestFilter
+from taizhang.config.machine import measure_machine
 from taizhang.config.messages import format_message
+from taizhang.config.metrics_folder import metrics_folder
 from taizhang.config.outages import renew_after_outages, wait_for_database
 from taizhang.config.postgres_server import ensure_running, keep_running
 from taizhang.config.processes import exclusive_lock, run_alongside, run_taizhang
 from taizhang.config.schema import expected_state, recorded_state
 from taizhang.config.setup_code import describe_setup
+from taizhang.config.sizing import THREADS, count_workers, fit_workers_to_database
 from taizhang.config.static_files import STAMP, collected_static_state, current_static_state
 from taizhang.config.takeover import take_over
 from taizhang.config.timing import timed
@@ -34,7 +37,16 @@ LOOPBACK = {"127.0.0.1", "::1", "localhost"}
 EVERYWHERE = {"0.0.0.0", "::", ""}  # noqa: S104  # compared with, not listened on
 SERVING = {"DJANGO_SETTINGS_MODULE": "taizhang.config.settings", "TAIZHANG_POOL": "1"}
 PATIENCE = 10  # seconds for what is being answered when the server is stopped
-WORKERS, THREADS = 2, 8  # gthread: two processes, each with as many threads as pooled connections
+GUNICORN_SETTINGS = {
+    "worker_class": "taizhang.config.web_worker.WebWorker",
+    "threads": THREADS,
+    "worker_connections": 900,  # With its other files, a worker stays below the usual limit of 1,024.
+    "preload_app": True,
+    "loglevel": "warning",
+    "limit_request_line": 8190,  # the most that gunicorn takes; 500 Chinese characters are 4,500 bytes in an address
+    "graceful_timeout": PATIENCE,
+    "control_socket_disable": True,
+}
 
 
 def find_host_names(host: str) -> list[str]:
@@ -205,11 +217,13 @@ def _announce(host: str, port: int) -> None:
         )
 
 
-def _start_threads(folder: Path) -> None:
-    """Start what runs beside the requests of a web worker."""
+def _prepare_worker(folder: Path) -> None:
+    """Connect a web worker to the database, and start what runs beside its requests."""
     from taizhang.config.audit_copy.sending import start_copying
+    from taizhang.config.warm_up import open_connection
 
     _watch_database(folder)
+    open_connection()
     start_copying()
 
 
@@ -231,20 +245,15 @@ def _gunicorn(host: str, port: int, folder: Path, *, jobs: bool) -> None:
     from taizhang.config.supervisor import Supervisor
 
     logging.getLogger("gunicorn.error").addFilter(RequestFilter())
+    settings = GUNICORN_SETTINGS | {
+        "bind": f"{_in_url(host)}:{port}",
+        "workers": fit_workers_to_database(count_workers(measure_machine()), database.database_url(folder, "app")),
+        "when_ready": lambda _arbiter: _announce(host, port),  # not before it listens
+        "post_worker_init": lambda _worker: _prepare_worker(folder),  # gunicorn replaces one that dies
+    }
 
     class Application(BaseApplication):  # type: ignore[misc]  # gunicorn ships no types
         def load_config(self) -> None:
-            settings = {
-                "bind": f"{_in_url(host)}:{port}",
-                "workers": WORKERS,
-                "threads": THREADS,
-                "worker_class": "gthread",
-            }
-            # An address as long as gunicorn takes: five hundred characters of Chinese are 4,500 bytes in one.
-            settings |= {"preload_app": True, "loglevel": "warning", "limit_request_line": 8190}
-            settings["when_ready"] = lambda _arbiter: _announce(host, port)  # not before it listens
-            settings |= {"graceful_timeout": PATIENCE, "control_socket_disable": True}
-            settings["post_worker_init"] = lambda _worker: _start_threads(folder)  # gunicorn replaces one that dies
             for name, value in settings.items():
                 self.cfg.set(name, value)
 
@@ -257,4 +266,5 @@ def _gunicorn(host: str, port: int, folder: Path, *, jobs: bool) -> None:
             gc.enable()
             return application
 
-    (Supervisor(Application(), folder) if jobs else Application()).run()
+    with metrics_folder():
+        (Supervisor(Application(), folder) if jobs else Application()).run()

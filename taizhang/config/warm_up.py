@@ -1,6 +1,9 @@
-"""Do before the server's processes part what each of them would otherwise do while its first visitors wait."""
+"""Do at the start what each web worker would otherwise do while its first visitors wait."""
+
+from contextlib import suppress
 
 from django.conf import settings
+from django.db import Error, connection
 from django.template.loader import get_template
 from django.urls import reverse
 from django.utils import translation
@@ -18,6 +21,7 @@ DAILY = (
     *("people/branch.html", "people/calls.html", "summary/*.html", "orgs/list.html"),
     *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "orgs/as_of.html", "notices/inbox.html"),
     *("findings/beside.html", "staffing/parts.html", "figures/overview.html", "wall/*.html"),
+    *("account/login.html", "me/me.html", "me/parts.html", "busy.html", "errors/fragment.html"),
 )
 
 
@@ -31,3 +35,10 @@ def warm_up() -> None:
         search_text(translation.gettext("Ledger"))  # any Chinese word: a roll needs the dictionaries of pinyin
     load_topics()
     tracked_tables()
+
+
+def open_connection() -> None:
+    """Open the pool of a worker after it was forked. If the database is away, the worker starts all the same."""
+    with suppress(Error):
+        connection.ensure_connection()
+    connection.close()

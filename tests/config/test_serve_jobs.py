@@ -2,9 +2,11 @@
 
 import os
 import re
+import socket
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
+from contextlib import suppress
 from datetime import date
 from http.client import HTTPConnection
 from pathlib import Path
@@ -13,7 +15,6 @@ import psutil
 import pytest
 from procrastinate.contrib.django.models import ProcrastinateJob
 
-from taizhang.config import server
 from taizhang.config.data_folder import demo_mark
 from taizhang.config.postgres_server import SERVING_ROLE, socket_folder
 from taizhang.domain.duties.models import Duty
@@ -23,6 +24,7 @@ from tests.factories import audit, records
 from tests.servers import ENOUGH, reserve_port, wait_until
 
 pytestmark = pytest.mark.slow
+WORKERS = 2
 Start = Callable[..., "subprocess.Popen[str]"]
 
 
@@ -32,12 +34,12 @@ def serve(own_database: str, tmp_path: Path) -> Iterator[Start]:
     pretend_collected(tmp_path)
     (tmp_path / "keys").symlink_to(databases.HOME / "keys")
     environment = {name: value for name, value in os.environ.items() if name != "DJANGO_SETTINGS_MODULE"}
-    environment |= {"TAIZHANG_HOME": str(tmp_path), "TAIZHANG_TODAY": "2018-08-06"}
+    environment |= {"TAIZHANG_HOME": str(tmp_path), "TAIZHANG_TODAY": "2018-08-06", "TAIZHANG_WORKERS": str(WORKERS)}
     started = []
 
-    def start(*options: str, address: str = databases.server().dsn(SERVING_ROLE, own_database)):
+    def start(*options: str, address: str = databases.server().dsn(SERVING_ROLE, own_database), **more: str):
         command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--port", str(reserve_port())]
-        variables = environment | {"TAIZHANG_DATABASE_URL": address}
+        variables = environment | {"TAIZHANG_DATABASE_URL": address} | more
         output = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         started.append(subprocess.Popen([*command, *options], env=variables, text=True, **output))
         return started[-1]
@@ -66,10 +68,10 @@ def find_workers(process: "subprocess.Popen[str]") -> list[psutil.Process]:
 def wait_for_supervision(process: "subprocess.Popen[str]") -> None:
     """Wait until the server has started all that it wants to: it replaces a killed child only after that."""
     parent = psutil.Process(process.pid)
-    wait_until(lambda: len(parent.children()) >= server.WORKERS)
+    wait_until(lambda: len(parent.children()) >= WORKERS)
     killed = parent.children()[0]
     killed.kill()
-    wait_until(lambda: killed not in (children := parent.children()) and len(children) >= server.WORKERS)
+    wait_until(lambda: killed not in (children := parent.children()) and len(children) >= WORKERS)
 
 
 def is_worker(process: psutil.Process) -> bool:
@@ -81,6 +83,19 @@ def is_running(process: psutil.Process) -> bool:
         return process.status() != psutil.STATUS_ZOMBIE
     except psutil.NoSuchProcess:
         return False
+
+
+def stop_all(processes: list[psutil.Process]) -> bool:
+    """Ask processes to end, and return whether they have. A worker that is just starting may miss the signal."""
+    for process in processes:
+        with suppress(psutil.NoSuchProcess):
+            process.terminate()
+    return not any(map(is_running, processes))
+
+
+def is_listening(host: str, port: int) -> bool:
+    with socket.socket() as probe:
+        return probe.connect_ex((host, port)) == 0
 
 
 def issued_months() -> list[str]:
@@ -138,3 +153,37 @@ def test_it_waits_for_a_database_that_is_away(serve, own_database, tmp_path):
     assert "TAIZHANG_DATABASE_URL" in process.stdout.readline()
     sockets.symlink_to(socket_folder(databases.HOME))
     assert ask(read_address(process), "/healthz") == 200
+
+
+def test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server(serve, tmp_path):
+    token = "a-token-for-this-test"
+    process = serve("--no-jobs", "--workers", "3", TAIZHANG_METRICS_TOKEN=token, TMPDIR=str(tmp_path))
+    address, parent = read_address(process), psutil.Process(process.pid)
+    wait_until(lambda: len(parent.children()) == 3)
+    assert [ask(address, "/healthz") for _request in range(5)] == [200] * 5
+    workers = parent.children()
+    wait_until(lambda: stop_all(workers))
+    connection = HTTPConnection(address, timeout=ENOUGH)
+    connection.request("GET", "/metrics", headers={"Authorization": f"Bearer {token}"})
+    metrics = connection.getresponse().read().decode()
+    connection.close()
+    assert 'taizhang_requests_total{method="GET",route="other",status="200"} 5.0' in metrics
+    assert float(re.search(r"wait_seconds_sum (\S+)", metrics)[1]) > 0
+    [folder] = tmp_path.glob("taizhang-metrics-*")
+    process.terminate()
+    assert process.wait(ENOUGH) == 0
+    assert not folder.exists()
+
+
+def test_a_stopping_server_closes_its_port_and_answers_what_it_has_accepted(serve):
+    process = serve("--no-jobs", "--workers", "1")
+    address = read_address(process)
+    assert ask(address, "/healthz") == 200
+    host, port = address.split(":")
+    with socket.create_connection((host, int(port)), timeout=ENOUGH) as client:
+        client.sendall(b"GET /healthz HTTP/1.1\r\n")
+        process.terminate()
+        wait_until(lambda: not is_listening(host, int(port)))
+        client.sendall(b"Host: localhost\r\n\r\n")
+        assert client.recv(1024).startswith(b"HTTP/1.1 200")
+    assert process.wait(ENOUGH) == 0

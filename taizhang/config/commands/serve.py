@@ -1,7 +1,9 @@
 """Start the website: update the database schema, load the demo district if the database is empty, then serve."""
 
-from argparse import ArgumentParser, Namespace
+import os
+from argparse import ArgumentParser, ArgumentTypeError, Namespace
 
+from taizhang.config.messages import format_message
 from taizhang.kernel.errors import N_
 
 DJANGO = False
@@ -9,9 +11,12 @@ INTERRUPTED = N_("The website was not started. No data was lost, and the next st
 
 
 def arguments(parser: ArgumentParser) -> None:
-    """Add the address and the switches to start without data, TLS or scheduled jobs."""
+    """Add the address, the number of workers, and the switches to start without data, TLS or scheduled jobs."""
     parser.add_argument("--host", default="127.0.0.1", help="address to listen on; a demo listens on this machine only")
     parser.add_argument("--port", type=int, default=8000)
+    parser.add_argument(
+        "--workers", type=_parse_workers, metavar="N", help="number of web workers; by default one for each core"
+    )
     parser.add_argument("--empty", action="store_true", help="do not load the demo district")
     parser.add_argument("--allow-http", action="store_true", help="serve other machines without encryption")
     parser.add_argument("--no-jobs", action="store_true", help="leave scheduled jobs to “taizhang work”")
@@ -21,6 +26,15 @@ def run(options: Namespace) -> int:
     """Serve until stopped."""
     from taizhang.config.server import serve
 
+    if options.workers:  # Any process that starts the embedded database must know the number.
+        os.environ["TAIZHANG_WORKERS"] = str(options.workers)
     return serve(
         options.host, options.port, empty=options.empty, allow_http=options.allow_http, jobs=not options.no_jobs
     )
+
+
+def _parse_workers(text: str) -> int:
+    if not text.isdecimal() or not int(text):
+        sentence = N_("{name} is “{value}”, which is not a whole number above 0.")
+        raise ArgumentTypeError(format_message(sentence, name="N", value=text))
+    return int(text)
