@@ -1,4 +1,4 @@
-"""Run the named benchmarks, or all of them: `./dev bench [--json] [--nation] [NAME ...]`.
+"""Run the named benchmarks, or all of them: `./dev bench [--json] [--nation] [--minutes N] [NAME ...]`.
 
 The exit code is 1 if a result misses its target. A benchmark is a file in this folder that has a docstring and a
 function `run() -> list[Figure]` (see `bench.measurements`); files without `run` are support code. Each benchmark runs
@@ -24,6 +24,8 @@ from pathlib import Path
 FOLDER = Path(__file__).parent
 INSIDE, JSON = "--inside", "--json"
 NATION = "--nation"  # measures 5.25 million organisations as well: for once, never as a matter of course
+MINUTES = "--minutes"  # the time in which the activity day is played
+FEWEST_MINUTES = 3  # Any faster, the secretaries would reach the limit of sign-ins from one address.
 EARLIER_NAMES = {  # still accepted on the command line
     "assess": "scoring",
     "crowd": "concurrent_users",
@@ -40,8 +42,16 @@ def main(words: list[str]) -> int:
         return inside(words[1], as_json=JSON in words)
     if NATION in words:
         os.environ["BENCH_NATION"] = "1"
+    if MINUTES in words:
+        position = words.index(MINUTES)
+        minutes = "".join(words[position + 1 : position + 2])
+        if not minutes.isdecimal() or int(minutes) < FEWEST_MINUTES:
+            print(f"{MINUTES} needs a whole number of at least {FEWEST_MINUTES}.", file=sys.stderr)
+            return 2
+        os.environ["BENCH_MINUTES"] = minutes
+        words = words[:position] + words[position + 2 :]
     as_json = JSON in words
-    words = [EARLIER_NAMES.get(word, word) for word in words if word not in {JSON, NATION}]
+    words = [EARLIER_NAMES.get(word, word.replace("-", "_")) for word in words if word not in {JSON, NATION}]
     known = benchmarks()
     unknown = [name for name in words if name not in known]
     if unknown:

@@ -32,6 +32,10 @@ COOKIE = re.compile(r"^set-cookie: (\w+)=([^;]*)", re.I | re.M)
 LOCATION = re.compile(r"^location: (\S+)", re.I | re.M)
 
 
+class Unavailable(ConnectionError):
+    """The server answered with 503."""
+
+
 @dataclass(slots=True)
 class Phone:
     """One person's browser, without JavaScript: its cookies, the page that it shows, and what it has answered."""
@@ -59,6 +63,8 @@ class Phone:
             writer.write("\r\n".join([*lines, "", body]).encode())
             head, _gap, self.page = (await reader.read()).decode().partition("\r\n\r\n")
             writer.close()
+        if head.startswith("HTTP/1.1 503"):
+            raise Unavailable(f"{path} answered 503")
         if not head.startswith(("HTTP/1.1 200", "HTTP/1.1 30")):
             raise ConnectionError(f"{path} answered {head[:12] or 'nothing'}")
         self.path = path

@@ -64,8 +64,17 @@ SECTIONS = {
     ),
     "concurrent_users": Section(
         "Concurrent users",
-        "Thirty users work in the demo district for 90 seconds, over HTTP. They read pages, submit records and approve "
-        "them, and pause for about two seconds between pages.",
+        "First 30, then 120 and then 300 users work in the demo district for a minute, over HTTP. They read pages, "
+        "submit records and approve them, and pause for about two seconds between pages. Only answered requests "
+        "count, and a form and the page after it are two. The server, the database and the simulated users "
+        "share the machine.",
+    ),
+    "activity_day": Section(
+        "The activity day",
+        "Within 15 minutes, all 955 secretaries sign in with their passwords, and preview and submit a record. "
+        "Meanwhile the offices approve, one member of each branch opens their page, and a wall screen refreshes. By "
+        "default the time is scaled to 5 minutes, which triples the load; `--minutes 15` runs in real time. Static "
+        "files, photographs and automatically saved drafts are not part of the load.",
     ),
     "exams": Section(
         "Online exams",

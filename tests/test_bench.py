@@ -1,22 +1,25 @@
 """The benchmarks are found by their files, and say whether they meet their targets."""
 
 import json
+import os
 import subprocess
 import sys
 from collections import Counter
 from dataclasses import replace
 from pathlib import Path
+from uuid import uuid4
 
 import pytest
 
 from bench import __main__ as bench
-from bench import district_copies, http_load, pages, report
+from bench import activity_day, district_copies, http_load, pages, report, users
 from bench.measurements import Figure
 from bench.timing import interleaved
 from taizhang.config.postgres_server import SUPERUSER
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from tests import databases, people
 from tests.factories import inspections
+from tests.web.district import district, gathering
 
 ROOT = Path(__file__).resolve().parents[1]
 
@@ -49,6 +52,29 @@ def test_an_unknown_benchmark_answers_two_and_names_the_known():
     done = subprocess.run([sys.executable, "-m", "bench", "dance"], cwd=ROOT, capture_output=True, text=True)
     assert done.returncode == 2
     assert "dance" in done.stderr and "imports" in done.stderr
+
+
+def test_the_activity_day_can_be_given_its_minutes(monkeypatch):
+    started = []
+    monkeypatch.setenv("BENCH_MINUTES", "5")
+    monkeypatch.setattr(bench, "machine", lambda: "two cores")
+    monkeypatch.setattr(bench, "alone", lambda name: started.append((name, os.environ["BENCH_MINUTES"])) or (0, ""))
+    assert bench.main(["activity-day", "--minutes"]) == 2
+    assert bench.main(["--minutes", "15", "activity-day"]) == 0
+    assert started == [("activity_day", "15")]
+
+
+def test_the_activity_day_states_its_scale_and_counts_what_is_missing_refused_or_lost(db):
+    record = gathering(district())
+    tally = users.Tally(times=[10, 20], sign_in_times=[10, 20], approvals={str(record.submission_id)})
+    tally.records = {str(record.pk): record.title, str(uuid4()): "never stored"}
+    with tally.counting_failures():
+        raise http_load.Unavailable
+    assert {figure.what: figure.value for figure in activity_day.list_figures(tally, 5, 290) if figure.missed} == {
+        "15 minutes scaled to 5: secretaries who signed in and recorded": 2,
+        "15 minutes scaled to 5: errors and refused requests": 1,
+        "15 minutes scaled to 5: lost records and approvals": 2,
+    }
 
 
 def test_a_figure_says_whether_it_meets_its_target():
