@@ -1,10 +1,38 @@
-"""The cache of counters that all processes share."""
+"""The cache of counters that all processes and machines share."""
 
+import zlib
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager, suppress
+from pathlib import Path
+from typing import Any
+
+from django.core.cache.backends.base import DEFAULT_TIMEOUT
 from django.core.cache.backends.filebased import FileBasedCache
+
+from taizhang.core.file_locks import hold_lock
+
+LOCKS = 64  # Keys share a fixed number of lock files, so that none ever has to be deleted.
 
 
 class CounterCache(FileBasedCache):
     """A file cache that forgets nothing before its time; the nightly retention deletes what has expired."""
+
+    def __init__(self, location: str, params: dict[str, Any]) -> None:
+        super().__init__(location, params)
+        self.folder = Path(location)
+
+    @contextmanager
+    def lock(self, key: str) -> Iterator[None]:
+        """Let one caller at a time read and replace an entry. Do not nest locks."""
+        with ExitStack() as stack:
+            with suppress(OSError):  # Readers are still served when the disk is full or read-only.
+                stack.enter_context(hold_lock(self.folder / f"{zlib.crc32(key.encode()) % LOCKS}.lock"))
+            yield
+
+    def add(self, key: str, value: Any, timeout: Any = DEFAULT_TIMEOUT, version: int | None = None) -> bool:
+        """Add an entry for only one of several simultaneous callers, on which the limits of allauth rely."""
+        with self.lock(key):
+            return super().add(key, value, timeout, version)
 
     def _cull(self) -> None:
         """Keep all entries: Django would delete a random third of a full cache, counts of wrong codes among them."""

@@ -124,7 +124,7 @@ def _checked(name: str, value: bytes) -> bytes:
 def _create_key(path: Path, length: int) -> None:
     """Write a new key to a draft and link it into place, so that two concurrent first starts agree on one key."""
     path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-    draft = path.with_name(f".{path.name}.{os.getpid()}")
+    draft = path.with_name(f".{path.name}.{secrets.token_hex(8)}")  # Process numbers repeat between machines.
     descriptor = os.open(draft, os.O_WRONLY | os.O_CREAT | os.O_EXCL, 0o600)
     with os.fdopen(descriptor, "w", encoding="ascii") as file:
         file.write(secrets.token_hex(length))

@@ -10,6 +10,7 @@ from taizhang.config.installed_apps import PACKAGE
 
 STAMP = "static.sha256"
 MANIFEST = Path("static", "staticfiles.json")
+ASSETS = PACKAGE / "web" / "ui" / "assets.py"  # It decides the order of the combined style sheet.
 
 
 def collected_static_state(folder: Path) -> str | None:
@@ -20,11 +21,14 @@ def collected_static_state(folder: Path) -> str | None:
 
 
 def current_static_state() -> str:
-    """Return a hash of the names, sizes and times of our static files and the versions of libraries that add some."""
+    """Return a hash of our static files and the versions of libraries that add some.
+
+    It does not depend on where or when Taizhang was installed. Otherwise each machine that starts would delete and
+    collect the files that the others are serving.
+    """
     digest = hashlib.sha256(version("Django").encode() + version("django-htmx").encode())
-    for path in _list_sources():
-        facts = path.stat()
-        digest.update(f"{path} {facts.st_size} {facts.st_mtime_ns}\n".encode())
+    for path in (ASSETS, *_list_sources()):
+        digest.update(f"{path.relative_to(PACKAGE)}\n".encode() + path.read_bytes())
     return digest.hexdigest()
 
 

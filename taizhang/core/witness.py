@@ -4,6 +4,7 @@ A file in the data folder gets a line after each action. Lines are only added: o
 next action hide what happened before it.
 """
 
+import fcntl
 import logging
 import re
 from collections.abc import Iterator
@@ -49,6 +50,7 @@ def add_line(at: datetime, head: tuple[int, str], digest: AuditDigest | None) ->
     try:
         path.parent.mkdir(exist_ok=True)
         with path.open("a", encoding="ascii") as file:
+            fcntl.flock(file, fcntl.LOCK_EX)  # On NFS, two machines that append at once overwrite each other's line.
             file.write(f"@{max(int(at.timestamp()), 0)} {head[0]} {head[1][:HASH_LENGTH]} {digests}\n")
     except OSError as error:
         log.warning("Audit entry %s could not be written down in %s: %s", head[0], path, error)

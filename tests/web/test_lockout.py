@@ -39,6 +39,14 @@ def failures() -> int:
     return AuditEntry.objects.filter(verb="access.sign-in-failed").count()
 
 
+def test_another_machine_begins_no_new_count():
+    for _machine in range(5):
+        attempt("wrong")
+        for backend in caches.all():
+            backend.clear()
+    assert is_locked(attempt(PASSWORD))
+
+
 def test_another_port_begins_no_new_count():
     for port, name in enumerate(["wang", "Wang", " WANG", "wang ", "wAng"], start=1):
         attempt("wrong", name=name, host=f"localhost:{port}")

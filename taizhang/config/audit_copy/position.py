@@ -2,15 +2,15 @@
 
 import fcntl
 import json
-import os
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import ExitStack, contextmanager
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
 from django.conf import settings
 
 from taizhang.config.audit_copy.receiver import Receiver
+from taizhang.core.file_locks import hold_lock
 from taizhang.core.models import AuditEntry
 from taizhang.core.witness import witness_path
 
@@ -46,16 +46,13 @@ def write_position(position: Position) -> None:
 @contextmanager
 def lock_position() -> Iterator[bool]:
     """Take the lock that lets one process send at a time; yield False at once if another holds it."""
-    descriptor = os.open(_find_file().with_suffix(".lock"), os.O_RDONLY | os.O_CREAT, 0o644)
-    try:
-        fcntl.flock(descriptor, fcntl.LOCK_EX | fcntl.LOCK_NB)
-        is_held = True
-    except BlockingIOError:
-        is_held = False
-    try:
+    with ExitStack() as stack:
+        try:
+            stack.enter_context(hold_lock(_find_file().with_suffix(".lock"), fcntl.LOCK_EX | fcntl.LOCK_NB))
+            is_held = True
+        except BlockingIOError:
+            is_held = False
         yield is_held
-    finally:
-        os.close(descriptor)
 
 
 def _find_file() -> Path:

@@ -11,6 +11,9 @@ from uuid import UUID
 
 from django.conf import settings
 
+from taizhang.core.file_locks import acquire_lock, hold_lock
+
+CLAIM = "claim.lock"
 DISK_ERRORS = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG, errno.EROFS, errno.EACCES)
 RESERVE = 256 * 1024 * 1024  # bytes that stay free: the database stops when the disk is full
 
@@ -40,15 +43,14 @@ def claim(key: UUID) -> int:
     get_root().mkdir(parents=True, exist_ok=True, mode=0o700)
     require_room(0)
     get_folder(key).mkdir(mode=0o700)
-    descriptor = os.open(get_folder(key), os.O_RDONLY)
-    fcntl.flock(descriptor, fcntl.LOCK_EX)
-    return descriptor
+    return acquire_lock(get_folder(key) / CLAIM)
 
 
 def is_claimed(key: UUID) -> bool:
     """Check whether a process is at work on an archive."""
     try:
-        with _lock(get_folder(key), os.O_RDONLY, fcntl.LOCK_SH | fcntl.LOCK_NB):
+        with (get_folder(key) / CLAIM).open("rb") as file:
+            fcntl.flock(file, fcntl.LOCK_SH | fcntl.LOCK_NB)
             return False
     except FileNotFoundError:
         return False
@@ -59,7 +61,7 @@ def is_claimed(key: UUID) -> bool:
 @contextmanager
 def take_turn(queue: str) -> Iterator[None]:
     """Wait until no other archive of a queue is being built, by any process."""
-    with _lock(get_root() / f"{queue}.lock", os.O_WRONLY | os.O_CREAT, fcntl.LOCK_EX):
+    with hold_lock(get_root() / f"{queue}.lock"):
         yield
 
 
@@ -72,13 +74,3 @@ def require_room(size: int) -> None:
 def discard(key: UUID) -> None:
     """Delete the files of an archive."""
     shutil.rmtree(get_folder(key), ignore_errors=True)
-
-
-@contextmanager
-def _lock(path: Path, flags: int, operation: int) -> Iterator[None]:
-    descriptor = os.open(path, flags, 0o600)
-    try:
-        fcntl.flock(descriptor, operation)
-        yield
-    finally:
-        os.close(descriptor)

@@ -234,9 +234,10 @@ class StreamedUpload:
 def count_recent(name: str, seconds: int, now: float | None = None) -> int:
     """Count one more within the seconds since the first; return how many that makes."""
     at, key = time.time() if now is None else now, f"often-{name}"
-    count, until = cache.get(key, (0, 0.0))
-    if until <= at:  # checked here, since a cache that increments by itself may restart the time
-        count, until = 0, at + seconds
-    with suppress(OSError):  # on a full disk who only reads is answered all the same
-        cache.set(key, (count + 1, until), seconds)
+    with cache.lock(key):  # type: ignore[attr-defined]  # see config/counter_cache.py
+        count, until = cache.get(key, (0, 0.0))
+        if until <= at:  # checked here, since a cache that increments by itself may restart the time
+            count, until = 0, at + seconds
+        with suppress(OSError):  # on a full disk who only reads is answered all the same
+            cache.set(key, (count + 1, until), seconds)
     return int(count) + 1

@@ -1,6 +1,7 @@
 """The box is on every page, also before signing in; whoever gives no name is known to nobody."""
 
 import re
+from contextlib import nullcontext
 from datetime import timedelta
 from hashlib import sha256
 from uuid import uuid4
@@ -90,8 +91,9 @@ def test_without_a_name_nothing_leads_to_the_person_even_when_signed_in(signed_i
     assert "2018-0001" not in browser.get("/me/cases/").content.decode()
 
 
-def test_the_address_is_kept_nowhere_not_even_among_what_is_counted(cast, settings, tmp_path):
+def test_the_address_is_kept_nowhere_not_even_among_what_is_counted(cast, settings, tmp_path, monkeypatch):
     backend = "django.core.cache.backends.locmem.LocMemCache"  # the only one whose names can be read again
+    monkeypatch.setattr(f"{backend}.lock", nullcontext, raising=False)
     settings.CACHES = {**settings.CACHES, "default": {"BACKEND": backend, "LOCATION": str(tmp_path)}}
 
     def counted() -> set[str]:

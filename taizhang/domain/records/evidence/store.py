@@ -6,7 +6,7 @@ import hashlib
 import os
 import shutil
 from collections.abc import Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from pathlib import Path
@@ -14,6 +14,7 @@ from uuid import uuid4
 
 from django.conf import settings
 
+from taizhang.core.file_locks import hold_lock
 from taizhang.kernel.errors import N_, Refused
 
 LIMIT = 20 * 1024 * 1024  # bytes, unless EVIDENCE_LIMIT says otherwise
@@ -169,15 +170,9 @@ def _discarded() -> Path:
     return folder() / ".discarded"
 
 
-@contextmanager
-def _lock_arrivals(operation: int) -> Iterator[None]:
-    """Hold a lock that running uploads share, and that ends with a killed process."""
-    handle = os.open(_arrivals(), os.O_RDONLY)
-    try:
-        fcntl.flock(handle, operation)
-        yield
-    finally:
-        os.close(handle)
+def _lock_arrivals(operation: int) -> AbstractContextManager[None]:
+    """Return the lock that running uploads share. It lies beside the uploaded files, so backups leave it out."""
+    return hold_lock(Path(f"{settings.MEDIA_ROOT}.lock"), operation)
 
 
 def _receive_chunks(name: str, chunks: Iterable[bytes]) -> Iterator[bytes]:
