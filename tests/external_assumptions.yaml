@@ -70,6 +70,35 @@ Load balancers:
     - taizhang/config/middleware.py
   tests:
     - test_a_balancer_that_asks_the_machine_itself_hears_how_the_database_is
+nginx with several machines:
+  assumption: sends a POST to the next machine only if it could not be sent to the first
+  source: nginx, proxy_next_upstream; tried with nginx 1.22
+  code:
+    - deploy/cluster/nginx-upstream.conf
+  tests:
+    - test_a_form_for_a_stopped_machine_goes_to_the_next
+    - test_a_form_that_a_machine_has_received_is_not_sent_to_another
+NFS:
+  assumption: >-
+    does not pass on the lock of a folder, grants an exclusive lock only on a file that is open for writing, and does
+    not append atomically; the tests imitate the rules for locks, and no real NFS was tried
+  source: flock(2), NFS details; open(2), O_APPEND; Linux, nfs_dir_operations in fs/nfs/dir.c
+  code:
+    - taizhang/core/file_locks.py
+    - taizhang/core/witness.py
+  tests:
+    - test_shared_folder.py
+Patroni:
+  assumption: >-
+    in strict synchronous mode, always requires a replica for a commit and promotes only that replica, which the driver
+    then finds among the listed hosts
+  source: Patroni 3.0, patroni/ha.py; ./dev soak tries the promotion
+  code:
+    - deploy/cluster/patroni.yml
+    - deploy/cluster/district.env
+  tests:
+    - test_no_commit_is_acknowledged_by_one_machine_alone
+    - test_django_is_given_all_database_machines_and_keeps_one_witness
 PgBouncer:
   assumption: >-
     refuses start-up parameters that it neither tracks nor ignores; in session mode a connection stays with its
@@ -287,6 +316,13 @@ allauth:
   tests:
     - test_another_port_begins_no_new_count
     - test_a_new_password_ends_the_lock
+allauth's rate limits:
+  assumption: lock a counter with cache.add, which is not atomic in Django's file cache
+  source: allauth, cache_lock in core/internal/ratelimit.py; Django, FileBasedCache.add
+  code:
+    - taizhang/config/counter_cache.py
+  tests:
+    - test_only_one_machine_gets_the_lock_of_a_sign_in_limit
 allauth's socialaccount:
   assumption: >-
     binds a state to the session and accepts it once, finds accounts by provider and identifier, and then runs the

@@ -52,7 +52,7 @@ def test_a_guide_installs_exactly_the_files_of_deploy(guide):
     lines = re.findall(r"^    install .*? (taizhang\b.*) /\S+/$", read_guide(guide), re.MULTILINE)
     installed = {name for line in lines for name in line.split() if name in {"taizhang"} or "." in name}
     named = set(re.findall(r"deploy/([\w.-]+)", read_guide(guide)))
-    assert installed | named == {path.name for path in DEPLOY.iterdir()}
+    assert installed | named == {path.name for path in DEPLOY.iterdir() if path.is_file()}
 
 
 def test_the_shell_can_read_the_commands_of_the_chinese_guide():
