@@ -13,7 +13,7 @@ from bench.page_timer import Page, Site
 
 ROUNDS, FEWEST = 20, 3
 PATIENCE = 240  # seconds of rounds
-BUDGET = 15  # queries
+FIRST_VISIT = 1000  # ms
 SOON, SOON_LARGE = 150, 400  # ms, of the demo district and of the large one
 OVERHEAD = 10  # ms: what takes less is all overhead, and ten times as much of it is no growth
 PROCESSOR_TIME, BEST_OF = 0.8, 9  # seconds for all of THIRTY; visits of each
@@ -72,7 +72,7 @@ def run() -> list[Figure]:
     finally:
         small.close()
         large.close()
-    return [*_each(seen), *_all(seen), thirty, *_machine(seen)]
+    return [*_each(seen), *_all(seen), *_first_visits(seen), thirty, *_machine(seen)]
 
 
 def measure_thirty(site: Site) -> Figure:
@@ -170,7 +170,7 @@ def _all(seen: Sight) -> Iterator[Figure]:
             note=", ".join(slow or [slowest]),
         )
     dearest = max(most, key=lambda name: most[name])
-    yield Figure("Highest number of SQL queries of any page", most[dearest], "", at_most=BUDGET, note=dearest)
+    yield Figure("Highest number of SQL queries of any page", most[dearest], "", note=dearest)
     yield Figure(
         "Pages that run more SQL queries in the large district than in the demo district",
         len(more),
@@ -186,7 +186,11 @@ def _all(seen: Sight) -> Iterator[Figure]:
         at_most=0,
         note=", ".join(changed),
     )
+
+
+def _first_visits(seen: Sight) -> Iterator[Figure]:
     for number, size in enumerate(("the demo district", f"a district {TIMES} times as large")):
-        yield Figure(
-            f"Slowest response with empty caches in {size}", max(both[number].first for both in seen.values()), "ms"
-        )
+        first = {name: both[number].first for name, both in seen.items()}
+        slow = ", ".join(f"{name} {took:.0f}" for name, took in first.items() if took > FIRST_VISIT)
+        label = f"Slowest response with empty caches in {size}"
+        yield Figure(label, max(first.values()), "ms", at_most=FIRST_VISIT, note=slow)

@@ -197,8 +197,10 @@ def _describe_results(name: str, runs: Sequence[Run]) -> Iterator[str]:
     latest: dict[str, tuple[Run, Result]] = {}
     for run in runs:
         for result in run["benchmarks"].get(name, ()):
-            if _format_target(result) and result["value"] is not None:
-                latest.pop(result["what"], None)  # keeps the results of one run together
+            if result["value"] is None:
+                continue
+            latest.pop(result["what"], None)  # keeps the results of one run together, and drops a withdrawn target
+            if _format_target(result):
                 latest[result["what"]] = (run, result)
     if not latest:
         yield f"No result has been recorded yet. The command is `./dev bench {name}`."

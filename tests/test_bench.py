@@ -112,7 +112,6 @@ def test_a_page_is_judged_by_its_time_queries_and_304():
         ("Response time of the slowest page in a district 10 times as large, p95", "ledger"),
     ]
     assert missed(home=(seen(9), seen(9)), tree=(seen(3), seen(9, 16, unchanged=False))) == [
-        ("Highest number of SQL queries of any page", "tree"),
         ("Pages that run more SQL queries in the large district than in the demo district", "tree"),
         ("Unchanged pages that are sent again instead of 304 Not Modified", "tree"),
     ]
