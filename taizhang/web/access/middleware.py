@@ -69,9 +69,8 @@ def _find_missing_step(request: HttpRequest) -> str:
 
 def _find_password_step(request: HttpRequest, account: Account) -> str:
     """Return the address at which an expired password is changed, and warn of one that expires soon."""
-    url = reverse("account_change_password")
     age = find_age_in_session(request, account)
-    if age is None or request.path == url:
+    if age is None or request.path == (url := reverse("account_change_password")):
         return ""
     if age.is_expired:
         return url

@@ -17,7 +17,7 @@ SPRITE = "vendor/icons.svg"
 SILENT_ICON = Markup('<svg class="tz-icon" aria-hidden="true"><use href="{}#{}"></use></svg>')
 LABELLED_ICON = Markup('<svg class="tz-icon" role="img" aria-label="{}"><use href="{}#{}"></use></svg>')
 ROUNDED = Markup('<data value="{}" title="{}">{}</data>')
-CACHED_TEXTS, CACHED_FRAGMENTS = 8192, 512
+CACHED_TEXTS, CACHED_FRAGMENTS = 8192, 2048
 
 
 @lru_cache(maxsize=CACHED_TEXTS)

@@ -16,7 +16,7 @@ class Offer:
     url: str = ""  # what opens instead of the page itself, such as the form for a first row
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)  # comparing fields would translate the labels
 class Item:
     """A page of a subject; without a permission everyone may open it."""
 
