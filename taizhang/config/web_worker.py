@@ -1,8 +1,14 @@
 """The process that answers requests."""
 
+import socket
+import time
+
 from gunicorn.workers.gthread import TConn, ThreadWorker
 
 from taizhang.config.waiting import TimedThreadPool, seconds_since_arrival, seconds_waited
+
+# Seconds by which a worker delays accepting a connection: for each request in its queue, and at most.
+HESITATION, LONGEST_HESITATION = 0.0001, 0.03
 
 
 class WebWorker(ThreadWorker):  # type: ignore[misc]  # gunicorn ships no types
@@ -11,6 +17,13 @@ class WebWorker(ThreadWorker):  # type: ignore[misc]  # gunicorn ships no types
     def get_thread_pool(self) -> TimedThreadPool:
         """Return the pool to which gunicorn submits each request as it arrives."""
         return TimedThreadPool(max_workers=self.cfg.threads)
+
+    def accept(self, listener: socket.socket) -> None:
+        """Let a worker with a shorter queue take a new connection first; otherwise one collects nearly all."""
+        queued = self.nr_conns - len(self.keepalived_conns) - len(self.pending_conns) - self.cfg.threads
+        if queued > 0 and self.alive:
+            time.sleep(min(queued * HESITATION, LONGEST_HESITATION))
+        super().accept(listener)
 
     def handle(self, conn: TConn) -> object:
         """Answer a request. A busy worker accepts connections late, so the wait in the system's queue counts too."""
