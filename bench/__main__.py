@@ -3,6 +3,7 @@
 The exit code is 1 if a result misses its target. A benchmark is a file in this folder that has a docstring and a
 function `run() -> list[Figure]` (see `bench.measurements`); files without `run` are support code. Each benchmark runs
 in its own process, with Django set up in demo mode on 31 May 2018 and a temporary database that is migrated and empty.
+Those in IN_THE_DEMO get a copy of the demo district instead.
 Use `bench.timing.interleaved` to compare implementations, so that a busy machine slows each of them equally.
 
 To add a benchmark, add its file here and its section to `bench.report`, which generates docs/performance.md from the
@@ -26,6 +27,7 @@ INSIDE, JSON = "--inside", "--json"
 NATION = "--nation"  # measures 5.25 million organisations as well: for once, never as a matter of course
 MINUTES = "--minutes"  # the time in which the activity day is played
 FEWEST_MINUTES = 3  # Any faster, the secretaries would reach the limit of sign-ins from one address.
+IN_THE_DEMO = {"activity_day", "api", "archives", "backup_restore", "concurrent_users", "reports", "scoring"}
 EARLIER_NAMES = {  # still accepted on the command line
     "assess": "scoring",
     "crowd": "concurrent_users",
@@ -96,14 +98,14 @@ def alone(name: str, *more: str) -> tuple[int, str]:
 
 def inside(name: str, *, as_json: bool = False) -> int:
     """Prepares the database of this process's data folder, measures, and prints the figures."""
+    from bench.district_folders import EMPTY, SMALL, copy_folder
     from taizhang.config import cli
     from taizhang.config.data_folder import find_data_folder
     from taizhang.config.postgres_server import ensure_running
-    from taizhang.config.processes import run_taizhang
     from taizhang.kernel.stack import call_with_room
 
+    copy_folder(Path(os.environ["TAIZHANG_KEPT"]), SMALL if name in IN_THE_DEMO else EMPTY, find_data_folder())
     ensure_running(find_data_folder())
-    run_taizhang("migrate", "--quiet")
     cli.prepare()
     module = import_module(f"bench.{name}")
     if not as_json:

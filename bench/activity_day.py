@@ -17,7 +17,6 @@ from django.utils import timezone
 
 from bench.measurements import Figure
 from bench.users import Tally, User, list_accounts, p95, serving_district
-from taizhang.config.processes import run_taizhang
 from taizhang.core.actor import Actor, system_actor
 from taizhang.domain.access.actions.accounts import AccountEntry, open_accounts
 from taizhang.domain.access.actions.grants import GrantEntry, give_grants
@@ -88,7 +87,6 @@ class Day:
 def run() -> list[Figure]:
     """Prepare the accounts, play the day, and compare the database with what was acknowledged."""
     minutes = int(os.environ.get("BENCH_MINUTES", DEFAULT_MINUTES))
-    run_taizhang("seed")
     secretaries, members, tally = _prepare_secretaries(), _prepare_members(), Tally()
     offices = [account for account in list_accounts(Role.OFFICE) if account.code_until is None]
     with serving_district() as port:

@@ -10,7 +10,6 @@ from django.conf import settings
 from django.test import Client
 
 from bench.measurements import Figure
-from taizhang.config import demo
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.keys import KeyEntry, create_key
@@ -31,7 +30,6 @@ LISTS = (
 
 def run() -> list[Figure]:
     """Ask as the district office, write as a secretary."""
-    demo.load()
     settings.API_PER_MINUTE = 1_000_000
     office, secretary = _program(Role.DISTRICT_OFFICE), _program(Role.SECRETARY)
     lists = [ROOT + where for where in LISTS]

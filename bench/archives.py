@@ -12,13 +12,11 @@ MEGABYTE = 1024 * 1024
 
 def run() -> list[Figure]:
     """Build the archive, and note the memory of all its processes after each organisation."""
-    from taizhang.config import demo
     from taizhang.core.actor import system_actor
     from taizhang.domain.archives.building import prepare_build
     from taizhang.domain.orgs.models import Organization
     from taizhang.web.ui.clock import now
 
-    demo.load()
     began, memory = perf_counter(), list[float]()
     build = prepare_build(Organization.objects.get(code=DISTRICT), YEAR, system_actor(now()))
     if build is None:

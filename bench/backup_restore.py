@@ -13,10 +13,9 @@ ONE_MINUTE = 60  # seconds
 
 
 def run() -> list[Figure]:
-    """Load the demo, then time both commands as an operator runs them."""
+    """Time both commands as an operator runs them."""
     home = Path(os.environ["TAIZHANG_HOME"])
     backup, keys = home / "demo.backup", home / "demo.keys"
-    _time(home, "seed")
     backing_up, _processor = _time(home, "backup", backup, "--keys", keys)
     restoring, processor = _time(home / "restored", "restore", backup, "--keys", keys)
     return [

@@ -13,7 +13,6 @@ import psutil
 
 from bench.measurements import Figure
 from bench.users import Tally, User, list_accounts, p95, serving_district
-from taizhang.config.processes import run_taizhang
 from taizhang.domain.access.roles import Role
 
 SECONDS, PAUSE = 60, 2.0
@@ -31,7 +30,6 @@ READING = {
 
 def run() -> list[Figure]:
     """Measure the three crowds in turn, on one server."""
-    run_taizhang("seed")
     with serving_district() as port:
         return [figure for count in (*P95_TARGETS, SATURATING_USERS) for figure in _measure(count, port)]
 

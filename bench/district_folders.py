@@ -1,6 +1,6 @@
-"""Create the data folders of the demo district and of a district ten times as large.
+"""Create the data folders of an empty district, of the demo district, and of one ten times as large.
 
-Both are cached until the schema, the seeds or `bench.district_copies` change.
+They are cached until the schema, the seeds or `bench.district_copies` change.
 """
 
 import hashlib
@@ -15,19 +15,29 @@ from taizhang.config.schema import expected_state
 
 ROOT = Path(__file__).resolve().parents[1]
 TIMES = 10
-SMALL, LARGE = "demo", "tenfold"
+EMPTY, SMALL, LARGE = "empty", "demo", "tenfold"
 STAMP = "made.sha256"
 _MULTIPLY = (
     "from taizhang.config import cli; cli.prepare(); "
     f"from bench import district_copies; district_copies.alone({TIMES - 1})"
 )
+# For each folder: the one of which it begins as a copy, and the arguments with which Python completes it.
+STEPS = {
+    EMPTY: (None, ("-m", "taizhang.config.cli", "migrate", "--quiet")),
+    SMALL: (EMPTY, ("-m", "taizhang.config.cli", "seed")),
+    LARGE: (SMALL, ("-c", _MULTIPLY)),
+}
+
+
+def copy_folder(kept: Path, name: str, target: Path) -> None:
+    """Fill a data folder with a copy of a cached one."""
+    left_out = shutil.ignore_patterns("run", "pg.users", "pg.lock", STAMP)
+    shutil.copytree(_provide(kept, name), target, ignore=left_out, dirs_exist_ok=True)
 
 
 def folders(kept: Path) -> tuple[Path, Path]:
-    """The data folders of both, made where they are not there yet: some five minutes, and four gigabytes."""
-    small, large = kept / SMALL, kept / LARGE
-    if any(not _is_made(each) for each in (small, large)):
-        _make(small, large)
+    """Return the demo's folder and the large one. Making them takes some five minutes, and four gigabytes."""
+    small, large = _provide(kept, SMALL), _provide(kept, LARGE)
     for each in (small, large):
         _run(each, "-m", "taizhang.config.cli", "static")
     return small, large
@@ -38,17 +48,17 @@ def environment(folder: Path) -> Mapping[str, str]:
     return {**os.environ, "TAIZHANG_HOME": str(folder)}
 
 
-def _make(small: Path, large: Path) -> None:
-    for each in (small, large):
-        shutil.rmtree(each, ignore_errors=True)
-        each.parent.mkdir(parents=True, exist_ok=True)
-    print("   Making the demo district, then one ten times as large …", file=sys.stderr, flush=True)
-    _run(small, "-m", "taizhang.config.cli", "migrate", "--quiet")
-    _run(small, "-m", "taizhang.config.cli", "seed")
-    shutil.copytree(small, large, ignore=shutil.ignore_patterns("run", "pg.users", "pg.lock"))
-    _run(large, "-c", _MULTIPLY)
-    for each in (small, large):
-        (each / STAMP).write_text(_wanted())
+def _provide(kept: Path, name: str) -> Path:
+    folder, (origin, arguments) = kept / name, STEPS[name]
+    if not _is_made(folder):
+        shutil.rmtree(folder, ignore_errors=True)
+        kept.mkdir(parents=True, exist_ok=True)
+        if origin:
+            copy_folder(kept, origin, folder)
+        print(f"   Making the {name} district …", file=sys.stderr, flush=True)
+        _run(folder, *arguments)
+        (folder / STAMP).write_text(_wanted())
+    return folder
 
 
 def _is_made(folder: Path) -> bool:

@@ -13,11 +13,9 @@ if TYPE_CHECKING:
 
 def run() -> list[Figure]:
     """Seconds to the first report from its records, then pages a second of each kind of file."""
-    from taizhang.config import demo
     from taizhang.domain.reports.typesetting.pdf import to_pdf
     from taizhang.domain.reports.typesetting.word import to_docx
 
-    demo.load()
     began = perf_counter()
     first = next(documents := _documents())
     to_pdf(first)
