@@ -225,6 +225,13 @@ def cached_pages(request: pytest.FixtureRequest) -> Iterator[None]:
         yield
 
 
+@pytest.fixture(autouse=True, scope="session")
+def compared_statements() -> Iterator[None]:
+    """Every prepared statement is compared with its ordinary queryset."""
+    with import_module("tests.harness.statements").compared_statements():
+        yield
+
+
 @pytest.fixture(autouse=True)
 def usual_language() -> None:
     """Each test begins in the language of the product, whatever a page of the last one was read in."""

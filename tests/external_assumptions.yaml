@@ -16,6 +16,17 @@ E-mail:
     - test_mail_that_is_put_off_waits_and_its_channel_is_left_alone
     - test_mail_is_given_up_only_where_the_mailbox_does_not_exist
     - test_a_recipient_refused_for_good_is_given_up_and_one_refused_for_now_is_not
+Prepared statements:
+  assumption: >-
+    a statement of PREPARE lasts for the session, also after a rollback; with plan_cache_mode = force_generic_plan it is
+    planned once; a cursor that binds on the client sends several statements at once and returns each result
+  source: PostgreSQL's view pg_prepared_statements and psycopg's ClientCursor, as these tests observe them
+  code:
+    - taizhang/core/statements/execution.py
+  tests:
+    - test_a_statement_outlasts_a_rollback_and_a_new_connection
+    - test_branches_share_one_queryset_and_one_plan_and_get_their_own_rows
+    - test_several_statements_take_one_round_trip_and_keep_their_order
 Webhook:
   assumption: >-
     2xx takes a message unless the JSON of the answer names an error code; 429 and 5xx may pass, after

@@ -12,6 +12,7 @@ from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, PostgresSe
 from taizhang.kernel.errors import N_
 
 EXTENSIONS_SCHEMA = "extensions"
+CONNECTION_LIFETIME = 12 * 3600  # seconds; a new connection must plan the prepared statements again
 MIXED = N_(
     "The database connection pooler passes a connection to other users between queries, so one user could see "
     "another user's results."
@@ -63,6 +64,7 @@ def database_settings(folder: Path, role: str, *, pool: bool) -> dict[str, Any]:
         # As many as a worker process has threads, so none waits for another: no connection within `timeout` means that
         # the database is down. After `reconnect_timeout` the next page tries again; otherwise the pauses keep growing.
         options["pool"] = {"min_size": 1, "max_size": 8, "timeout": 6, "reconnect_timeout": 5}
+        options["pool"]["max_lifetime"] = CONNECTION_LIFETIME
     settings = {name.upper(): parts.pop(name, "") for name in ("host", "port", "user", "password")}
     database = parts.pop("dbname", settings["USER"])
     return {

@@ -91,7 +91,7 @@ CACHES = {
             "BACKEND": "django.core.cache.backends.locmem.LocMemCache",
             "LOCATION": name,
             "TIMEOUT": None,
-            "OPTIONS": {"MAX_ENTRIES": 2000},
+            "OPTIONS": {"MAX_ENTRIES": 10_000},
         }
         for name in ("counts", "grants")
     },
@@ -182,6 +182,7 @@ WECOM_DOMAIN_CODE = read_wecom_domain_code()  # WeCom verifies the domain before
 
 # Safety of the browser's side.
 IDLE_SECONDS = 60 * environment.idle_minutes()  # then the person is signed out
+SESSION_ENGINE = "taizhang.config.sessions"
 SESSION_COOKIE_AGE = 12 * 3600  # seconds: one working day from signing in, however active
 COOKIE_PREFIX = "__Host-" if HTTPS else ""  # browsers then let no other host of the domain set the cookie
 SESSION_COOKIE_NAME, CSRF_COOKIE_NAME = f"{COOKIE_PREFIX}sessionid", f"{COOKIE_PREFIX}csrftoken"

@@ -1,53 +1,57 @@
 """Slow counts and small tables, cached until they may have changed; and what one request needs on every line.
 
-Every change leaves an audit entry, whose hash covers all before it: the last one names the state of all facts. In the
-same way the last digests of a tracked table name the state of that table. Both are read from the database once in a
-request, so no process answers from before a change that another one made.
+A value is stored with the states of its sources: tracked tables, the facts below a path, or all facts. The states are
+read from the database in each request, so no process answers from before a change that another one made.
 """
 
-import json
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
-from datetime import date
-from functools import lru_cache, partial, wraps
+from dataclasses import dataclass
+from datetime import datetime, timedelta
+from functools import partial, wraps
 from hashlib import sha256
-from threading import get_ident
-from typing import Any, ParamSpec, TypeVar
+from typing import Any, NamedTuple, ParamSpec, TypeVar
+from uuid import UUID
 
 from django.core.cache import caches
-from django.db import connection, transaction
-from django.db.models import JSONField, QuerySet
-from django.db.models.expressions import RawSQL
+from django.db import transaction
+from django.utils import timezone
+
+from taizhang.core import cache_states
+from taizhang.core.cache_states import ALL_FACTS as ALL_FACTS
+from taizhang.core.cache_states import States
+from taizhang.core.cache_states import watch_tables as watch_tables
+from taizhang.kernel import trees
 
 P = ParamSpec("P")
 R = TypeVar("R")
-Rows = TypeVar("Rows", bound=QuerySet[Any])
-States = dict[str, str | None]  # by table
+Sources = tuple[str, ...]  # tracked tables, or one path of the tree; none for all facts
 
 STATES_KEY = "states"  # among the answers of a request
-LOOKS = ("people.reveal", "registers.look")  # verbs of the audit trail that change no fact
-PREBUILT = 32  # querysets of one function: for a few days in each thread
-ALL_FACTS = ""  # in place of a table
-# Signing in and looking change no fact. With = for BETWEEN, PostgreSQL would read the digests of all tables backwards.
-_STATES = """
-SELECT jsonb_object_agg(name, state) FROM (
-    (SELECT '', hash FROM audit_auditentry WHERE verb NOT LIKE 'access.%%' AND verb <> ALL(%s)
-     ORDER BY number DESC LIMIT 1)
-    UNION ALL SELECT name, (
-        SELECT signature FROM audit_auditdigest WHERE "table" BETWEEN name AND name
-        ORDER BY "table" DESC, number DESC LIMIT 1
-    ) FROM unnest(%s::text[]) name
-) states (name, state)
-"""
+SUBTREE = "subtree"  # in place of tables: the path that is the first argument of the function
+OVERVIEW_AGE = timedelta(seconds=30)
+BUSY_WITHIN = timedelta(minutes=2)  # a count that is outdated so soon is likely to be outdated again
 
-_watched_tables: set[str] = set()
 _answers: ContextVar[dict[str, Any] | None] = ContextVar("answers of the current request", default=None)
+_overview: ContextVar["Overview | None"] = ContextVar("the overview that is being counted", default=None)
+_reads: ContextVar[set[str] | None] = ContextVar("the sources of the cached values that were read", default=None)
 
 
-def select_states() -> RawSQL:
-    """Within another query: the hash of the last audit entry, and the last signature of each watched table."""
-    return RawSQL(_STATES, _list_parameters(), output_field=JSONField())  # noqa: S611  # a constant
+@dataclass(slots=True)
+class Overview:
+    """The reader of an overview, and the time of its oldest count; None while all counts are current."""
+
+    person_id: UUID
+    counted_at: datetime | None = None
+
+
+class _Entry(NamedTuple):
+    version: str
+    states: list[str | None]
+    answer: Any
+    counted_at: datetime
+    is_busy: bool = False
 
 
 @contextmanager
@@ -56,11 +60,24 @@ def request_cache(states: States | None = None) -> Iterator[None]:
 
     `states` spares a query where the request has read `select_states` already.
     """
-    token = _answers.set({} if states is None else {STATES_KEY: states})
-    try:
+    with _setting(_answers, {} if states is None else {STATES_KEY: states}):
         yield
-    finally:
-        _answers.reset(token)
+
+
+@contextmanager
+def count_overview(person_id: UUID) -> Iterator[Overview]:
+    """Accept counts that lack the last seconds of other people's records, while these keep coming in."""
+    overview = Overview(person_id)
+    with _setting(_overview, overview):
+        yield overview
+
+
+@contextmanager
+def collect_cached_reads() -> Iterator[set[str]]:
+    """Collect the sources of the cached values that are read meanwhile."""
+    sources: set[str] = set()
+    with _setting(_reads, sources):
+        yield sources
 
 
 def per_request(function: Callable[P, R]) -> Callable[P, R]:
@@ -68,70 +85,51 @@ def per_request(function: Callable[P, R]) -> Callable[P, R]:
 
     @wraps(function)
     def answer(*args: P.args, **values: P.kwargs) -> R:
+        _note_reading((ALL_FACTS,))
         return _once(_key(function, args, values), partial(function, *args, **values))
 
     return answer
 
 
-def prebuilt(build: Callable[[date], Rows]) -> Callable[[date], Rows]:
-    """Build the queryset of a day once and hand out copies: its subqueries take longer to build than to run.
+def cached(*tables: str) -> Callable[[Callable[P, R]], Callable[P, R]]:
+    """Cache a function until an action writes to one of some tracked tables, or without any until the next action.
 
-    No rows are kept. Each thread has its own, as copies share their subqueries and Django changes these to write SQL.
+    With SUBTREE, records and reviews outside the path of its first argument leave it valid. Its arguments are plain
+    values and include all that it depends on: the day, and the path or the rights that limit what the user may see.
+    Callers must not change the result.
     """
+    watch_tables(*(table for table in tables if table != SUBTREE))
 
-    @lru_cache(maxsize=PREBUILT)
-    def build_once(on: date, _thread: int) -> Rows:
-        return build(on)
-
-    @wraps(build)
-    def copy(on: date) -> Rows:
-        return build_once(on, get_ident()).all()
-
-    return copy
-
-
-def cached(count: Callable[P, R]) -> Callable[P, R]:
-    """Cache a slow count, or a small table that every page reads, until the next audited action.
-
-    Its arguments are plain values and include all that the count depends on: the day, and the path or the rights that
-    limit what the user may see. Callers must not change the result.
-    """
-
-    @wraps(count)
-    def answer(*args: P.args, **values: P.kwargs) -> R:
-        return _cached(_key(count, args, values), partial(count, *args, **values), (ALL_FACTS,))
-
-    return answer
-
-
-def cached_by_table(*tables: str) -> Callable[[Callable[P, R]], Callable[P, R]]:
-    """Cache in the same way what is read from a few tracked tables only, until an action writes to one of them."""
-    watch_tables(*tables)
-
-    def decorate(read: Callable[P, R]) -> Callable[P, R]:
-        @wraps(read)
+    def decorate(count: Callable[P, R]) -> Callable[P, R]:
+        @wraps(count)
         def answer(*args: P.args, **values: P.kwargs) -> R:
-            return _cached(_key(read, args, values), partial(read, *args, **values), tables)
+            sources = (str(args[0]),) if tables == (SUBTREE,) else tables
+            return _cached(_key(count, args, values), partial(count, *args, **values), sources)
 
         return answer
 
     return decorate
 
 
-def cached_as(key: tuple[object, ...], count: Callable[[], R], tables: tuple[str, ...] = (), version: str = "") -> R:
-    """Cache a slow count until the next audited action, under plain values that include all it depends on.
+def cached_as(key: tuple[object, ...], count: Callable[[], R], sources: Sources = (), version: str = "") -> R:
+    """Cache a slow count in the same way, under plain values that include all it depends on.
 
-    One that reads only some `tables`, from `watch_tables`, is kept until an action writes to one of them, or
-    until `version` differs: the state of what else it reads.
+    Tables among its `sources` come from `watch_tables`. `version` is the state of what changes without an action.
     """
-    return _cached(repr(key), count, tables or (ALL_FACTS,), version)
+    return _cached(repr(key), count, sources, version)
 
 
-def find_cached(key: tuple[object, ...], read_version: Callable[[], str]) -> Any:
-    """Return what `cached_as` holds for a key without tables if it is still valid, else None; it never counts."""
-    state, answer = caches["counts"].get(sha256(repr(key).encode()).hexdigest(), (None, None))
-    is_valid = state and is_caching() and state[1:] == _find_state((ALL_FACTS,)) and state[0] == read_version()
-    return answer if is_valid else None
+def begin_caching(key: tuple[object, ...], sources: Sources, version: str) -> Callable[[Any], None]:
+    """Read the present state, and return a function that stores with it a value which a page calculates anyway."""
+    states = _find_states(sources)
+    return lambda answer: caches["counts"].set(_name(repr(key)), _Entry(version, states, answer, timezone.now()))
+
+
+def find_cached(key: tuple[object, ...], sources: Sources, read_version: Callable[[], str]) -> Any:
+    """Return what `begin_caching` stored under a key if it is still valid, else None; it never counts."""
+    entry = caches["counts"].get(_name(repr(key)))
+    is_valid = entry and is_caching() and entry.states == _find_states(sources) and entry.version == read_version()
+    return entry.answer if is_valid else None
 
 
 def is_caching() -> bool:
@@ -140,49 +138,79 @@ def is_caching() -> bool:
 
 
 def cached_parts(
-    key: tuple[object, ...], tables: Mapping[str, tuple[str, ...]], read: Callable[[list[str]], list[R]]
+    key: tuple[object, ...], tables: Mapping[str, Sources], read: Callable[[list[str]], list[R]]
 ) -> dict[str, R]:
     """Cache several answers under one key, each until an action writes to one of its tables; none without tables.
 
-    `read` gets the names of those that are not cached, so that it can ask for all of them in one query.
+    `read` gets the names of those that are not cached, so that it can ask for all of them at once.
     """
     if not is_caching():
         return dict(zip(tables, read(list(tables)), strict=True))
-    name = sha256(repr(key).encode()).hexdigest()
-    states = {part: _find_state(of_part) for part, of_part in tables.items() if of_part}
-    kept = {part: pair for part, pair in caches["counts"].get(name, {}).items() if pair[0] == states.get(part)}
+    name = _name(repr(key))
+    states = {part: _find_states(of_part) for part, of_part in tables.items() if of_part}
+    stored = caches["counts"].get(name, {})
+    kept = {part: pair for part, pair in stored.items() if pair[0] == states.get(part)}
     missing = [part for part in tables if part not in kept]
-    answers = dict(zip(missing, read(missing), strict=True)) | {part: pair[1] for part, pair in kept.items()}
+    with _setting(_overview, None):
+        answers = dict(zip(missing, read(missing), strict=True)) | {part: pair[1] for part, pair in kept.items()}
     if len(kept) < len(states):
-        caches["counts"].set(name, {part: (state, answers[part]) for part, state in states.items()})
+        caches["counts"].set(name, stored | {part: (state, answers[part]) for part, state in states.items()})
     return {part: answers[part] for part in tables}
 
 
-def watch_tables(*tables: str) -> tuple[str, ...]:
-    """Let every request read the state of these tracked tables; returns them."""
-    _watched_tables.update(tables)
-    return tables
-
-
-def _cached(key: str, count: Callable[[], R], tables: tuple[str, ...], version: str = "") -> R:
+def _cached(key: str, count: Callable[[], R], sources: Sources, version: str = "") -> R:
+    sources = sources or (ALL_FACTS,)
+    _note_reading(sources)
     if not is_caching():
         return _once(key, count)
-    return _once(key, partial(_get_or_count, sha256(key.encode()).hexdigest(), count, tables, version))
+    may_be_older = _overview.get() is not None and _is_of_facts(sources)
+    return _once(f"{may_be_older}{key}", partial(_get_or_count, _name(key), count, sources, version))
 
 
-def _get_or_count(name: str, count: Callable[[], R], tables: tuple[str, ...], version: str) -> R:
+def _get_or_count(name: str, count: Callable[[], R], sources: Sources, version: str) -> R:
     """Return the cached answer if it is of the present state; a new one takes the place of an old one."""
-    state = [version, *_find_state(tables)]  # before counting: an answer may be newer than its state, never older
-    cached_state, answer = caches["counts"].get(name, (None, None))
-    if cached_state != state:
-        answer = count()
-        caches["counts"].set(name, (state, answer))
-    return answer  # type: ignore[no-any-return]
+    states = _find_states(sources)  # before counting: an answer may be newer than its state, never older
+    entry = caches["counts"].get(name)
+    if not (entry and entry.version == version and (entry.states == states or _accept_older(entry, sources))):
+        now = timezone.now()
+        with _setting(_overview, None):  # what is stored with the present state must not rest on an older count
+            entry = _Entry(version, states, count(), now, bool(entry) and now - entry.counted_at < BUSY_WITHIN)
+        caches["counts"].set(name, entry)
+    return entry.answer  # type: ignore[no-any-return]
 
 
-def _find_state(tables: tuple[str, ...]) -> list[str | None]:
-    states = _once(STATES_KEY, _read_states)
-    return [states.get(table, states.get(ALL_FACTS)) for table in tables]
+def _accept_older(entry: _Entry, sources: Sources) -> bool:
+    """Check whether an overview may show an outdated count and, if so, tell it the time of that count."""
+    overview, state = _overview.get(), entry.states[0]
+    is_recent = timedelta() <= timezone.now() - entry.counted_at < OVERVIEW_AGE
+    if not (overview and state and entry.is_busy and is_recent and _is_of_facts(sources)):
+        return False
+    if not _once(f"since {state}", partial(cache_states.has_only_others_records_since, state, overview.person_id)):
+        return False
+    overview.counted_at = min(entry.counted_at, overview.counted_at or entry.counted_at)
+    return True
+
+
+def _is_of_facts(sources: Sources) -> bool:
+    return len(sources) == 1 and (sources[0] == ALL_FACTS or sources[0].startswith(trees.ROOT))
+
+
+def _find_states(sources: Sources) -> list[str | None]:
+    if len(sources) == 1 and sources[0].startswith(trees.ROOT) and trees.depth(sources[0]) > 1:
+        return [_once(sources[0], partial(cache_states.read_subtree_state, sources[0]))]
+    states = _once(STATES_KEY, partial(_read_states, sources))
+    return [states.get(source, states.get(ALL_FACTS)) for source in sources or (ALL_FACTS,)]
+
+
+def _read_states(sources: Sources) -> States:
+    """Read all states for a request, which keeps them, and otherwise only those that are needed now."""
+    tables = cache_states.list_watched_tables()
+    return cache_states.read_states(tables.intersection(sources) if _answers.get() is None else tables)
+
+
+def _note_reading(sources: Sources) -> None:
+    if (reads := _reads.get()) is not None:
+        reads.update(sources)
 
 
 def _once(key: str, function: Callable[[], R]) -> R:
@@ -198,11 +226,14 @@ def _key(function: Callable[..., Any], args: tuple[Any, ...], values: dict[str, 
     return f"{function.__module__}.{function.__qualname__}{args}{sorted(values.items())}"
 
 
-def _list_parameters() -> list[list[str]]:
-    return [list(LOOKS), sorted(_watched_tables)]
+def _name(key: str) -> str:
+    return sha256(key.encode()).hexdigest()
 
 
-def _read_states() -> States:
-    with connection.cursor() as cursor:
-        states: States = json.loads(cursor.execute(_STATES, _list_parameters()).fetchone()[0] or "{}")
-    return states
+@contextmanager
+def _setting(variable: ContextVar[R], value: R) -> Iterator[None]:
+    token = variable.set(value)
+    try:
+        yield
+    finally:
+        variable.reset(token)

@@ -10,7 +10,7 @@ from django.db import IntegrityError, connection, models, transaction
 from django.db.models.expressions import RawSQL
 from psycopg import sql
 
-from taizhang.core.cache import LOOKS
+from taizhang.core.cache_states import LOOKS
 from taizhang.core.models import AppendOnly, AuditEntry, AuditSubject
 from taizhang.core.row_log import Changes, read_stored_rows
 from taizhang.kernel.errors import N_, Refused

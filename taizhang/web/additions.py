@@ -1,8 +1,8 @@
 """Lines that modules add to the homes and to other pages, such as that of a gathering or an organisation.
 
 A module registers a source in `AppConfig.ready()`. A source checks the user's rights and runs no query: it yields
-finished lines, or lookups. The lookups of all modules are read in one statement, so a page costs one query more
-however many modules there are.
+finished lines, or lookups. The lookups of all modules are sent to the database together. Those of the home page are
+prepared statements.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -14,15 +14,15 @@ from itertools import chain
 from typing import Any, Generic, TypeVar
 from uuid import UUID
 
-from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import QuerySet
 from django.db.models.functions import JSONObject
 from pydantic import TypeAdapter
 
 from taizhang.core.cache import ALL_FACTS, cached_parts, watch_tables
+from taizhang.core.statements import Statement, as_statement, fetch_each
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.orgs.kinds import TREE_TABLES
-from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.web.home.desk import Desk
@@ -82,7 +82,7 @@ class Lookup(Generic[Row]):
     empty list, and runs no query.
     """
 
-    rows: QuerySet[Any, Any]
+    rows: Statement | QuerySet[Any, Any]
     row_type: type[Row]
     describe: Callable[[list[Row]], Iterable[ToDo]]
 
@@ -140,9 +140,8 @@ def read_lines(additions: Iterable[Addition]) -> list[ToDo]:
 def read_groups(groups: Iterable[Iterable[Addition]]) -> list[list[ToDo]]:
     """Turn each group of additions into its lines; one query for all."""
     listed = [list(group) for group in groups]
-    arrays = [_select(addition) for group in listed for addition in group if isinstance(addition, Lookup)]
-    any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
-    results = iter(any_row.values_list(*arrays)[0] if arrays else ())
+    lookups = [addition for group in listed for addition in group if isinstance(addition, Lookup)]
+    results = iter(fetch_each(as_statement(lookup.rows).then(_select_objects, lookup.row_type) for lookup in lookups))
     return [list(_describe(group, results)) for group in listed]
 
 
@@ -150,14 +149,13 @@ def _describe(additions: list[Addition], results: Iterator[Any]) -> Iterator[ToD
     for addition in additions:
         if isinstance(addition, Lookup):
             row_type: Any = addition.row_type
-            yield from addition.describe(_adapter(row_type).validate_python(next(results) or []))
+            yield from addition.describe(_adapter(row_type).validate_python([row for (row,) in next(results)]))
         else:
             yield addition
 
 
-def _select(lookup: Lookup[Any]) -> ArraySubquery:
-    columns = {column.name: column.name for column in fields(lookup.row_type)}
-    return ArraySubquery(lookup.rows.values(as_json=JSONObject(**columns)))
+def _select_objects(rows: QuerySet[Any, Any], row_type: Any) -> QuerySet[Any, Any]:
+    return rows.values(as_json=JSONObject(**{column.name: column.name for column in fields(row_type)}))
 
 
 @cache

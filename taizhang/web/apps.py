@@ -19,7 +19,9 @@ class WebConfig(AppConfig):
         from taizhang.web.home.sources import register_sources
         from taizhang.web.menu import concerns  # noqa: F401
         from taizhang.web.search.additions import register_questions
+        from taizhang.web.ui.readers import register_readers
 
+        register_readers()
         register_sources()
         register_parts()
         register_questions()

@@ -5,7 +5,7 @@ import pytest
 from django.db import connection, transaction
 
 from taizhang.config.postgres_server import SUPERUSER
-from taizhang.core.cache import cached, cached_as, cached_by_table, per_request, prebuilt, request_cache
+from taizhang.core.cache import cached, cached_as, per_request, request_cache
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organizations
 from taizhang.domain.orgs.kinds import Category, Kind
@@ -19,22 +19,16 @@ VERB = "tests.act"
 made: list[str] = []
 
 
-@cached
+@cached()
 def acts(verb: str) -> int:
     made.append(verb)
     return AuditEntry.objects.filter(verb=verb).count()
 
 
-@cached_by_table("orgs_organization")
+@cached("orgs_organization")
 def codes() -> list[str]:
     made.append("codes")
     return list(Organization.objects.values_list("code", flat=True))
-
-
-@prebuilt
-def entries(on):
-    made.append("entries")
-    return AuditEntry.objects.filter(at__date__gte=on)
 
 
 @pytest.fixture(autouse=True)
@@ -110,14 +104,6 @@ def test_a_small_table_is_read_again_after_an_act_that_writes_to_it_only():
         by=orgs.SEED,
     )
     assert "S1" in codes()
-
-
-def test_a_prebuilt_queryset_keeps_no_rows_and_no_filter():
-    day = orgs.FOUNDED
-    act()
-    assert (len(entries(day).filter(verb="tests.other")), len(entries(day))) == (0, 1)
-    act()
-    assert (len(entries(day)), made) == (2, ["entries"])
 
 
 def test_a_request_asks_once_and_the_next_one_again(django_assert_num_queries):

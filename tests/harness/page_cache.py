@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from datetime import timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -45,6 +46,7 @@ def real_cache(settings: Any) -> Iterator[None]:
     caches["counts"].clear()
     with pytest.MonkeyPatch.context() as patch, connection.execute_wrapper(watcher):
         patch.setattr(cache, "transaction", SimpleNamespace(get_autocommit=_may_cache))
+        patch.setattr(cache, "OVERVIEW_AGE", timedelta())  # Every test would be a busy day.
         yield
 
 

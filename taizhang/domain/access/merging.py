@@ -6,7 +6,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, note
-from taizhang.core.cache import LOOKS
+from taizhang.core.cache_states import LOOKS
 from taizhang.core.journal import changed_since_error
 from taizhang.core.models import AuditEntry, AuditSubject
 from taizhang.domain.access.actions.grants import build_grant_note

@@ -11,12 +11,12 @@ from uuid import UUID
 from django.contrib.auth.models import AnonymousUser
 from django.contrib.postgres.expressions import ArraySubquery
 from django.core.cache import caches
-from django.db.models import Exists, F, OuterRef, Q, QuerySet
-from django.db.models.expressions import RawSQL
+from django.db.models import Exists, F, Func, OuterRef, Q, QuerySet, TextField
 from django.db.models.functions import JSONObject
 
 from taizhang.core.actor import Actor, Channel
-from taizhang.core.cache import prebuilt, select_states
+from taizhang.core.cache_states import list_watched_tables, select_states
+from taizhang.core.statements import prepare
 from taizhang.domain.access.models import Account, Grant, GrantQuerySet
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Reach, Role
@@ -30,15 +30,15 @@ from taizhang.kernel.errors import N_, Refused
 Rows = TypeVar("Rows", bound=QuerySet[Any])
 GRANT = ("role", "organization", "org_name", "org_path", "reach")  # as `Held.of` reads it
 # A hash of all rows that `_select_grants` can read for the person of an account.
-GRANT_SOURCES = """
+GRANT_SOURCES = """(
 SELECT encode(sha256(coalesce(string_agg(source, ''::bytea ORDER BY source), '')), 'hex') FROM (
-    SELECT record_send(own.*) FROM access_grant own WHERE person_id = access_account.person_id
-    UNION ALL SELECT record_send(own.*) FROM orgs_post own WHERE person_id = access_account.person_id
-    UNION ALL SELECT record_send(own.*) FROM orgs_membership own WHERE person_id = access_account.person_id
+    SELECT record_send(own.*) FROM access_grant own WHERE person_id = %(expressions)s
+    UNION ALL SELECT record_send(own.*) FROM orgs_post own WHERE person_id = %(expressions)s
+    UNION ALL SELECT record_send(own.*) FROM orgs_membership own WHERE person_id = %(expressions)s
     UNION ALL SELECT record_send(place.*) FROM orgs_placement place JOIN access_grant USING (organization_id)
-        WHERE person_id = access_account.person_id
+        WHERE person_id = %(expressions)s
 ) sources (source)
-"""
+)"""
 OPERATOR_CHANNELS = (Channel.COMMAND, Channel.SEED)  # anyone who runs commands on the machine controls it
 
 
@@ -123,16 +123,16 @@ def held(account: Account | AnonymousUser, on: date) -> tuple[Held, ...]:
 def find_account(key: UUID, on: date) -> Account | None:
     """Find an account with its person and its grants on a day; one query, since every page needs it.
 
-    The query of grants takes longer to build than a short page. So they are cached, together with a hash of the rows
+    The query of grants joins many tables. So they are cached, together with a hash of the rows
     from which they follow; that hash and the account are read each time, whichever process changed them.
     The same query reads `cache_states`, for the cached counts of the request.
     """
     cache, name = caches["grants"], f"{key}:{on}"
-    accounts = _select_accounts(on).filter(pk=key)
+    accounts = prepare(_select_account, key, list_watched_tables()).select_related("person")
     sources, grants = cache.get(name, (None, ()))
-    account: Any = next(iter(accounts), None) if sources else None
+    account = accounts.fetch_first() if sources else None
     if account is None or account.sources != sources:
-        account = next(iter(accounts.annotate(grants=_select_grants(on))), None)
+        account = accounts.then(_with_grants, on).fetch_first()
         if account is None:
             return None
         grants = tuple(Held.of(*(grant[column] for column in GRANT)) for grant in account.grants)
@@ -141,10 +141,13 @@ def find_account(key: UUID, on: date) -> Account | None:
     return cast(Account, account)
 
 
-@prebuilt
-def _select_accounts(_on: date) -> QuerySet[Account]:
-    sources = RawSQL(GRANT_SOURCES, ())  # noqa: S611  # a constant
-    return Account.objects.annotate(sources=sources, cache_states=select_states()).order_by()
+def _select_account(key: UUID, tables: frozenset[str]) -> QuerySet[Account]:
+    sources = Func("person", template=GRANT_SOURCES, output_field=TextField())
+    return Account.objects.filter(pk=key).annotate(sources=sources, cache_states=select_states(tables)).order_by()
+
+
+def _with_grants(accounts: QuerySet[Account], on: date) -> QuerySet[Account]:
+    return accounts.annotate(grants=_select_grants(on))
 
 
 def _select_grants(on: date) -> ArraySubquery:

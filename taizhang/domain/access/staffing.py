@@ -16,6 +16,7 @@ from django.utils import timezone
 
 from taizhang.core.cache import cached
 from taizhang.core.models import AuditEntry
+from taizhang.core.statements import prepare
 from taizhang.domain.access.models import Account, Grant, GrantQuerySet, has_left, not_ended
 from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
 from taizhang.domain.access.roles import Permission, Role
@@ -112,10 +113,10 @@ def find_unstaffed_offices(on: date) -> QuerySet[Placement]:
     return places.filter(Exists(below), ~has_reviewer("organization", on), kind__in=OFFICE_KINDS)
 
 
-@cached
+@cached()
 def list_unstaffed_offices(on: date) -> list[UUID]:
     """List their identifiers, for pages that ask in several queries."""
-    return list(find_unstaffed_offices(on).values_list("organization", flat=True))
+    return prepare(find_unstaffed_offices, on).fetch_column("organization")
 
 
 def find_branches_without_secretary(on: date) -> QuerySet[Placement]:

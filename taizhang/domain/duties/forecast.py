@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from datetime import date
 from uuid import UUID, uuid5
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.duties.actions.issue import AHEAD
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.obligations import (
@@ -51,7 +51,7 @@ def is_forecast(key: UUID) -> bool:
     return key.version == FORECAST_ID_VERSION
 
 
-@cached_by_table(*PLANNER_TABLES)
+@cached(*PLANNER_TABLES)
 def _plan_months(organization_ids: tuple[UUID, ...], first: Period, span: Span) -> list[PlannedDuty]:
     """Plan each month as its first night will; the first month that brings a duty decides its days."""
     months = list(_list_months(first, span.last))

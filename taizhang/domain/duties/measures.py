@@ -8,7 +8,8 @@ from typing import Any
 from django.db.models import Case, Count, F, Func, Q, QuerySet, TextField, Value, When
 from django.db.models.functions import Concat, Least
 
-from taizhang.core.cache import cached, per_request
+from taizhang.core.cache import SUBTREE, cached, per_request
+from taizhang.core.statements import Statement, as_statement, prepare
 from taizhang.domain.duties.completion import Completion, Tally, YearTally
 from taizhang.domain.duties.explanations import handed_in
 from taizhang.domain.duties.models import (
@@ -71,10 +72,14 @@ def find_duties_to_date(path: str, period: Period | Span, *, on: date) -> DutyQu
     return duties.filter(counted_to_date(period, on, duties))
 
 
-@cached
+def _select_to_date(path: str, period: Period, on: date) -> DutyQuerySet:
+    return find_duties_to_date(path, period, on=on)
+
+
+@cached(SUBTREE)
 def completions_to_date(path: str, period: Period, *, on: date, by: str = "") -> Counts:
     """Count these duties, grouped as by `completion`; one query."""
-    return grouped(find_duties_to_date(path, period, on=on), on, by, path)
+    return grouped(prepare(_select_to_date, path, period, on), on, by, path)
 
 
 def completion(
@@ -88,30 +93,30 @@ def completion(
     return {key: each.met for key, each in completions(path, period, on=on, by=by, due_so_far=due_so_far).items()}
 
 
-@cached
+@cached(SUBTREE)
 def completions(path: str, period: Period | Span, *, on: date, by: str = "", due_so_far: bool = False) -> Counts:
     """Count as `completion` does, also showing how much was held by the end of the days of grace."""
     return grouped(find_counted_duties(path, period, on=on, due_so_far=due_so_far), on, by, path)
 
 
-@cached
+@cached(SUBTREE)
 def completions_by_part(path: str, period: Period, on: date) -> tuple[Counts, Counts]:
     """Count what is due by institution, and by the path of each part right below; one query for both."""
     institutions: Counts = defaultdict(lambda: NOTHING)
     children: Counts = defaultdict(lambda: NOTHING)
-    for key, each in grouped(find_duties_to_date(path, period, on=on), on, "institution child", path).items():
+    for key, each in grouped(prepare(_select_to_date, path, period, on), on, "institution child", path).items():
         institution, _space, child = key.partition(" ")
         institutions[institution] += each
         children[child] += each
     return dict(institutions), dict(children)
 
 
-def grouped(duties: DutyQuerySet, on: date, by: str = "", path: str = "/") -> Counts:
+def grouped(duties: DutyQuerySet | Statement, on: date, by: str = "", path: str = "/") -> Counts:
     """Count any rows made by `rows`, further filtered as one likes, in one query."""
+    rows = as_statement(duties)
     if not by:
-        totals = duties.order_by().aggregate(**_counts(on))
-        return {"": _completion(totals)}
-    return {str(row["group"]): _completion(row) for row in _grouped(duties, on, by, path)}
+        return {"": _completion(rows.build().order_by().aggregate(**_counts(on)))}
+    return {str(row["group"]): _completion(row) for row in rows.then(_grouped, on, by, path).fetch_dicts()}
 
 
 def _grouped(duties: DutyQuerySet, on: date, by: str, path: str) -> QuerySet[Duty, Mapping[str, Any]]:
@@ -127,25 +132,28 @@ def trend(path: str, year: int, *, on: date, due_so_far: bool = True) -> dict[Pe
     return {month: by_month.get(str(month), NOTHING) for month in months}
 
 
-@cached
+@cached(SUBTREE)
 def tally_year(path: str, on: date) -> YearTally:
     """Count all duties due from New Year to the end of a day's month, those of that month in detail; one query."""
-    month = Period.containing(on, Kind.MONTH)
-    is_running = Q(due_on__gte=month.first)
-    duties = find_counted_duties(path, Span(date(on.year, 1, 1), month.last), on=on).order_by()
-    rows = duties.values_list("due_on", Case(When(is_running, then=_group_key("institution child", path)))).annotate(
-        owed=Count("pk"),
-        done=Count("pk", filter=met(on)),
-        waiting=Count("pk", filter=is_running & ~met(on) & handed_in(on)),
-    )
     months: dict[Period, Measure] = defaultdict(lambda: NOTHING.met)
     running: dict[tuple[str, str], Tally] = defaultdict(Tally)
-    for day, cell, owed, done, waiting in rows:
+    for day, cell, owed, done, waiting in prepare(_select_tally, path, on).fetch_tuples():
         months[Period.containing(day, Kind.MONTH)] += Measure(done, owed)
         if cell:
             institution, _space, child = cell.partition(" ")
             running[institution, child] += Tally(done, waiting, owed - done - waiting)
     return YearTally(dict(months), dict(running))
+
+
+def _select_tally(path: str, on: date) -> QuerySet[Any, Any]:
+    month = Period.containing(on, Kind.MONTH)
+    is_running = Q(due_on__gte=month.first)
+    duties = find_counted_duties(path, Span(date(on.year, 1, 1), month.last), on=on).order_by()
+    return duties.values_list("due_on", Case(When(is_running, then=_group_key("institution child", path)))).annotate(
+        owed=Count("pk"),
+        done=Count("pk", filter=met(on)),
+        waiting=Count("pk", filter=is_running & ~met(on) & handed_in(on)),
+    )
 
 
 def life_institutions(on: date) -> int:
@@ -183,7 +191,7 @@ def programme(on: date, kind: str) -> QuerySet[ProgrammeItem]:
     return ProgrammeItem.objects.filter(pack=_in_force(on), pack__isnull=False, kind=kind)
 
 
-@cached
+@cached()
 def _programme(on: date) -> Mapping[str, int]:
     """Count the items of each kind in the pack in force."""
     items = ProgrammeItem.objects.filter(pack=_in_force(on), pack__isnull=False)

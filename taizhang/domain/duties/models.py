@@ -27,6 +27,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 
 IN_TIME = timedelta(days=8)  # a duty issued within a week of its first day was issued in time
+STATE_RELATIONS = ("standard", "fulfilment", "waiver", "assignee")  # what `known` loads with a duty
 PlacedDuty: TypeAlias = "WithAnnotations[Duty, DutyColumns]"
 
 
@@ -270,7 +271,7 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         As of a day `stood` is waived, done or "", `submitted` whether it awaits review, `last` the record to see,
         `explained` which office was told that it cannot be met.
         """
-        rows = self.select_related("standard", "fulfilment", "waiver", "assignee")
+        rows = self.select_related(*STATE_RELATIONS)
         if on is None:
             return rows
         return rows.with_outcome(on).annotate(last=last_handed_in(on), explained=last_explained(on))

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db.models import Max
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack
@@ -50,7 +50,7 @@ def load_rules(pack: Pack) -> PackRules:
     return _rules(pack.sha256)
 
 
-@cached_by_table(Pack._meta.db_table)
+@cached(Pack._meta.db_table)
 def find_validities() -> list[tuple[Pack, Span]]:
     """Return every published version with its valid days, until it ends or another begins, in order; one query."""
     return list_validities(list(Pack.objects.raw(_VERSIONS)))

@@ -13,10 +13,12 @@ from django.db.models import Count, OuterRef, Q, QuerySet, Subquery, Value
 from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce
 
-from taizhang.core.cache import cached, prebuilt
+from taizhang.core.cache import SUBTREE, cached, cached_as
 from taizhang.core.days import end_of_day
+from taizhang.core.statements import Keys, Statement, bind_keys, prepare
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import (
+    STATE_RELATIONS,
     Duty,
     DutyQuerySet,
     Fulfilment,
@@ -27,6 +29,7 @@ from taizhang.domain.duties.models import (
 )
 from taizhang.domain.duties.packs import find_pack, pack_in_force
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import prepare_places
 from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
 from taizhang.domain.reviews.models import Submission
@@ -62,21 +65,15 @@ class Lights(dict[UUID, LightStatus]):
 
 def find_current_duties(organization_id: UUID, on: date) -> DutyQuerySet:
     """Return the duties of an organisation on a day, first those due first; each row knows whether it is `done`."""
-    return _find_all_current(on).filter(organization_id=organization_id)
+    duties = Duty.objects.owed_now(on).known(on).filter(organization_id=organization_id)
+    return duties.order_by("due_on", "institution", "id")
 
 
-@prebuilt
-def _find_all_current(on: date) -> DutyQuerySet:
-    return Duty.objects.owed_now(on).known(on).order_by("due_on", "institution", "id")
+def list_current_duties(organization_id: UUID, on: date) -> list[Duty]:
+    """Read these duties with a prepared statement."""
+    return prepare(find_current_duties, organization_id, on).select_related(*STATE_RELATIONS).fetch()
 
 
-@prebuilt
-def find_known_duties(on: date) -> DutyQuerySet:
-    """Return all duties with their state as of a day, to be filtered."""
-    return Duty.objects.known(on)
-
-
-@prebuilt
 def find_open_duties(on: date) -> DutyQuerySet:
     """Return all duties that a gathering on a day may meet, with their outcome, soonest due first; to be filtered."""
     return Duty.objects.with_outcome(on).begun(on).within_reach(on).order_by("due_on", "institution", "id")
@@ -102,34 +99,30 @@ def calculate_lights(paths: Iterable[str], on: date) -> Lights:
 
     The rules of that day decide the colour; while no pack is in force nothing is due.
     """
-    return _lights(tuple(sorted(paths)), on)
+    chosen = tuple(sorted(paths))
+    if not chosen:
+        return Lights()
+    counts = prepare(_owed_below, chosen, on)
+    return cached_as(("lights", chosen, on), lambda: _lines(counts, on), chosen if len(chosen) == 1 else ())
 
 
 def calculate_lights_of(organizations: Collection[UUID], on: date) -> Lights:
     """Calculate the same for some organisations, as many as a page shows."""
-    return _lines(_owed_by(tuple(organizations), on), on) if organizations else Lights()
+    return _lines(prepare(_owed_by, bind_keys(organizations), on), on) if organizations else Lights()
 
 
-def _owed_by(organizations: tuple[UUID, ...], on: date) -> QuerySet[Duty, Counted]:
-    duties = _find_counted(on).filter(organization_id__in=organizations)
+def _owed_by(organizations: Keys, on: date) -> QuerySet[Duty, Counted]:
+    duties = Duty.objects.current(on).filter(organization_id__in=organizations)
     return _counted(duties, organizations, on)
 
 
-@cached
-def _lights(paths: tuple[str, ...], on: date) -> Lights:
-    if not paths:
-        return Lights()
+def _owed_below(paths: tuple[str, ...], on: date) -> QuerySet[Duty, Counted]:
     offices = Placement.objects.on(on).filter(_reach(paths, "path")).values("organization_id")
-    duties = _find_counted(on).placed(on).filter(_reach(paths, "org_path"))
-    return _lines(_counted(duties, offices, on), on)
+    duties = Duty.objects.current(on).placed(on).filter(_reach(paths, "org_path"))
+    return _counted(duties, offices, on)
 
 
-@prebuilt
-def _find_counted(on: date) -> DutyQuerySet:
-    return Duty.objects.current(on)
-
-
-def _counted(duties: DutyQuerySet, offices: Collection[UUID] | QuerySet[Any, Any], on: date) -> QuerySet[Duty, Counted]:
+def _counted(duties: DutyQuerySet, offices: Keys | QuerySet[Any, Any], on: date) -> QuerySet[Duty, Counted]:
     """Count the duties of each organisation, done and not, and what it left to wait; each has several rows.
 
     Grouped by `done`, its subqueries are written and run once; in the conditions of the counts, once for each.
@@ -171,14 +164,14 @@ def count_left_waiting(on: date, office: str) -> Combinable:
     return reduce(add, (Coalesce(count, 0) for count in counts))
 
 
-def _lines(rows: Iterable[Counted], on: date) -> Lights:
+def _lines(counted: Statement, on: date) -> Lights:
     """Return the lights of organisations by the rules of a day."""
     rules = find_pack(on)
     if rules is None:
         return Lights()
     limits = (rules.lights.green_up_to, rules.lights.yellow_up_to)
     sums: dict[UUID, tuple[int, int, int, int]] = {}
-    for key, done, duties, of_month, spared, reviews in rows:
+    for key, done, duties, of_month, spared, reviews in counted.fetch_tuples():
         if done and not of_month:  # see `still_listed`
             continue
         counts = (0, of_month, 0, 0) if done else (duties, duties, spared, reviews)
@@ -187,14 +180,15 @@ def _lines(rows: Iterable[Counted], on: date) -> Lights:
     return Lights((key, _line(*counts, limits)) for key, counts in sums.items())
 
 
-@cached
+@cached(SUBTREE)
 def count_lights(path: str, on: date) -> dict[str, Counter[Light]]:
     """Count the organisations of each colour in each part right below a path, by the part's path.
 
     What is at the path itself is counted under it.
     """
     lines, parts = calculate_lights([path], on), defaultdict[str, Counter[Light]](Counter)
-    for organization_id, below in Placement.objects.on(on).under(path).values_list("organization_id", "path"):
+    places = prepare_places(on).filter(path__startswith=path)
+    for organization_id, below in places.values_list("organization_id", "path").fetch_tuples():
         step = below[len(path) :].partition("/")[0]
         parts[f"{path}{step}/" if step else path][lines[organization_id].light] += 1
     return dict(parts)

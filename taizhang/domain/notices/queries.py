@@ -10,6 +10,7 @@ from django.utils import translation
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
+from taizhang.core.statements import Statement, bind_moment, prepare, prepare_all
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.kinds import Kind
@@ -47,12 +48,16 @@ WANTING_AN_ACT = frozenset(
 
 def count_unread(person_id: UUID) -> int:
     """Count the notices that a person has not opened."""
-    return Notice.objects.of(person_id).unread().count()
+    return prepare_all(Notice).then(NoticeQuerySet.of, person_id).then(NoticeQuerySet.unread).count()
 
 
-def find_notices_to_act_on(person_id: UUID, now: datetime) -> NoticeQuerySet:
+def find_notices_to_act_on(person_id: UUID, now: datetime) -> Statement:
     """Find a person's recent unread notices that want an act."""
-    notices = Notice.objects.of(person_id).unread().since(now - LISTED_FOR).filter(kind__in=sorted(WANTING_AN_ACT))
+    return prepare(_select_wanting_an_act, person_id).filter(at__gte=bind_moment(now - LISTED_FOR))
+
+
+def _select_wanting_an_act(person_id: UUID) -> NoticeQuerySet:
+    notices = Notice.objects.of(person_id).unread().filter(kind__in=sorted(WANTING_AN_ACT))
     return notices.filter(~Exists(Recall.objects.filter(circular=OuterRef("about_id"))))
 
 

@@ -13,7 +13,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrOrPromise, StrPromise
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.kernel.language import localize
 
 LEVELS = {"区": "district", "县": "county", "市": "city", "旗": "banner"}
@@ -87,7 +87,7 @@ class _Top(NamedTuple):
     has_streets: bool
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _tops() -> list[_Top]:
     """Return the places at the top of the tree."""
     placements = apps.get_model("orgs", "Placement").objects  # the model imports this module for its choices

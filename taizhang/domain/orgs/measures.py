@@ -4,7 +4,7 @@ from datetime import date
 
 from django.db.models import Count, Exists, OuterRef, QuerySet
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind, PostKind
 from taizhang.domain.orgs.models import Office, Placement, Post
 from taizhang.kernel.trees import ROOT
@@ -23,7 +23,7 @@ def without_office(on: date, path: str = ROOT) -> QuerySet[Placement]:
     return _places(on, path).exclude(_has_office(on))
 
 
-@cached_by_table(*STAFF_TABLES)
+@cached(*STAFF_TABLES)
 def _count_offices(on: date, path: str) -> tuple[int, int]:
     """Count the district units and streets with an office, and those without."""
     found = _places(on, path).order_by().aggregate(having=Count("pk", filter=_has_office(on)), all=Count("pk"))
@@ -40,7 +40,7 @@ def offices_coverage_gaps(on: date, path: str = ROOT) -> int:
     return _count_offices(on, path)[1]
 
 
-@cached_by_table(*STAFF_TABLES)
+@cached(*STAFF_TABLES)
 def offices_staff_range(on: date, path: str = ROOT) -> tuple[int, int]:
     """Return the smallest and largest staff of an office of a district unit or street; (0, 0) without any office."""
     offices = with_office(on, path).values_list("organization_id", flat=True)
@@ -59,7 +59,7 @@ def with_deputy(on: date, path: str = ROOT) -> QuerySet[Placement]:
     return communities.filter(organization__in=posts.values("organization"))
 
 
-@cached_by_table(*STAFF_TABLES)
+@cached(*STAFF_TABLES)
 def deputy_secretaries(on: date, path: str = ROOT) -> int:
     """Count the villages and communities with a full-time deputy secretary."""
     return with_deputy(on, path).count()

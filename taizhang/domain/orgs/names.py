@@ -3,13 +3,14 @@
 from collections.abc import Collection, Iterable
 from dataclasses import asdict, dataclass
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db.models import F, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
+from taizhang.core.statements import Keys, Statement, bind_keys, prepare, prepare_all
 from taizhang.domain.orgs.inputs import FULL_NAME, SHORT_NAME
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -41,6 +42,11 @@ def placement(organization: Organization | UUID, on: date) -> Placement:
     return places[0]
 
 
+def prepare_places(on: date) -> Statement:
+    """Begin a prepared statement with the places of a day."""
+    return prepare_all(Placement).then(PlacementQuerySet.on, on)
+
+
 def _placed(key: UUID, on: date) -> QuerySet[Placement]:
     return Placement.objects.on(on).select_related("organization").filter(organization_id=key)
 
@@ -50,10 +56,11 @@ def find_last_places(organization_ids: Iterable[UUID], on: date) -> dict[UUID, L
     return _read_last_places(tuple(sorted(set(organization_ids))), on)
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _read_last_places(organization_ids: tuple[UUID, ...], on: date) -> dict[UUID, LastPlace]:
-    places = Placement.objects.filter(organization__in=organization_ids, starts_on__lte=on).order_by("starts_on")
-    return {key: LastPlace(*row) for key, *row in places.values_list("organization_id", *LastPlace._fields)}
+    places = prepare_all(Placement).filter(organization__in=bind_keys(organization_ids), starts_on__lte=on)
+    rows = places.order_by("starts_on").values_list("organization_id", *LastPlace._fields)
+    return {key: LastPlace(*row) for key, *row in rows.fetch_tuples()}
 
 
 def placed_by_code(code: str, on: date) -> Placement | None:
@@ -110,7 +117,7 @@ def named_under(place: Placement, on: date) -> list[Named]:
     return _name_children(place.organization_id, on)
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _name_children(parent_id: UUID, on: date) -> list[Named]:
     rows = _right_under(parent_id, on).order_by(*BY_NAME)
     return [Named(*row) for row in rows.values_list("path", "kind", "short_name", "organization__code")]
@@ -138,10 +145,14 @@ def reviewer_of(organization_id: UUID, on: date, kinds: Collection[str] = REVIEW
 def reviewers_of(organization_ids: Iterable[UUID], on: date, kinds: Collection[str] = REVIEWING) -> dict[UUID, UUID]:
     """Return the reviewing organisation of each that exists on a day; one query for any number."""
     keys = set(organization_ids)
-    places = Placement.objects.on(on).filter(Q(kind__in=kinds) | Q(organization_id__in=keys))
-    rows = list(places.values_list("organization_id", "path", "kind"))
+    rows = prepare(_select_with_offices, bind_keys(keys), frozenset(kinds), on).fetch_tuples()
     offices = {path: key for key, path, kind in rows if kind in kinds}
     return {key: _nearest(path, offices, key) for key, path, _kind in rows if key in keys}
+
+
+def _select_with_offices(keys: Keys, kinds: frozenset[str], on: date) -> QuerySet[Placement, Any]:
+    places = Placement.objects.on(on).filter(Q(kind__in=sorted(kinds)) | Q(organization_id__in=keys))
+    return places.values_list("organization_id", "path", "kind")
 
 
 def _nearest(path: str, offices: dict[str, UUID], itself: UUID) -> UUID:

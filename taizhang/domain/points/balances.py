@@ -8,6 +8,7 @@ from uuid import UUID
 from django.db.models import QuerySet, Sum
 
 from taizhang.core.days import end_of_day
+from taizhang.core.statements import bind_keys, prepare_all
 from taizhang.domain.points.models import EntryQuerySet, PointEntry
 from taizhang.domain.points.rules import Award, Holder, first_day, load_book
 from taizhang.kernel.points import Balance, Book, Entry, calculate_balance
@@ -29,15 +30,18 @@ def calculate_balances(organization_ids: Iterable[UUID], year: int, on: date | N
     As of a day: from what was posted, and not reversed, by its end, and by the packs that had begun.
     """
     ids = list(organization_ids)
-    entries = PointEntry.objects.of_organizations().filter(organization_id__in=ids).in_year(year)
-    return _folded(_sums(entries, "organization_id", on), ids, year, load_book(year, Holder.ORGANIZATION, on))
+    entries = prepare_all(PointEntry).then(EntryQuerySet.of_organizations).filter(organization_id__in=bind_keys(ids))
+    sums = entries.then(_sums, "organization_id", year, on).fetch_tuples()
+    return _folded(sums, ids, year, load_book(year, Holder.ORGANIZATION, on))
 
 
 def person_balances(person_ids: Iterable[UUID], year: int, on: date | None = None) -> dict[UUID, Balance]:
     """Calculate the balances of many people, from one grouped query."""
     ids = list(person_ids)
-    entries = PointEntry.objects.filter(person_id__in=ids).in_year(year)
-    return _folded(_sums(entries, "person_id", on), ids, year, load_book(year, Holder.MEMBER, on))
+    sums = (
+        prepare_all(PointEntry).filter(person_id__in=bind_keys(ids)).then(_sums, "person_id", year, on).fetch_tuples()
+    )
+    return _folded(sums, ids, year, load_book(year, Holder.MEMBER, on))
 
 
 def find_entries(
@@ -59,6 +63,11 @@ def find_entries(
     return entries.of_rule(rule) if rule else entries
 
 
+def find_organization_entries(organization_id: UUID, year: int, on: date | None) -> EntryQuerySet:
+    """Find those of an organisation's own balance, which name no person."""
+    return find_entries(organization_id=organization_id, year=year, on=on).select_related(None)
+
+
 def with_pending(balance: Balance, awards: Iterable[Award], year: int) -> Balance:
     """Calculate a balance as if these awards were posted too: caps and floors apply to both together."""
     amounts = {part.rule: part.raw - (part.item.amount if part.kind.value == "base" else 0) for part in balance.parts}
@@ -68,9 +77,9 @@ def with_pending(balance: Balance, awards: Iterable[Award], year: int) -> Balanc
     )
 
 
-def _sums(entries: EntryQuerySet, key: str, on: date | None) -> QuerySet[Any, tuple[UUID, str, int]]:
+def _sums(entries: EntryQuerySet, key: str, year: int, on: date | None) -> QuerySet[Any, tuple[UUID, str, int]]:
     """Add up the points of each holder under each rule: every entry of a rule counts alike."""
-    rules = entries.standing(on).order_by().values_list(key, "rule")
+    rules = entries.in_year(year).standing(on).order_by().values_list(key, "rule")
     return rules.annotate(sum=Sum("amount"))
 
 

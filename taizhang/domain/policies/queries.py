@@ -2,7 +2,7 @@
 
 from datetime import date
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.switches import Switch
 
@@ -17,7 +17,7 @@ def find_bases(*, on: date) -> dict[Switch, LegalBasis]:
     return {Switch(basis.switch): basis for basis in _load_bases() if basis.holds(on)}
 
 
-@cached_by_table(LegalBasis._meta.db_table)
+@cached(LegalBasis._meta.db_table)
 def _load_bases() -> list[LegalBasis]:
     """Load every basis, past ones too: each rests on a document, so there are few; a page needs several switches."""
     return list(LegalBasis.objects.order_by())

@@ -9,6 +9,7 @@ from django.db import transaction
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.statements import prepare_all
 from taizhang.core.trusted_day import find_clock_jump
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Organization
@@ -200,5 +201,5 @@ def offer_tour(*, account: Account, post: str) -> None:
 
 def is_tour_offered(*, account: Account, posts: Collection[str]) -> bool:
     """Check whether the tour of one of these posts has not been dismissed yet."""
-    put = Tour.objects.filter(account=account, post__in=posts).values_list("post", flat=True)
+    put = prepare_all(Tour).filter(account=account.pk).fetch_column("post")
     return bool(set(posts) - set(put))

@@ -7,8 +7,9 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import F, Q
+from django.db.models import F, Q, QuerySet
 
+from taizhang.core.statements import Keys, Statement, bind_keys, prepare
 from taizhang.domain.duties.packfile.definitions import STUDY_GROUP
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import pack_in_force
@@ -195,20 +196,12 @@ class Rosters:
     @classmethod
     def load(cls, organization_ids: Iterable[UUID], first: date, last: date) -> "Rosters":
         """Load everything valid on at least one day from first to last; four queries for any number."""
-        ids = list(set(organization_ids))
+        selection = bind_keys(set(organization_ids)), first, last
         rosters = cls()
-        members = Membership.objects.between(first, last).filter(organization_id__in=ids)
-        rosters.members = _grouped(members.values(*_COLUMNS, "standing", "group__name"), "organization_id")
-        posts = Post.objects.between(first, last).filter(organization_id__in=ids, kind__in=COMMITTEE_POSTS)
-        rosters.committees = _grouped(posts.values(*_COLUMNS), "organization_id")
-        # Not by the people themselves: a list of thousands costs more than the answer.
-        whose = Q(person_id__in=members.values("person_id")) | Q(person_id__in=posts.values("person_id"))
-        exempt = Exemption.objects.between(first, last).filter(whose)
-        away = PastAbsence.objects.between(first, last).filter(whose).annotate(ground=F("kind"))
-        columns = ("person_id", "starts_on", "ends_on", "ground")
-        rosters.exemptions = _grouped(exempt.values(*columns).union(away.values(*columns), all=True), "person_id")
-        places = Placement.objects.between(first, last).filter(organization_id__in=ids)
-        rosters.places = _grouped(places.values("organization_id", "kind", "name", "starts_on", "ends_on"))
+        rosters.members = _grouped(prepare(_select_members, *selection).values(*_COLUMNS, "standing", "group__name"))
+        rosters.committees = _grouped(prepare(_select_committees, *selection).values(*_COLUMNS))
+        rosters.exemptions = _grouped(prepare(_select_exemptions, *selection), "person_id")
+        rosters.places = _grouped(prepare(_select_places, *selection))
         return rosters
 
     @cached_property
@@ -261,9 +254,32 @@ def _holds(row: Row, on: date) -> bool:
     return bool(row["starts_on"] <= on and (row["ends_on"] is None or on <= row["ends_on"]))
 
 
-def _grouped(rows: Iterable[Row], key: str = "organization_id") -> dict[UUID, list[Row]]:
+def _select_members(ids: Keys, first: date, last: date) -> QuerySet[Membership]:
+    return Membership.objects.between(first, last).filter(organization_id__in=ids)
+
+
+def _select_committees(ids: Keys, first: date, last: date) -> QuerySet[Post]:
+    return Post.objects.between(first, last).filter(organization_id__in=ids, kind__in=COMMITTEE_POSTS)
+
+
+def _select_exemptions(ids: Keys, first: date, last: date) -> Any:
+    members, posts = _select_members(ids, first, last), _select_committees(ids, first, last)
+    # Not by the people themselves: a list of thousands costs more than the answer.
+    whose = Q(person_id__in=members.values("person_id")) | Q(person_id__in=posts.values("person_id"))
+    exempt = Exemption.objects.between(first, last).filter(whose)
+    away = PastAbsence.objects.between(first, last).filter(whose).annotate(ground=F("kind"))
+    columns = ("person_id", "starts_on", "ends_on", "ground")
+    return exempt.values(*columns).union(away.values(*columns), all=True)
+
+
+def _select_places(ids: Keys, first: date, last: date) -> QuerySet[Any, Any]:
+    places = Placement.objects.between(first, last).filter(organization_id__in=ids)
+    return places.values("organization_id", "kind", "name", "starts_on", "ends_on")
+
+
+def _grouped(rows: Statement, key: str = "organization_id") -> dict[UUID, list[Row]]:
     groups: dict[UUID, list[Row]] = {}
-    for row in rows:
+    for row in rows.fetch_dicts():
         groups.setdefault(row[key], []).append(row)
     return groups
 

@@ -3,12 +3,13 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field
 from datetime import date
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 
 from taizhang.core.actor import Actor
+from taizhang.core.statements import Keys, Statement, bind_keys, prepare, prepare_all
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.duties.packs import PackRules, find_validities, load_rules
 from taizhang.domain.orgs.kinds import DistrictWord
@@ -59,13 +60,12 @@ class ClaimableDuties:
     @classmethod
     def load(cls, entries: Sequence[RecordEntry]) -> "ClaimableDuties":
         """Load the unwaived duties that these entries may count for, in two queries; ignore their own claims."""
-        duties = Duty.objects.owed().filter(_may_count(entries)).order_by("due_on", "id")
-        claimable_duties = cls.of(CandidateDuty(*row) for row in duties.values_list(*CandidateDuty._fields))
-        standing = Claim.objects.filter(duty__in=duties.order_by(), activity__submission__state__in=STANDING_STATES)
-        other_claims = standing.exclude(activity_id__in=[entry.id for entry in entries]).order_by()
-        claimable_duties.taken = (
-            dict(other_claims.values_list("duty_id").annotate(Count("id"))) if claimable_duties.by_id else {}
-        )
+        duties = _prepare_candidates(entries)
+        rows = duties.order_by("due_on", "id").values_list(*CandidateDuty._fields).fetch_tuples()
+        claimable_duties = cls.of(CandidateDuty(*row) for row in rows)
+        if rows:
+            claims = duties.then(_count_other_claims, bind_keys([entry.id for entry in entries]))
+            claimable_duties.taken = dict(claims.fetch_tuples())
         return claimable_duties
 
     def chosen(self, entry: RecordEntry) -> list[CandidateDuty]:
@@ -116,17 +116,27 @@ def can_count_for(candidate: CandidateDuty, held_on: date) -> bool:
     return candidate.starts_on <= held_on <= candidate.closes_on
 
 
-def _may_count(entries: Sequence[RecordEntry]) -> Q:
-    """Build the filter for duties of the entries' organisations, institutions and days, or named by them."""
+def _prepare_candidates(entries: Sequence[RecordEntry]) -> Statement:
+    """Select the duties of the entries' organisations, institutions and days, and those that they name."""
     days = [entry.held_on for entry in entries]
+    organization_ids = bind_keys({entry.organization_id for entry in entries})
+    codes = tuple(sorted({code for entry in entries for code in entry.institutions}))
+    named = tuple({key for entry in entries for key in entry.decision_duty_ids})
+    return prepare(_select_candidates, organization_ids, codes, min(days), max(days), named)
+
+
+def _select_candidates(
+    organization_ids: Keys, codes: tuple[str, ...], first: date, last: date, named: tuple[UUID, ...]
+) -> QuerySet[Duty]:
     of_institutions = Q(
-        organization_id__in={entry.organization_id for entry in entries},
-        institution__in={code for entry in entries for code in entry.institutions},
-        first_on__lte=max(days),
-        closes_on__gte=min(days),
+        organization_id__in=organization_ids, institution__in=codes, first_on__lte=last, closes_on__gte=first
     )
-    duty_ids = {key for entry in entries for key in entry.decision_duty_ids}
-    return of_institutions | Q(pk__in=duty_ids) if duty_ids else of_institutions
+    return Duty.objects.owed().filter(of_institutions | Q(pk__in=named))
+
+
+def _count_other_claims(duties: QuerySet[Duty], record_ids: Keys) -> QuerySet[Any, Any]:
+    standing = Claim.objects.filter(duty__in=duties.order_by(), activity__submission__state__in=STANDING_STATES)
+    return standing.exclude(activity_id__in=record_ids).order_by().values_list("duty_id").annotate(Count("id"))
 
 
 @dataclass
@@ -182,7 +192,7 @@ class EntryContext:
         people = {person for entry in entries for person in entry.people} - rosters.people
         files = {file for entry in entries for file in entry.evidence_ids}
         return cls(
-            organizations=Organization.objects.in_bulk(list(ids)),
+            organizations={row.pk: row for row in prepare_all(Organization).filter(pk__in=bind_keys(ids)).fetch()},
             rosters=rosters,
             duties=ClaimableDuties.load(entries),
             people=set(find_current_records().filter(pk__in=people).values_list("pk", flat=True)) if people else set(),

@@ -9,11 +9,13 @@ from django.db import connection
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import uuid_array
+from taizhang.core.statements import Statement, as_statement, bind_keys, prepare, prepare_all
 from taizhang.domain.duties.actions.decisions import Decided
 from taizhang.domain.duties.actions.fulfil import Claimed
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Post
+from taizhang.domain.orgs.models.placement import DatedQuerySet
 from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award, PointSource, calculate_awards
 from taizhang.domain.records.attendance import GROUND_BY_CODE
 from taizhang.domain.records.context import PacksByDay
@@ -170,13 +172,13 @@ def find_duplicates(
     gatherings: Collection[Held], states: Iterable[str] = STANDING_STATES
 ) -> dict[UUID, list[Activity]]:
     """Find the possible duplicates of each gathering among records in some states; one query."""
-    recorded = Activity.objects.filter(
-        organization_id__in={gathering.organization_id for gathering in gatherings},
-        held_on__in={gathering.held_on for gathering in gatherings},
-        submission__state__in=list(states),
+    recorded = prepare_all(Activity).filter(
+        organization_id__in=bind_keys({gathering.organization_id for gathering in gatherings}),
+        held_on__in=tuple(sorted({gathering.held_on for gathering in gatherings})),
+        submission__state__in=tuple(states),
     )
     days: dict[tuple[UUID, date], list[Activity]] = {}
-    for row in recorded.select_related("submission").defer("minutes").order_by("recorded_at", "id"):
+    for row in recorded.select_related("submission").order_by("recorded_at", "id").fetch():
         days.setdefault((row.organization_id, row.held_on), []).append(row)
     return {
         gathering.id: [
@@ -287,7 +289,7 @@ def _find_newly_met(gatherings: list[SubmittedGathering], by: Actor) -> tuple[Du
 
 def find_pending_awards(organization_id: UUID, year: int) -> tuple[Award, ...]:
     """Find the points that an organisation's waiting records would bring it in a year."""
-    waiting = _waiting(year).filter(organization_id=organization_id)
+    waiting = prepare(_waiting, year).filter(organization_id=organization_id)
     return tuple(award for award in _awards(waiting) if award.person_id is None)
 
 
@@ -301,8 +303,9 @@ def _waiting(year: int) -> ActivityQuerySet:
     return Activity.objects.waiting().in_period(Period.of_year(year))
 
 
-def _awards(waiting: ActivityQuerySet) -> tuple[Award, ...]:
-    return tuple(award_gatherings(load_gatherings(waiting.values_list("submission_id", flat=True)), PacksByDay.load()))
+def _awards(waiting: ActivityQuerySet | Statement) -> tuple[Award, ...]:
+    submission_ids = as_statement(waiting).fetch_column("submission_id")
+    return tuple(award_gatherings(load_gatherings(submission_ids), PacksByDay.load()))
 
 
 def calculate_digests(activities: Iterable[UUID]) -> dict[UUID, str]:
@@ -314,6 +317,6 @@ def calculate_digests(activities: Iterable[UUID]) -> dict[UUID, str]:
 
 def find_usual_chair(organization_id: UUID, day: date) -> UUID | None:
     """Find the secretary of the day, or a deputy; one query."""
-    posts = Post.objects.on(day).filter(organization_id=organization_id, kind__in=CHAIRS)
-    holders: dict[str, UUID] = dict(posts.values_list("kind", "person_id"))
+    posts = prepare_all(Post).then(DatedQuerySet.on, day).filter(organization_id=organization_id, kind__in=CHAIRS)
+    holders: dict[str, UUID] = dict(posts.values_list("kind", "person_id").fetch_tuples())
     return next((holders[kind] for kind in CHAIRS if kind in holders), None)

@@ -9,7 +9,7 @@ from uuid import UUID
 from django.db.models import Q
 from django.utils import translation
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.orgs.facts import get_organization_facts
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Organization, Placement, Post
@@ -51,7 +51,7 @@ def load_known(codes: Collection[str], organizations: Collection[UUID], on: date
     return found
 
 
-@cached_by_table(Register._meta.db_table)
+@cached(Register._meta.db_table)
 def find_version(code: str, on: date, *, ended: bool) -> Register | None:
     """Find the version of a register that is kept on a day or, with `ended`, was kept until then."""
     registers = Register.objects.begun(on) if ended else Register.objects.on(on)

@@ -3,12 +3,12 @@
 from collections.abc import Mapping
 from uuid import UUID
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.registers.models import Entry, Register
 
 
-@cached_by_table(Register._meta.db_table)
+@cached(Register._meta.db_table)
 def find_sealed_versions() -> Mapping[UUID, str]:
     """Return the versions of registers whose entries are sealed, each with the code of its register.
 

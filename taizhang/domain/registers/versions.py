@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from datetime import date
 from uuid import UUID
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.registers.models import Register
 
 
-@cached_by_table(Register._meta.db_table)
+@cached(Register._meta.db_table)
 def find_live_versions(on: date) -> Mapping[UUID, Register]:
     """Return all versions of the registers that are kept on a day; each entry follows its own."""
     return Register.objects.filter(code__in=Register.objects.on(on).order_by().values("code")).in_bulk()

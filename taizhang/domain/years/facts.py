@@ -105,18 +105,19 @@ class YearFacts:
 
 def load_year_facts(place: Placement, year: int) -> YearFacts:
     """Load what an office has done to close a year; one query."""
-    values = select_year_facts(place, year).values(*(column.name for column in fields(YearFacts))).get()
+    facts = select_year_facts(place.pk, place.organization_id, place.path, year)
+    values = facts.values(*(column.name for column in fields(YearFacts))).get()
     return TypeAdapter(YearFacts).validate_python(values)
 
 
-def select_year_facts(place: Placement, year: int) -> QuerySet[Any]:
+def select_year_facts(place_id: UUID, organization_id: UUID, path: str, year: int) -> QuerySet[Any]:
     """Select one row whose annotations are the fields of `YearFacts`."""
-    days, own = Period.of_year(year), Q(organization=place.organization_id)
-    own_or_above = Q(organization__label__in=[trees.label(path) for path in (*trees.above(place.path), place.path)])
+    days, own = Period.of_year(year), Q(organization=organization_id)
+    own_or_above = Q(organization__label__in=[trees.label(step) for step in (*trees.above(path), path)])
     assessments = Assessment.objects.filter(own_or_above, period=str(days), scheme__overlay=False)
     seals = Seal.objects.standing().filter(own_or_above, first_on=days.first, last_on=days.last)
     archives = Archive.objects.done().filter(own, year=year, requested_at__gte=end_of_day(days.last))
-    return Placement.objects.filter(pk=place.pk).annotate(
+    return Placement.objects.filter(pk=place_id).annotate(
         was_in_use=was_in_use(year),
         has_unsettled=Exists(select_unsettled_registers(year)) | _has_unsettled_rules(year),
         decisions=_select(YearEndDecision.objects.filter(own, year=year), DecisionRow),

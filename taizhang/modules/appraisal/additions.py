@@ -4,13 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import partial
+from typing import Any
 from urllib.parse import urlencode
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.talks import list_talk_codes
@@ -52,13 +54,16 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.view is not View.OWN or not desk.may(KEEP):
         return
     branch, day = desk.place.organization_id, request.on
-    yield Lookup(find_ungraded_gatherings(branch, day)[:1], Key, _describe_ungraded)
-    disputed = Exists(MemberScore.objects.disputed().filter(round=OuterRef("pk")))
-    rounds = ScoreRound.objects.filter(organization=branch, closed_at=None).annotate(is_disputed=disputed)
-    yield Lookup(rounds, OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
+    yield Lookup(prepare(find_ungraded_gatherings, branch, day).limit(1), Key, _describe_ungraded)
+    yield Lookup(prepare(_select_open_rounds, branch), OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
     if codes := tuple(list_talk_codes(day)):
-        waiting = find_talk_status(day).filter(organization=branch, has_talked=False)
+        waiting = prepare(find_talk_status, day).filter(organization=branch, has_talked=False)
         yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), desk.code, codes))
+
+
+def _select_open_rounds(branch_id: UUID) -> QuerySet[Any, Any]:
+    disputed = Exists(MemberScore.objects.disputed().filter(round=OuterRef("pk")))
+    return ScoreRound.objects.filter(organization=branch_id, closed_at=None).annotate(is_disputed=disputed)
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
@@ -42,7 +43,7 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Tell a branch how many birthdays of the month it has not held."""
     records = desk.view is View.OWN and desk.may(Permission.RECORDS_WRITE) and desk.may(VIEW)
     if records and request.on == request.today and list_birthday_codes(request.on):
-        waiting = find_waiting_members(desk.place.organization_id, request.on, request.on)
+        waiting = prepare(find_waiting_members, desk.place.organization_id, request.on, request.on)
         yield Lookup(waiting, Row, partial(_describe_waiting, desk.code))
 
 

@@ -12,6 +12,7 @@ from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
@@ -70,11 +71,18 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     if desk.view is View.OWN or request.on != request.today or not desk.may(Permission.REGISTERS_WRITE):
         return
     own = desk.place.organization_id
-    planned = Entry.objects.of(REGISTER).standing().filter(organization=own, step="", meeting_sheet__isnull=False)
-    planned = planned.order_by("meeting_sheet__planned_on")[:MOST_MEETINGS]
-    yield Lookup(planned, Planned, partial(_describe_planned, request.today))
-    concerning = Resolution.objects.filter(Q(entry__organization=own) | Q(duty__organization=own))
-    yield Lookup(concerning.filter(duty__fulfilment=None, duty__waiver=None), Open, partial(_describe_open, own))
+    yield Lookup(prepare(_select_planned, own).limit(MOST_MEETINGS), Planned, partial(_describe_planned, request.today))
+    yield Lookup(prepare(_select_open, own), Open, partial(_describe_open, own))
+
+
+def _select_planned(office_id: UUID) -> QuerySet[Any, Any]:
+    planned = Entry.objects.of(REGISTER).standing().filter(organization=office_id, step="", meeting_sheet__isnull=False)
+    return planned.order_by("meeting_sheet__planned_on")
+
+
+def _select_open(office_id: UUID) -> QuerySet[Any, Any]:
+    concerning = Resolution.objects.filter(Q(entry__organization=office_id) | Q(duty__organization=office_id))
+    return concerning.filter(duty__fulfilment=None, duty__waiver=None)
 
 
 def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:

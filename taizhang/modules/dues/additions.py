@@ -13,6 +13,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
 from taizhang.core.editions import SuppliedRule
+from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.orgs.names import REVIEWING
@@ -95,14 +96,14 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Add the month's roll of a branch that keeps its dues here, money to confirm, and relief to decide on."""
     key, url = desk.place.organization_id, reverse("dues:account", args=[desk.code])
     if desk.may(COLLECT) and request.on == request.today:
-        unticked = select_entries(_find_unticked(key, request.on))
+        unticked = prepare(_find_unticked, key, request.on).then(select_entries)
         yield Lookup(unticked, Entries, partial(_describe_open_roll, desk.code, key, request.on))
     if desk.may(REMIT):
-        rows = Remittance.objects.standing().filter(receiver=key, state=State.WAITING, sent_on__lte=request.on)
-        yield Lookup(_total(rows), Total, partial(_describe_incoming, url))
+        rows = prepare_all(Remittance).filter(receiver=key, state=State.WAITING, sent_on__lte=request.on)
+        yield Lookup(rows.then(_total_standing), Total, partial(_describe_incoming, url))
     if desk.may(APPROVE):
-        requests = Relief.objects.standing().filter(office=key, state=State.WAITING)
-        yield Lookup(_total(requests), Total, partial(_describe_requests, url))
+        requests = prepare_all(Relief).filter(office=key, state=State.WAITING)
+        yield Lookup(requests.then(_total_standing), Total, partial(_describe_requests, url))
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
@@ -131,8 +132,8 @@ def _find_unticked(organization_id: UUID, on: date) -> QuerySet[Person]:
     )
 
 
-def _total(rows: Any) -> Any:
-    return rows.order_by().values(all=Value(1)).annotate(number=Count("pk"), total=Sum("amount"))
+def _total_standing(rows: Any) -> Any:
+    return rows.standing().order_by().values(all=Value(1)).annotate(number=Count("pk"), total=Sum("amount"))
 
 
 def _describe_open_roll(code: str, organization_id: UUID, on: date, members: list[Entries]) -> Iterator[ToDo]:

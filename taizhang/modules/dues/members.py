@@ -12,6 +12,7 @@ from django.db.models import Exists, F, OuterRef, QuerySet, TextField
 from django.db.models.functions import Cast, JSONObject
 from pydantic import TypeAdapter
 
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.orgs.endings import Departure, read_departure
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Placement
@@ -183,14 +184,18 @@ def load_members(
     person_ids: Sequence[UUID] | QuerySet[Any, Any], on: date = date.max, payments: QuerySet[Any] | None = None
 ) -> list[Member]:
     """Load people by name, with their dues as they stood on a day; by default all booked `payments` count."""
-    rows = Person.objects.filter(pk__in=person_ids).only("name", "search", "born_on", "id_masked", "joined_on")
-    people = list(select_entries(rows, payments))
+    keys = person_ids if isinstance(person_ids, QuerySet) else bind_keys(person_ids)
+    people = prepare(_select_people, keys).then(select_entries, payments).fetch()
     names = distinct_names(people)
     columns = [{column.name: getattr(person, column.name) for column in fields(Entries)} for person in people]
     return [
         _build_member(person, names[person.pk], entries, on)
         for person, entries in zip(people, _build_reader().validate_python(columns), strict=True)
     ]
+
+
+def _select_people(keys: Keys | QuerySet[Any, Any]) -> QuerySet[Person]:
+    return Person.objects.filter(pk__in=keys).only("name", "search", "born_on", "id_masked", "joined_on")
 
 
 def select_entries(people: QuerySet[Person], payments: QuerySet[Any] | None = None) -> QuerySet[Person]:

@@ -4,13 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
+from typing import Any
 from urllib.parse import urlencode
 from uuid import UUID
 
-from django.db.models import Count, F, Q, Value
+from django.db.models import Count, F, Q, QuerySet, Value
 from django.urls import reverse
 from django.utils.translation import get_language, gettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
@@ -68,13 +70,19 @@ class EndingTerms:
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Remind a secretary six months ahead, and tell an office what waits and whose term ends."""
     if desk.may(WRITE):
-        own = with_terms(Placement.objects.filter(pk=desk.place.pk))
-        own = own.filter(is_due(request.on) | Q(election_id__isnull=False))
+        own = prepare(_select_own_term, desk.place.pk, request.on)
         yield Lookup(own, OwnTermRow, partial(_describe_own, request, desk.place))
     if desk.may(REVIEW) and desk.view is not View.OWN:
-        places = with_terms(Placement.objects.on(request.on).under(desk.place.path))
-        submitted = Election.objects.under_way().filter(activity__isnull=False).values("organization")
-        yield Lookup(places.filter(is_due(request.on) | Q(organization__in=submitted)), TermRow, _describe_below)
+        yield Lookup(prepare(_select_terms_below, desk.place.path, request.on), TermRow, _describe_below)
+
+
+def _select_own_term(place_id: UUID, on: date) -> QuerySet[Any, Any]:
+    return with_terms(Placement.objects.filter(pk=place_id)).filter(is_due(on) | Q(election_id__isnull=False))
+
+
+def _select_terms_below(path: str, on: date) -> QuerySet[Any, Any]:
+    submitted = Election.objects.under_way().filter(activity__isnull=False).values("organization")
+    return with_terms(Placement.objects.on(on).under(path)).filter(is_due(on) | Q(organization__in=submitted))
 
 
 def add_to_year_end(request: PageRequest, closing: OfficeYear) -> Iterator[Addition]:
@@ -112,7 +120,11 @@ def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addi
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
     """Lead from the record of a meeting to its election."""
     if policy.may(request.account, VIEW, on=request.today):
-        yield Lookup(Election.objects.with_stage().filter(activity=activity), ElectionRow, _describe_elections)
+        yield Lookup(prepare(_select_held_at, activity.pk), ElectionRow, _describe_elections)
+
+
+def _select_held_at(activity_id: UUID) -> QuerySet[Any, Any]:
+    return Election.objects.with_stage().filter(activity=activity_id)
 
 
 def build_opening_url(code: str) -> str:

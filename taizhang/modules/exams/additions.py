@@ -7,11 +7,12 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.timezone import localdate
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.exams.grading import Answers
 from taizhang.kernel.questions.marks import LETTERS
@@ -88,12 +89,15 @@ def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the open exams that a branch hands out slips for, or that an office has set itself."""
-    if not desk.may(HOLD):
-        return
-    exams = Exam.objects.filter(withdrawn_at=None, starts_on__lte=request.on, ends_on__gte=request.on)
-    is_for_branch = filter_for_branches(Placement.objects.branches().filter(pk=desk.place.pk))
-    exams = exams.placed(request.on).filter(Q(organization=desk.place.organization_id) | is_for_branch)
-    yield Lookup(exams.order_by("ends_on", "id")[:MAX_HOME_LINES], OpenExam, _describe_open_exams)
+    if desk.may(HOLD):
+        exams = prepare(_select_open_exams, desk.place.pk, desk.place.organization_id, request.on)
+        yield Lookup(exams.limit(MAX_HOME_LINES), OpenExam, _describe_open_exams)
+
+
+def _select_open_exams(place_id: UUID, organization_id: UUID, on: date) -> QuerySet[Any, Any]:
+    exams = Exam.objects.filter(withdrawn_at=None, starts_on__lte=on, ends_on__gte=on)
+    is_for_branch = filter_for_branches(Placement.objects.branches().filter(pk=place_id))
+    return exams.placed(on).filter(Q(organization=organization_id) | is_for_branch).order_by("ends_on", "id")
 
 
 def _describe_open_exams(exams: list[OpenExam]) -> Iterator[ToDo]:

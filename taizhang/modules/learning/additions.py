@@ -3,12 +3,14 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.modules.learning.lookups import INVITE, OFFER
 from taizhang.modules.learning.models import Invitation, Session, Share
 from taizhang.web.additions import Addition, Lookup, ToDo
@@ -39,18 +41,25 @@ class OpenShare:
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield an office's rolls to take, or the places that a branch has to give."""
-    organization_id, name = desk.place.organization_id, F("course__entry__name")
+    key = desk.place.organization_id
     if desk.may(OFFER):
-        sessions = Session.objects.filter(
-            course__organization=organization_id, course__entry__removed_at=None, log_row=None, held_on__lte=request.on
-        )
-        yield Lookup(sessions.annotate(name=name)[:SHOWN], OpenRoll, _describe_rolls)
+        yield Lookup(prepare(_select_open_rolls, key, request.on).limit(SHOWN), OpenRoll, _describe_rolls)
     elif desk.view is View.OWN and desk.may(INVITE):
-        invited = Invitation.objects.filter(course=OuterRef("course"), organization=organization_id)
-        coming = Session.objects.filter(course=OuterRef("course"), held_on__gte=request.on)
-        shares = Share.objects.filter(Exists(coming), ~Exists(invited), organization=organization_id)
-        shares = shares.filter(course__entry__removed_at=None).annotate(name=name).order_by("pk")
-        yield Lookup(shares[:SHOWN], OpenShare, _describe_shares)
+        yield Lookup(prepare(_select_open_shares, key, request.on).limit(SHOWN), OpenShare, _describe_shares)
+
+
+def _select_open_rolls(office_id: UUID, on: date) -> QuerySet[Any, Any]:
+    sessions = Session.objects.filter(
+        course__organization=office_id, course__entry__removed_at=None, log_row=None, held_on__lte=on
+    )
+    return sessions.annotate(name=F("course__entry__name"))
+
+
+def _select_open_shares(branch_id: UUID, on: date) -> QuerySet[Any, Any]:
+    invited = Invitation.objects.filter(course=OuterRef("course"), organization=branch_id)
+    coming = Session.objects.filter(course=OuterRef("course"), held_on__gte=on)
+    shares = Share.objects.filter(Exists(coming), ~Exists(invited), organization=branch_id)
+    return shares.filter(course__entry__removed_at=None).annotate(name=F("course__entry__name")).order_by("pk")
 
 
 def _describe_rolls(rolls: list[OpenRoll]) -> Iterator[ToDo]:

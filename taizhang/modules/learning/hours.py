@@ -1,7 +1,7 @@
 """Read hours of study from gatherings, courses and lessons at home."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, fields
 from datetime import date, datetime, time
 from decimal import Decimal
@@ -14,6 +14,7 @@ from django.db.models import Case, DateTimeField, F, Func, Q, QuerySet, Value, W
 from django.db.models.functions import Least
 
 from taizhang.core.days import end_of_day
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
@@ -31,7 +32,7 @@ from taizhang.modules.learning.calculation import (
 )
 from taizhang.modules.learning.models import HomeLesson, SessionAttendance
 
-People = Collection[UUID] | QuerySet[Any]
+People = Keys | QuerySet[Any]
 GATHERING, COURSE, HOME = "gathering", "course", "home"
 TIMES = ("lessons", "courses")  # of a history; its other lists hold days
 IS_OUT = Q(registration__in=(Registration.SUSPENDED, Registration.EXPELLED))
@@ -75,15 +76,20 @@ def find_hours_rule(on: date) -> HoursRule | None:
 
 
 def load_histories(
-    people: People, rule: HoursRule, on: date, known_at: datetime | None = None
+    people: Collection[UUID] | QuerySet[Any], rule: HoursRule, on: date, known_at: datetime | None = None
 ) -> defaultdict[UUID, History]:
     """Load what is recorded of people, without the days of joining; one query for any number.
 
     With `known_at`, lessons that were recorded at that moment or later are left out, here and below.
     """
-    sources = _find_lessons(people, rule, on, known_at)
+    keys = people if isinstance(people, QuerySet) else bind_keys(people)
+    return _read_histories(prepare(_select_histories, keys, tuple(rule.codes), on, known_at).fetch_tuples())
+
+
+def _select_histories(people: People, codes: Sequence[str], on: date, known_at: datetime | None) -> QuerySet[Any]:
+    sources = _find_lessons(people, codes, on, known_at)
     lessons = (_select(name, rows, *_get_times(prefix)) for name, rows, prefix in sources)
-    return _read_histories(_select_spans(people).union(*lessons, all=True))
+    return _select_spans(people).union(*lessons, all=True)
 
 
 def load_spans(people: People) -> defaultdict[UUID, History]:
@@ -95,7 +101,7 @@ def select_lessons(people: People | None, rule: HoursRule, on: date, known_at: d
     """Select person, start and end of each lesson in the year up to a day; of everybody for None."""
     first, *others = (
         rows.filter(**{f"{prefix}held_on__year": on.year}).order_by().values_list("person", *_get_times(prefix))
-        for _name, rows, prefix in _find_lessons(people, rule, on, known_at)
+        for _name, rows, prefix in _find_lessons(people, rule.codes, on, known_at)
     )
     return first.union(*others, all=True)
 
@@ -129,7 +135,7 @@ def list_study_rows(person_id: UUID, rule: HoursRule, on: date, known_at: dateti
 
 
 def _find_study_rows(people: People, rule: HoursRule, on: date, known_at: datetime | None) -> Iterator[StudyRow]:
-    for attendance in _find_attendances(people, rule, on, known_at).select_related("activity"):
+    for attendance in _find_attendances(people, rule.codes, on, known_at).select_related("activity"):
         activity, lesson = attendance.activity, None
         day, starts_at, ends_at = activity.held_on, activity.starts_at, activity.ends_at
         if starts_at is not None and ends_at is not None and starts_at < ends_at:
@@ -143,24 +149,24 @@ def _find_study_rows(people: People, rule: HoursRule, on: date, known_at: dateti
 
 
 def _find_lessons(
-    people: People | None, rule: HoursRule, on: date, known_at: datetime | None
+    people: People | None, codes: Sequence[str], on: date, known_at: datetime | None
 ) -> Iterator[tuple[str, QuerySet[Any], str]]:
     """Yield for each source its list of a history, its rows, and the way from a row to its day and times."""
-    timed = _find_attendances(people, rule, on, known_at).filter(activity__ends_at__gt=F("activity__starts_at"))
+    timed = _find_attendances(people, codes, on, known_at).filter(activity__ends_at__gt=F("activity__starts_at"))
     yield "lessons", timed, "activity__"
     yield "lessons", _find_home_lessons(people, on, known_at), ""
     yield "courses", _find_session_attendances(people, on, known_at), "session__"
 
 
 def _find_attendances(
-    people: People | None, rule: HoursRule, on: date, known_at: datetime | None
+    people: People | None, codes: Sequence[str], on: date, known_at: datetime | None
 ) -> QuerySet[Attendance]:
     return Attendance.objects.filter(
         _is_of(people),
         _is_known(known_at, "activity__"),
         presence=Presence.PRESENT,
         activity__held_on__range=(on.replace(month=1, day=1), on),
-        activity__institutions__overlap=rule.codes,
+        activity__institutions__overlap=list(codes),
         activity__submission__state__in=STANDING_STATES,
     )
 
@@ -190,7 +196,7 @@ def _is_known(known_at: datetime | None, prefix: str = "") -> Q:
     )
 
 
-def _read_histories(rows: QuerySet[Any]) -> defaultdict[UUID, History]:
+def _read_histories(rows: Iterable[Any]) -> defaultdict[UUID, History]:
     histories: defaultdict[UUID, History] = defaultdict(History)
     to_lesson, to_days = cache(Lesson), cache(_to_days)  # many people share each
     for person_id, name, starts, ends in rows:

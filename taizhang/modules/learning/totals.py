@@ -14,7 +14,7 @@ from functools import partial
 from django.db.models import JSONField, Q, Subquery, TextField
 from django.db.models.functions import Cast
 
-from taizhang.core.cache import cached_as, cached_by_table, watch_tables
+from taizhang.core.cache import cached, cached_as, watch_tables
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.models import Exemption, Membership, Organization, PastAbsence, Post
@@ -127,7 +127,7 @@ def _sum_minutes(path: str, rule: HoursRule, on: date, known_at: datetime | None
     return Organization.objects.values_list(by_person, flat=True).first() or {}
 
 
-@cached_by_table(*ROSTER_TABLES)
+@cached(*ROSTER_TABLES)
 def _load_owed(path: str, norm: Norm, on: date) -> dict[str, Owed]:
     """Load what the members of each branch owe; most have had nothing but one membership all year."""
     memberships, first = Membership.objects.on(on).placed(on).under(path), date(on.year, 1, 1)

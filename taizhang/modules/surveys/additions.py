@@ -3,13 +3,15 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 from uuid import UUID
 
-from django.db.models import F, Q
+from django.db.models import F, Q, QuerySet
 from django.urls import reverse
 from django.utils.formats import date_format
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.orgs.belonging import find_own_organizations
 from taizhang.domain.orgs.models import Placement
@@ -40,15 +42,19 @@ class SurveyRow:
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Remind an organisation of its poster, and whoever holds a survey of closing it."""
-    if not desk.may(HOLD):
-        return
-    today, surveys = request.today, Survey.objects.filter(ballot__stage=BallotStage.OPEN)
-    waiting = Q(organization=desk.place.organization_id) & (Q(last_day__gte=today) | Q(is_external=False))
-    if desk.may(MARK):
-        surveys = surveys.placed(today).under(desk.place.path)
-        waiting |= Q(is_external=True, last_day__lt=today) & ~Q(organization=desk.place.organization_id)
-    rows = surveys.filter(waiting).annotate(title=F("ballot__title")).order_by("last_day", "id")
-    yield Lookup(rows[:MOST_LINES], SurveyRow, lambda rows: (_describe_open(row, today) for row in rows))
+    if desk.may(HOLD):
+        today = request.today
+        surveys = prepare(_select_open, desk.place.organization_id, desk.place.path, desk.may(MARK), today)
+        yield Lookup(surveys.limit(MOST_LINES), SurveyRow, lambda rows: (_describe_open(row, today) for row in rows))
+
+
+def _select_open(organization_id: UUID, path: str, may_mark: bool, today: date) -> QuerySet[Any, Any]:
+    surveys = Survey.objects.filter(ballot__stage=BallotStage.OPEN)
+    waiting = Q(organization=organization_id) & (Q(last_day__gte=today) | Q(is_external=False))
+    if may_mark:
+        surveys = surveys.placed(today).under(path)
+        waiting |= Q(is_external=True, last_day__lt=today) & ~Q(organization=organization_id)
+    return surveys.filter(waiting).annotate(title=F("ballot__title")).order_by("last_day", "id")
 
 
 def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addition]:

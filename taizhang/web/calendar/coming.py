@@ -5,9 +5,11 @@ from collections.abc import Iterable, Sequence
 from urllib.parse import urlencode
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.cache import watch_tables
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.forecast import PLANNER_TABLES, forecast_duties
@@ -17,7 +19,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import GatheringPlan
 from taizhang.domain.records.planning import name_kinds
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Period, Span
 from taizhang.web.calendar.days import CalendarQuery
 from taizhang.web.calendar.entries import MOST, CalendarEntry, Lines
 from taizhang.web.calendar.plans import PlanSummary, build_planning_url, is_plannable
@@ -33,9 +35,13 @@ def find_plans(query: CalendarQuery) -> list[GatheringPlan]:
     """Find the planned gatherings of one organisation that have no record; one query."""
     if not may(query, Permission.RECORDS_VIEW):
         return []
-    days = query.span.first, query.span.last
-    plans = GatheringPlan.objects.filter(organization=query.place.organization_id, day__range=days)
-    return list(plans.without_record())
+    return prepare(_select_plans, query.place.organization_id, query.span).fetch()
+
+
+def _select_plans(organization_id: UUID, span: Span) -> QuerySet[GatheringPlan]:
+    return GatheringPlan.objects.filter(
+        organization=organization_id, day__range=(span.first, span.last)
+    ).without_record()
 
 
 def list_plan_entries(plans: Iterable[GatheringPlan]) -> Lines:

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from django_stubs_ext import StrPromise
 
+from taizhang.core.statements import prepare_all
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.feeds.entries import find_fixed_days
 from taizhang.domain.orgs.models import CalendarDay, Placement
@@ -72,7 +73,7 @@ def weeks_of(days: Period | Span) -> Span:
 def days(asked: Span, rules: PackRules | None, *, whole_weeks: bool, activity: bool = True) -> list[Day]:
     """Return the requested days, with the others of their weeks when whole weeks are drawn; one query."""
     span = weeks_of(asked) if whole_weeks else asked
-    official = {row.day: row for row in CalendarDay.objects.filter(day__gte=span.first, day__lte=span.last)}
+    official = {row.day: row for row in prepare_all(CalendarDay).filter(day__range=(span.first, span.last)).fetch()}
     fixed = set(find_fixed_days(rules, span.first, span.last)) if rules and activity else set()
     return [_day(day, asked, official.get(day), fixed) for day in span]
 

@@ -6,26 +6,28 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 from urllib.parse import quote
+from uuid import UUID
 
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.statements import Statement, bind_text, prepare, prepare_all
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import accounted_for
-from taizhang.domain.duties.models import Duty, DutyQuerySet, met
-from taizhang.domain.duties.queries import find_known_duties
+from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet, met
 from taizhang.domain.inspections.models import Visit, VisitQuerySet
 from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.inspections.visits.models import VISIT_RELATIONS
 from taizhang.domain.inspections.visits.queries import visible_to
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import State
 from taizhang.web.calendar.days import CalendarQuery
 from taizhang.web.duties.labels import DutyDetail, describe_duty, short_names
 from taizhang.web.ui.lists.paging import CappedRows, cap_rows
-from taizhang.web.ui.pages import cached_for_user, within
+from taizhang.web.ui.pages import PageRequest, cached_for_user, within
 
 MOST = 100  # listed singly on the page of a day
 
@@ -49,9 +51,13 @@ Lines = list[tuple[date, CalendarEntry]]
 
 def find_gatherings(asked: CalendarQuery) -> Lines:
     """Find the submitted gatherings of one organisation; one query."""
-    rows = Activity.objects.standing().in_period(asked.span).filter(organization=asked.place.organization_id)
-    rows = rows.select_related("submission").order_by("held_on", "starts_at", "id")
-    return [(row.held_on, _build_gathering_entry(row)) for row in rows]
+    rows = prepare(_select_gatherings, asked.place.organization_id, asked.span).select_related("submission")
+    return [(row.held_on, _build_gathering_entry(row)) for row in rows.fetch()]
+
+
+def _select_gatherings(organization_id: UUID, span: Span) -> QuerySet[Activity]:
+    rows = Activity.objects.standing().in_period(span).filter(organization=organization_id)
+    return rows.order_by("held_on", "starts_at", "id")
 
 
 def count_gatherings_below(asked: CalendarQuery) -> Lines:
@@ -71,14 +77,20 @@ def count_gatherings_below(asked: CalendarQuery) -> Lines:
 def find_visits(asked: CalendarQuery) -> Lines:
     """Find the visits to one organisation and those by its own office; three queries."""
     key = asked.place.organization_id
-    rows = _find_visible_visits(asked).filter(Q(organization=key) | Q(plan__organization=key))
-    visits = list(rows.known().order_by("visits_on", "id"))
+    visits = prepare(_select_visits, asked.request, key, asked.span).select_related(*VISIT_RELATIONS).fetch()
     return _build_visit_entries(visits, asked, key)
+
+
+def _select_visits(request: PageRequest, key: UUID, span: Span) -> VisitQuerySet:
+    rows = _find_visible_visits(request, span).filter(Q(organization=key) | Q(plan__organization=key))
+    return rows.known().order_by("visits_on", "id")
 
 
 def count_visits_below(asked: CalendarQuery) -> Lines:
     """Count the visits below, by day; on the page of a day list each of them."""
-    rows: Any = within(asked.request, _find_visible_visits(asked).standing(), Permission.VISITS_VIEW)
+    rows: Any = within(
+        asked.request, _find_visible_visits(asked.request, asked.span).standing(), Permission.VISITS_VIEW
+    )
     rows = rows.under(asked.place.path)
     if asked.each:
         capped_rows = cap_rows(rows.known().order_by("org_path", "id"), MOST)
@@ -87,10 +99,10 @@ def count_visits_below(asked: CalendarQuery) -> Lines:
     return [(day, _build_count_entry(asked, "visits", day, count)) for day, count in counts]
 
 
-def _find_visible_visits(query: CalendarQuery) -> VisitQuerySet:
+def _find_visible_visits(request: PageRequest, span: Span) -> VisitQuerySet:
     """Find the visits of the span of which the reader may know."""
-    rows: VisitQuerySet = Visit.objects.in_period(query.span)
-    return rows.filter(visible_to(query.request.account, on=query.request.today))
+    rows: VisitQuerySet = Visit.objects.in_period(span)
+    return rows.filter(visible_to(request.account, on=request.today))
 
 
 def _count_rest(query: CalendarQuery, kind: str, rows: CappedRows) -> Iterator[tuple[date, CalendarEntry]]:
@@ -176,18 +188,16 @@ def find_own_duties(asked: CalendarQuery) -> list[tuple[date, DutyDetail]]:
     """Find the duties of one organisation due on the days, decisions too; one query."""
     return [
         (detail.duty.due_on, detail)
-        for detail in _describe_duties(asked, _narrowed(asked, _mine(asked).in_period(asked.span)))
+        for detail in _describe_duties(asked, _mine(asked).then(DutyQuerySet.in_period, asked.span))
     ]
 
 
 def find_beginning_duties(asked: CalendarQuery) -> list[tuple[date, Any]]:
     """Find the duties of one organisation that begin on the days: how many, or each when only these are requested."""
-    begins = Q(starts_on__gte=asked.span.first, starts_on__lte=asked.span.last)
+    rows = _mine(asked).filter(starts_on__range=(asked.span.first, asked.span.last))
     if asked.kind == "starts" or asked.each:
-        details = _describe_duties(asked, _narrowed(asked, _mine(asked).filter(begins)))
-        return [(detail.duty.starts_on, detail) for detail in details]
-    rows = Duty.objects.filter(begins, organization_id=asked.place.organization_id)  # see `wants`: none is narrowed
-    counts = Counter(rows.values_list("starts_on", flat=True))
+        return [(detail.duty.starts_on, detail) for detail in _describe_duties(asked, rows)]
+    counts = Counter(rows.fetch_column("starts_on"))  # see `wants`: none is narrowed
     return [(day, _begin(asked, day, count)) for day, count in sorted(counts.items())]
 
 
@@ -211,18 +221,21 @@ def _count_by_day(query: CalendarQuery, column: str) -> list[Any]:
     return list(counts.order_by(column, "institution"))
 
 
-def _mine(query: CalendarQuery) -> DutyQuerySet:
-    return find_known_duties(query.request.on).filter(organization_id=query.place.organization_id)
+def _mine(query: CalendarQuery) -> Statement:
+    return prepare_all(Duty).filter(organization_id=query.place.organization_id)
 
 
 def _narrowed(query: CalendarQuery, rows: DutyQuerySet) -> DutyQuerySet:
     return rows.filter(institution=query.institution) if query.institution else rows
 
 
-def _describe_duties(query: CalendarQuery, rows: DutyQuerySet) -> list[DutyDetail]:
+def _describe_duties(query: CalendarQuery, rows: Statement) -> list[DutyDetail]:
     """Describe the rows as of the day, those in a requested state; one query."""
     request = query.request
-    duties = rows.order_by("due_on", "institution", "id")
+    if query.institution:
+        rows = rows.filter(institution=bind_text(query.institution))
+    known = rows.then(DutyQuerySet.known, request.on).select_related(*STATE_RELATIONS)
+    duties = known.order_by("due_on", "institution", "id").fetch()
     details = (describe_duty(duty, query.rules, request.on) for duty in duties)
     return [detail for detail in details if query.fits(detail.state)]
 

@@ -2,10 +2,14 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
+from datetime import date
+from typing import Any
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.records.models import GatheringPlan
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -28,11 +32,14 @@ class ListedPlan(PlanSummary):
 def list_plans(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the plans without a record, until the end of next month, for those who record."""
     if may_record(request, desk):
-        key, today = desk.place.organization_id, request.today
-        days = today - OFFERED_FOR, Period.containing(today, Kind.MONTH).next.last
-        plans = GatheringPlan.objects.filter(organization=key, day__range=days).unrecorded()
-        plans = plans.annotate(absentees=select_absentees(key, today))
+        plans = prepare(_select_plans, desk.place.organization_id, request.today)
         yield Lookup(plans, ListedPlan, lambda rows: (_describe(request, desk.code, plan) for plan in rows))
+
+
+def _select_plans(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
+    days = today - OFFERED_FOR, Period.containing(today, Kind.MONTH).next.last
+    plans = GatheringPlan.objects.filter(organization=organization_id, day__range=days).unrecorded()
+    return plans.annotate(absentees=select_absentees(organization_id, today))
 
 
 def _describe(request: PageRequest, code: str, plan: ListedPlan) -> ToDo:

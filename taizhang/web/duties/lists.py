@@ -6,17 +6,18 @@ from datetime import date
 from functools import lru_cache, partial
 from typing import Any
 
-from django.db.models import Case, Count, F, Q, Value, When
+from django.db.models import Case, Count, F, Q, QuerySet, Value, When
 from django.db.models.functions import Least
 from django.http import HttpResponseBase
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.explanations import accounted_for, explained, handed_in, unanswered
-from taizhang.domain.duties.models import Duty, DutyQuerySet, met, waived
+from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet, met, waived
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
@@ -100,7 +101,6 @@ def _build_state_conditions(on: date) -> dict[str, Q]:
     }
 
 
-@lru_cache(maxsize=8)
 def rank_by_urgency(on: date) -> Case:
     """Rank first the duties that are overdue, then those still to do, then those that wait for an office."""
     return Case(
@@ -113,7 +113,7 @@ def duties(request: PageRequest) -> HttpResponseBase:
     """List the duties of an organisation and of those below it that are due in a period."""
     chosen = DutyFilter.from_query(request.GET)
     place, rules = find_chosen_or_past(request, VIEW_DUTIES), find_pack(tree_day(request))
-    urgent, is_long = () if chosen.state else rank_by_urgency(request.on), place.kind not in BRANCHES
+    urgent, is_long = () if chosen.state else rank_by_urgency, place.kind not in BRANCHES
     locked_on = show_as_locked(request, place, chosen.period)
     reminds = is_long and chosen.state in REMINDED_STATES and request.on == request.today
     table = _table(rules, request, reminds)
@@ -121,16 +121,20 @@ def duties(request: PageRequest) -> HttpResponseBase:
     if request.GET.get("format") not in FILE_FORMATS:
         totals = count_states(request, chosen, place)
         chips = build_chips("state", [(code, STATE_LABELS[code]) for code in SHOWN], alarm=("overdue",), counts=totals)
-        listing = replace(listing, chips=chips, count=_count_chosen(totals, chosen.state))
+        listing = replace(listing, chips=chips, count=_count_chosen(totals, chosen.state), sources=(place.path,))
     period = chosen.period or Period.containing(request.on, Kind.MONTH)
     context = {"place": place, "period": period, "told": describe_duty, "rules": rules, "locked_on": locked_on}
     context["may_waive"] = policy.may(request.account, Permission.DUTIES_WAIVE, on=request.today)
-    rows = find_chosen_duties(request, chosen, place)
+    rows = prepare(_select_known, request, chosen, place.path).select_related(*STATE_RELATIONS)
     if reminds:
-        context |= {"reminder": partial(write_reminder, chosen.apply(rows), rules, request.on), "calls": list_calls}
+        context |= _offer_reminder(chosen.apply(rows.build()), rules, request.on)
     if reminds or "secretary" in chosen.columns:
-        rows = with_contacts(rows, request.on)
+        rows = rows.then(with_contacts, request.on)
     return render_list(request, listing, chosen, rows, options=_list_options(request, place, period), context=context)
+
+
+def _offer_reminder(rows: DutyQuerySet, rules: Any, on: date) -> dict[str, Any]:
+    return {"reminder": partial(write_reminder, rows, rules, on), "calls": list_calls}
 
 
 def _list_options(request: PageRequest, place: Placement, period: Period) -> dict[str, Sequence[tuple[str, str]]]:
@@ -143,23 +147,28 @@ def _list_options(request: PageRequest, place: Placement, period: Period) -> dic
 
 def find_chosen_duties(request: PageRequest, chosen: DutyFilter, place: Placement) -> DutyQuerySet:
     """Find the duties within reach that the conditions of day, state and tree select, with their state."""
-    return _find_within_reach(request, chosen, place).known(request.on)
+    return _select_known(request, chosen, place.path)
 
 
-def _find_within_reach(request: PageRequest, chosen: DutyFilter, place: Placement) -> DutyQuerySet:
-    return within_or_past(request, find_counted_rows(place.path, chosen, request), VIEW_DUTIES)
+def _select_known(request: PageRequest, chosen: DutyFilter, path: str) -> DutyQuerySet:
+    return _find_within_reach(request, chosen, path).known(request.on)
+
+
+def _find_within_reach(request: PageRequest, chosen: DutyFilter, path: str) -> DutyQuerySet:
+    return within_or_past(request, find_counted_rows(path, chosen, request), VIEW_DUTIES)
 
 
 def count_states(request: PageRequest, chosen: DutyFilter, place: Placement) -> dict[str, int]:
     """Count the duties that the other conditions select, for each state of SHOWN."""
     selection = replace(chosen, state="", sort="", columns="")
+    count = prepare(_select_state_counts, request, selection, place.path).fetch_tuples
+    counts = cached_for_user(request, ("duties by state", selection, place.path), count, (place.path,))
+    return dict.fromkeys(SHOWN, 0) | dict(counts)
 
-    def count() -> dict[str, int]:
-        rows = selection.apply(_find_within_reach(request, selection, place))
-        states = rows.order_by().values_list(_select_state(request.on)).annotate(count=Count("pk"))
-        return dict.fromkeys(SHOWN, 0) | dict(states)
 
-    return cached_for_user(request, ("duties by state", selection, place.path), count)
+def _select_state_counts(request: PageRequest, chosen: DutyFilter, path: str) -> QuerySet[Any, Any]:
+    rows = chosen.apply(_find_within_reach(request, chosen, path))
+    return rows.order_by().values_list(_select_state(request.on)).annotate(count=Count("pk"))
 
 
 def _select_state(on: date) -> Case:

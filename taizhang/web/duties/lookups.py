@@ -3,12 +3,13 @@
 from datetime import date
 from uuid import UUID
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import prepare_places
 from taizhang.domain.registers.models import Deadline
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest, find_organization, find_organization_or_past, tree_day, within_or_past
@@ -62,7 +63,7 @@ def find_deadline(found: Duty) -> Deadline | None:
     return Deadline.objects.filter(pk=found.source_id).first() if found.source_id else None
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _find_places(organization_ids: tuple[UUID, ...], on: date) -> list[Placement]:
-    places = Placement.objects.on(on).filter(organization_id__in=organization_ids)
-    return list(places.select_related("organization").order_by("path"))
+    places = prepare_places(on).filter(organization_id__in=organization_ids)
+    return places.select_related("organization").order_by("path").fetch()

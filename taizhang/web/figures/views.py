@@ -24,6 +24,7 @@ from taizhang.web.figures.lists import build_row_listing, row_url
 from taizhang.web.orgs.context import day_context, find_readable_place
 from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.views import render_list
+from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page, within_then
 from taizhang.web.ui.templating import organization_options
 
@@ -34,7 +35,9 @@ HIGH_KINDS = (Kind.DISTRICT, Kind.STREET, Kind.UNIT)
 @page(VIEW)
 def figure_overview(request: PageRequest) -> HttpResponse:
     """Show one section: its sentences with the numbers of the requested office and day."""
-    return render_page(request, "figures/overview.html", _build_section(request))
+    with recent_counts(request):
+        section = _build_section(request)
+    return render_page(request, "figures/overview.html", section)
 
 
 @page(VIEW)

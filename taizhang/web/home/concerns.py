@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Count, Min, Q, Value
+from django.db.models import Count, Min, Q, QuerySet, Value
 from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
 
-from taizhang.core.cache import cached
+from taizhang.core.statements import bind_text, prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs import names
 from taizhang.domain.orgs.models import Placement
@@ -44,7 +44,6 @@ class Queue:
     name: str
     code: str
     phone: str
-    contact: str
     own: bool
     count: int
     late: int
@@ -53,17 +52,22 @@ class Queue:
 
 def find_queues(request: PageRequest, desk: Desk) -> list[Queue]:
     """Find the offices at and below a desk for which records wait, by name; one query."""
-    own = is_reviewed_by(request, desk) if desk.may(Permission.RECORDS_REVIEW) else Value(False)
+    queues = prepare(_select_queues, request, desk.place.path, desk.may(Permission.RECORDS_REVIEW))
+    return [Queue(*row) for row in queues.fetch_tuples()]
+
+
+def _select_queues(request: PageRequest, path: str, may_review: bool) -> Any:
+    own = is_reviewed_by(path, request.today) if may_review else Value(False)
     waits = {"state": State.SUBMITTED, "subject_kind": "activity", "submitted_at__date__lte": request.on}
-    offices = Placement.objects.on(request.on).under(desk.place.path)
+    offices = Placement.objects.on(request.on).under(path)
     rows: Any = offices.filter(**{f"{SUBMISSIONS}__{lookup}": value for lookup, value in waits.items()})
-    rows = rows.annotate(own=own, contact=select_contact(request.today))
-    rows = rows.values_list("short_name", "organization__code", "organization__contact_phone", "contact", "own")
+    rows = rows.annotate(own=own)
+    rows = rows.values_list("short_name", "organization__code", "organization__contact_phone", "own")
     late = Q(**{f"{SUBMISSIONS}__submitted_at__date__lt": request.today - LATE_AFTER})
     rows = rows.annotate(
         count=Count(SUBMISSIONS), late=Count(SUBMISSIONS, filter=late), oldest=Min(f"{SUBMISSIONS}__submitted_at")
     )
-    return [Queue(*row) for row in rows.order_by(*names.BY_NAME)]
+    return rows.order_by(*names.BY_NAME)
 
 
 def describe_queues(queues: Sequence[Queue], today: date) -> Iterator[Concern]:
@@ -74,7 +78,7 @@ def describe_queues(queues: Sequence[Queue], today: date) -> Iterator[Concern]:
         yield Concern(
             *_describe_late(slowest, today),
             note % {"day": format_day(slowest.oldest, "short")},
-            offer_call(slowest.phone, slowest.contact),
+            offer_call(slowest.phone, _find_contact(slowest.code, today)) if slowest.phone else [],
             others=[Act(*_describe_late(queue, today)) for queue in slow if queue is not slowest],
         )
 
@@ -112,10 +116,13 @@ def _offer_call(part: Part) -> list[Act]:
     return offer_call(part.phone, part.contact or _find_contact(part.code, clock.today())) if part.phone else []
 
 
-@cached
 def _find_contact(code: str, on: date) -> str:
-    places = Placement.objects.on(on).filter(organization__code=code)
-    return places.values_list(select_contact(on), flat=True).first() or ""
+    contacts = prepare(_select_contacts, on).filter(organization__code=bind_text(code)).fetch_tuples()
+    return next((name for (name,) in contacts if name), "")
+
+
+def _select_contacts(on: date) -> QuerySet[Any, Any]:
+    return Placement.objects.on(on).values_list(select_contact(on))
 
 
 def _describe_gap(name: str, count: int) -> str:

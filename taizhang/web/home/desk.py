@@ -7,10 +7,11 @@ from enum import StrEnum
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django_stubs_ext import StrPromise
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.policy import Held
 from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
@@ -123,13 +124,16 @@ def _build_desk(parts: list[Held], place: Placement, steps: dict[str, tuple[str,
     return Desk(widest, place, trail, tuple(dict.fromkeys([widest.role, *(part.role for part in parts)])))
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _places(grants: tuple[Held, ...], on: date) -> list[Placement]:
     """Find the places of the organisations on the day, and of those above them today."""
-    ids = {grant.organization_id for grant in grants}
-    above = {path for grant in grants for path in trees.above(grant.part.path)}
-    places = Placement.objects.on(on).filter(Q(organization_id__in=ids) | Q(path__in=above))
-    return list(places.select_related("organization").order_by("path"))
+    ids = tuple(grant.organization_id for grant in grants)
+    above = tuple(path for grant in grants for path in trees.above(grant.part.path))
+    return prepare(_select_places, ids, above, on).select_related("organization").fetch()
+
+
+def _select_places(ids: tuple[UUID, ...], paths: tuple[str, ...], on: date) -> QuerySet[Placement]:
+    return Placement.objects.on(on).filter(Q(organization_id__in=ids) | Q(path__in=paths)).order_by("path")
 
 
 def _unknown(code: str) -> Refused:

@@ -9,7 +9,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.duties.queries import calculate_lights_of, find_current_duties
+from taizhang.domain.duties.queries import calculate_lights_of, list_current_duties
 from taizhang.web.additions import ToDo
 from taizhang.web.duties.labels import Backlog, DutyDetail, LightDetail, describe_duty, group_backlog
 from taizhang.web.home.desk import Desk, View
@@ -27,10 +27,10 @@ def list_duties(request: PageRequest, desk: Desk) -> list[DutyDetail]:
         rules = find_pack(request.on)
         if rules is None:
             return []
-        duties = find_current_duties(desk.place.organization_id, request.on)
+        duties = list_current_duties(desk.place.organization_id, request.on)
         return [describe_duty(duty, rules, request.on, desk.place) for duty in duties]
 
-    return cached_for_user(request, ("own duties", desk.code), read)
+    return cached_for_user(request, ("own duties", desk.code), read, (desk.place.path,))
 
 
 def find_office_light(request: PageRequest, desk: Desk) -> LightDetail | None:

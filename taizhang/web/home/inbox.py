@@ -10,7 +10,7 @@ from django.utils.translation import pgettext
 from taizhang.core.cache import is_caching
 from taizhang.web.additions import Section, ToDo, home_page, read_lines
 from taizhang.web.home.administrator import describe_tasks
-from taizhang.web.home.badge import read_version, remember_count
+from taizhang.web.home.badge import begin_count
 from taizhang.web.home.desk import Desk, View
 from taizhang.web.home.duty_lines import add_duties
 from taizhang.web.home.sources.notices import list_messages
@@ -38,11 +38,11 @@ def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
     # What waits for an administrator changes with accounts and with the hour, which no cached state follows.
     is_administrator = any(desk.view is View.ADMINISTRATOR for desk in desks)
     is_remembered = is_caching() and request.on == request.today and not is_administrator
-    version = read_version(request.account.person_id, request.by.at) if is_remembered else ""  # before the lines
+    remember = begin_count(request.account, request.by.at) if is_remembered else None
     of_desks = {desk.code: _read(request, desk) for desk in desks}
     lines = sort_by_day(map(_with_act, drop_repeated(_merge(desks, of_desks))), request.on)
-    if is_remembered:
-        remember_count(request.account, request.today, version, len(lines))
+    if remember:
+        remember(len(lines))
     return Inbox(lines, of_desks)
 
 

@@ -6,14 +6,14 @@ from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils.http import urlencode
 from django.utils.translation import gettext
 
-from taizhang.core.cache import cached
 from taizhang.core.language import in_words
+from taizhang.core.statements import prepare
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import PackRules
-from taizhang.domain.duties.queries import find_known_duties
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import describe_state
@@ -141,11 +141,14 @@ def _fill(first: int, last: int, length: int, month: int) -> Iterator[Cell]:
         yield Cell(start, min(start + length - 1, last), Mark.NOT_YET if start > month else Mark.NOT_APPLICABLE)
 
 
-@cached
+def _select_year(organization_id: UUID, on: date) -> QuerySet[Duty]:
+    duties = Duty.objects.known(on).filter(organization=organization_id, standard__isnull=False)
+    return duties.in_period(Period.of_year(on.year)).select_related(None)
+
+
 def _read_cells(organization_id: UUID, on: date) -> dict[str, list[Cell]]:
-    duties = find_known_duties(on).filter(organization=organization_id, standard__isnull=False)
     cells = defaultdict(list)
-    for duty in duties.in_period(Period.of_year(on.year)).select_related(None).select_related("fulfilment"):
+    for duty in prepare(_select_year, organization_id, on).select_related("fulfilment").fetch():
         cells[duty.institution].append(_build_cell(duty, on))
     return dict(cells)
 

@@ -7,9 +7,10 @@ from itertools import chain, islice
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.duties import measures, queries
@@ -91,7 +92,7 @@ def _build_overview(request: PageRequest, desk: Desk, rules: PackRules, year: Ye
     }
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _survey(organization_id: UUID, path: str, on: date, seen: date) -> tuple[list[Part], int]:
     """Return those right under a place, by name, and how many were at or below it on the day `seen`; one query."""
     places = Placement.objects.on(on).filter(Q(parent_id=organization_id) | Q(organization_id=organization_id))
@@ -119,13 +120,18 @@ def _find_struggling(request: PageRequest, office: Placement, rules: PackRules) 
     chosen = sorted(wanting, key=lambda key: (-lines[key].unfinished, key))[:MOST_HELPED]
     if not chosen:
         return []
-    places = Placement.objects.on(request.on).filter(organization_id__in=chosen).select_related("organization")
+    places = prepare(_select_with_acts, request, bind_keys(chosen)).select_related("organization")
     helped = []
-    for place in places.annotate(**select_act_columns(request)).order_by(*names.BY_NAME):
+    for place in places.fetch():
         line = lines[place.organization_id]
         to_green = line.unfinished - line.spared - rules.lights.green_up_to
         helped.append(StrugglingOrganization(place, line, max(1, to_green), list_acts(request, place)))
     return sorted(helped, key=lambda organization: -organization.line.unfinished)
+
+
+def _select_with_acts(request: PageRequest, organization_ids: Keys) -> QuerySet[Placement]:
+    places = Placement.objects.on(request.on).filter(organization_id__in=organization_ids)
+    return places.annotate(**select_act_columns(request)).order_by(*names.BY_NAME)
 
 
 def _year_to_enter(request: PageRequest, desk: Desk) -> int | None:

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties import queries
 from taizhang.domain.duties.models import Duty
@@ -54,7 +55,7 @@ def build_organization_home(request: PageRequest, desk: Desk) -> dict[str, objec
         return {"rules": None}
     listed = list_duties(request, desk)
     duties = [detail.duty for detail in listed]
-    entries = list(_entries(key, on.year, find_balance_day(request)))
+    entries = _list_entries(key, on.year, find_balance_day(request))
     activities = _activities(key, duties, entries)
     line = queries.calculate_light(duties, on, (rules.lights.green_up_to, rules.lights.yellow_up_to))
     return {
@@ -75,16 +76,17 @@ def _activities(organization_id: UUID, duties: Iterable[Duty], entries: Sequence
     """Find the gatherings mentioned: of finished duties, of the latest points, and waiting ones; one query."""
     sources = {duty.fulfilment.source_id for duty in duties if hasattr(duty, "fulfilment")}
     sources |= set(list(dict.fromkeys(entry.source_id for entry in entries))[:LATEST])
-    return {activity.pk: activity for activity in _gathered(organization_id, tuple(sources))}
+    gathered = prepare(_gathered, organization_id, bind_keys(sources)).select_related("submission")
+    return {activity.pk: activity for activity in gathered.fetch()}
 
 
-def _gathered(organization_id: UUID, sources: tuple[UUID, ...]) -> QuerySet[Activity]:
+def _gathered(organization_id: UUID, sources: Keys) -> QuerySet[Activity]:
     wanted = Q(submission__state=State.SUBMITTED) | Q(pk__in=sources)
-    return Activity.objects.filter(wanted, organization_id=organization_id).select_related("submission")
+    return Activity.objects.filter(wanted, organization_id=organization_id)
 
 
-def _entries(organization_id: UUID, year: int, on: date | None) -> QuerySet[PointEntry]:
-    return balances.find_entries(organization_id=organization_id, year=year, on=on)[:MOST_ENTRIES]
+def _list_entries(organization_id: UUID, year: int, on: date | None) -> list[PointEntry]:
+    return prepare(balances.find_organization_entries, organization_id, year, on).limit(MOST_ENTRIES).fetch()
 
 
 def _done(detail: DutyDetail, activities: dict[UUID, Activity], entries: Iterable[PointEntry]) -> Done:

@@ -15,6 +15,7 @@ from taizhang.web.home.inbox import read_inbox
 from taizhang.web.home.offices import build_district_home, build_office_home
 from taizhang.web.home.organization import build_organization_home
 from taizhang.web.home.sources.visits import list_visits
+from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 Shown = dict[str, object]
@@ -33,7 +34,6 @@ def home(request: PageRequest) -> HttpResponse:
     current_desk = desk.chosen(request, desks)
     if current_desk is None:
         return HttpResponseRedirect("/me/")
-    template, context = SHOWN[current_desk.view]
     waiting = read_inbox(request, desks)
     base_context: Shown = {
         "desk": current_desk,
@@ -43,9 +43,16 @@ def home(request: PageRequest) -> HttpResponse:
         "remarks": waiting.select(current_desk, Section.REMARK),
         "tour": get_offered_tour(request, current_desk.roles[0].value),
     }
-    if current_desk.view in (View.BELOW, View.DISTRICT):
-        base_context["lamp"] = find_office_light(request, current_desk)
-    return render_page(request, template, {**base_context, **context(request, current_desk)})
+    template, build = SHOWN[current_desk.view]
+    return render_page(request, template, {**base_context, **_build_home(request, current_desk, build)})
+
+
+def _build_home(request: PageRequest, current_desk: Desk, build: Callable[[PageRequest, Desk], Shown]) -> Shown:
+    if current_desk.view not in (View.BELOW, View.DISTRICT):
+        return build(request, current_desk)
+    lamp = find_office_light(request, current_desk)
+    with recent_counts(request):
+        return {"lamp": lamp, **build(request, current_desk)}
 
 
 @page(signed_in=True)

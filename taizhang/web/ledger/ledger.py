@@ -5,12 +5,15 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
+from uuid import UUID
 
-from django.db.models import Case, Count, Exists, F, Func, OuterRef, Q, TextField, Value, When
+from django.db.models import Case, Count, Exists, F, Func, OuterRef, Q, QuerySet, TextField, Value, When
 from django.utils.translation import gettext
 
-from taizhang.core.cache import prebuilt, watch_tables
+from taizhang.core.cache import Sources, watch_tables
 from taizhang.core.language import in_words
+from taizhang.core.statements import prepare
+from taizhang.core.statements.arguments import NotPreparable, Parameters, Restorable, find_shape
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.measures import select_child_path
@@ -39,6 +42,7 @@ from taizhang.web.ui.pages import (
     within_or_past,
     within_then,
 )
+from taizhang.web.ui.readers import find_own_subtree
 from taizhang.web.ui.templating import organization_options
 
 APART = DECISION  # the key of the decisions among the totals; no rate of completion counts them
@@ -66,12 +70,6 @@ class Total:
 
     def __getitem__(self, name: str) -> Any:
         return getattr(self, name)
-
-
-def calculate_totals(rows: DutyQuerySet, on: date, key: Any) -> dict[str, Total]:
-    """Calculate the totals of rows, grouped by an expression."""
-    keyed = rows.order_by().annotate(key=key).values("key")
-    return {str(row["key"]): _total(row) for row in keyed.annotate(**_counts(on)).order_by("key")}
 
 
 def sum_totals(found: Mapping[str, Total]) -> Total:
@@ -178,14 +176,12 @@ class Ledger:
         return self._cached("owing", self._count_owing, ISSUED_TABLES)
 
     def _count_owing(self) -> dict[str, int]:
-        rows = self.of_the_year.order_by().values_list("institution")
-        return dict(rows.annotate(Count("organization_id", distinct=True)))
+        return dict(prepare(_select_owing, self).fetch_tuples())
 
-    @property
-    def rows(self) -> DutyQuerySet:
-        """The rows of the table: in the chosen state, with the state of each."""
+    def select_rows(self) -> DutyQuerySet:
+        """Select the rows of the table: in the chosen state, with the state of each."""
         state = STATES.get(self.filter.state)
-        rows = self._select(self._reach(_find_with_state(self.on)))
+        rows = self._select(self._reach(with_state(Duty.objects.all(), self.on)))
         return rows if state is None else state.narrow(rows, self.on)
 
     @property
@@ -196,10 +192,9 @@ class Ledger:
     @cached_property
     def totals(self) -> dict[str, Total]:
         """The totals of everything selected, for all states; decisions stand apart, unless only they are selected."""
-        key = group_keys(self.path)[self.by]
-        if self.filter.institution != DECISION:
-            key = Case(When(standard__isnull=True, then=Value(APART)), default=key, output_field=TextField())
-        return self._cached("totals", lambda: calculate_totals(self.everything, self.on, key))
+        sources = find_own_subtree(self.request.account, self.request.today)
+        rows = self._cached("totals", prepare(_select_totals, self).fetch_dicts, sources)
+        return {str(row["key"]): _total(row) for row in rows}
 
     @cached_property
     def organizations(self) -> int:
@@ -207,7 +202,7 @@ class Ledger:
         return self._cached("organizations", self._count_organizations, TREE_TABLES)
 
     def _count_organizations(self) -> int:
-        return int(self.standing.count())
+        return prepare(_select_standing, self).count()
 
     @property
     def standing(self) -> Any:
@@ -242,10 +237,34 @@ class Ledger:
     def _due(self) -> Q:
         return Q(due_on__lte=self.until) if self.filter.until else due_or_met(self.on, self.until, among=self.issued)
 
-    def _cached(self, name: str, count: Callable[[], T], tables: tuple[str, ...] = ()) -> T:
+    def _cached(self, name: str, count: Callable[[], T], sources: Sources) -> T:
         """Cache a count that is the same in whichever state, order and columns the rows are shown."""
         selection = replace(self.filter, state="", sort="", columns="")
-        return cached_for_user(self.request, ("ledger", name, selection), count, tables)
+        return cached_for_user(self.request, ("ledger", name, selection), count, sources)
+
+
+@dataclass(frozen=True, slots=True)
+class _LedgerShape(Restorable):
+    """What the prepared statements of a ledger know of it."""
+
+    reader: Restorable
+    filter: LedgerFilter
+    organization_id: UUID
+    parent_id: UUID | None
+    path: str
+
+    def restore(self) -> Ledger:
+        book = Ledger(self.reader.restore(), self.filter)
+        book.place = Placement(organization_id=self.organization_id, parent_id=self.parent_id, path=self.path)
+        return book
+
+
+@find_shape.register
+def _find_ledger_shape(book: Ledger, parameters: Parameters) -> _LedgerShape:
+    if book.place is None:
+        raise NotPreparable(book)
+    values = book.request, book.filter, book.place.organization_id, book.place.parent_id, book.path
+    return _LedgerShape(*find_shape(values, parameters))
 
 
 def find_standing(request: PageRequest, chosen: Placement | None) -> PlacementQuerySet:
@@ -258,9 +277,23 @@ def find_standing(request: PageRequest, chosen: Placement | None) -> PlacementQu
     return then.under(chosen.path)
 
 
-@prebuilt
-def _find_with_state(on: date) -> DutyQuerySet:
-    return with_state(Duty.objects.all(), on)
+def _select_totals(book: Ledger) -> QuerySet[Any, Any]:
+    key = group_keys(book.path)[book.by]
+    if book.filter.institution != DECISION:
+        key = Case(When(standard__isnull=True, then=Value(APART)), default=key, output_field=TextField())
+    return book.everything.order_by().annotate(key=key).values("key").annotate(**_counts(book.on)).order_by("key")
+
+
+def _select_owing(book: Ledger) -> QuerySet[Any, Any]:
+    return book.of_the_year.order_by().values_list("institution").annotate(Count("organization_id", distinct=True))
+
+
+def _select_standing(book: Ledger) -> Any:
+    return book.standing
+
+
+def _select_around(book: Ledger) -> PlacementQuerySet:
+    return book.around
 
 
 def _recorded_late(on: date) -> Q:
@@ -309,7 +342,7 @@ def filter_options(book: Ledger) -> dict[str, Sequence[tuple[str, str]]]:
     rules = book.pack.institutions if book.pack else ()
     institutions = [(rule.code, in_words(rule.short)) for rule in rules]
     return {
-        "organization": organization_options(book.around),
+        "organization": organization_options(prepare(_select_around, book)),
         "institution": [*institutions, (ALL, gettext("All requirements")), (DECISION, gettext("Decisions"))],
     }
 

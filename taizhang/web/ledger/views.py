@@ -12,9 +12,11 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.days import end_of_day
 from taizhang.core.language import active_language, in_words
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.facts import get_organization_facts
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.points.balances import find_entries, person_balance
 from taizhang.domain.records.models import STANDING_STATES, Attendance
@@ -49,6 +51,7 @@ from taizhang.web.ui.lists.paging import cap_rows, slice_rows
 from taizhang.web.ui.lists.tables import Count
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.readers import find_own_subtree
 from taizhang.web.ui.templating import change_query, keep_day
 
 VIEW = Permission.RECORDS_VIEW
@@ -64,7 +67,9 @@ def ledger(request: PageRequest) -> HttpResponseBase:
     locked_on = show_as_locked(request, book.place, book.chosen_days)
     name = book.place.short_name if book.place else ""
     file = f"{name}{gettext('Ledger')}-{book.on.isoformat()}"
-    listing = Listing(_("Ledger"), table(book), "ledger/ledger.html", file=file, cached=True)
+    is_long = book.place is not None and book.place.kind not in BRANCHES
+    sources = find_own_subtree(request.account, request.today)
+    listing = Listing(_("Ledger"), table(book), "ledger/ledger.html", file=file, cached=is_long, sources=sources)
     context: dict[str, Any] = {"book": book, "standing": describe_state, "record_of": find_record_id, "STATES": STATES}
     context["may_enter_paper"] = _may_enter_paper(request, book)
     context |= {"booklet": _find_booklet(request, book), "locked_on": locked_on}
@@ -73,9 +78,10 @@ def ledger(request: PageRequest) -> HttpResponseBase:
         context["names"] = {rule.code: in_words(rule.everyday_name) for rule in rules}
         all_of_it = sum_totals(book.totals)
         context |= {"totals": build_total_lines(book), "foot": build_foot_lines(book)}
-        urgent = rank_by_urgency(book.on) if book.filter.state in MIXED_STATES else ()
+        urgent = rank_by_urgency if book.filter.state in MIXED_STATES else ()
         listing = replace(listing, count=_count(book, all_of_it), chips=_build_chips(all_of_it), urgent=urgent)
-    return render_list(request, listing, book.filter, book.rows, options=filter_options(book), context=context)
+    rows = prepare(Ledger.select_rows, book).select_related("standard")
+    return render_list(request, listing, book.filter, rows, options=filter_options(book), context=context)
 
 
 @page(VIEW)

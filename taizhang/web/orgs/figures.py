@@ -9,7 +9,7 @@ from uuid import UUID
 
 from django.db.models import Count, Q
 
-from taizhang.core.cache import cached, cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.queries import Lights, LightStatus, calculate_lights, find_published_day
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -28,6 +28,10 @@ class OrganizationFigures:
 
     def __init__(self, paths: tuple[str, ...], on: date) -> None:
         self.paths, self.on = tuple(sorted(paths)), on
+
+    def load_progress(self) -> None:
+        """Count the lights and the completion now instead of on first use."""
+        _counted = self.lights, self._completion
 
     def members(self, path: str) -> int:
         """Count the people in an organisation and those below it."""
@@ -99,13 +103,13 @@ def _below(paths: tuple[str, ...], field: str) -> Q:
     return reduce(or_, (Q(**{f"{field}__startswith": path}) for path in paths), Q(pk__in=[]))
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _places(paths: tuple[str, ...], on: date) -> list[tuple[UUID, str]]:
     """List the organisations there with their paths."""
     return list(Placement.objects.on(on).filter(_below(paths, "path")).values_list("organization_id", "path"))
 
 
-@cached_by_table(Membership._meta.db_table, *TREE_TABLES)
+@cached(Membership._meta.db_table, *TREE_TABLES)
 def _members(paths: tuple[str, ...], on: date) -> Counter[str]:
     """Count the people in each organisation and those below it; leave out zeros."""
     counts: Counter[str] = Counter()
@@ -116,7 +120,7 @@ def _members(paths: tuple[str, ...], on: date) -> Counter[str]:
     return counts
 
 
-@cached
+@cached()
 def _completion(paths: tuple[str, ...], on: date) -> dict[str, Measure]:
     """Sum up what is met of what is due this month, by each and those below."""
     summed: dict[str, Measure] = {}

@@ -22,6 +22,7 @@ from django.http import HttpResponseBase
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.statements import bind_keys
 from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.roles import Permission
@@ -43,6 +44,7 @@ from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_organization_or_past, page, within_then
 
 STREETS = (Kind.STREET, Kind.UNIT)
@@ -104,6 +106,8 @@ def organizations(request: PageRequest) -> HttpResponseBase:
     """List the organisations in scope."""
     filters = OrganizationFilter.from_query(request.GET)
     figures = OrganizationFigures(find_scope_paths(request), request.on)
+    with recent_counts(request):
+        figures.load_progress()
     streets = _streets(request)
     rows = filter_placements(
         request, replace(filters, light=None), figures, {code: path for code, _name, path in streets}
@@ -143,7 +147,7 @@ def _build_scope_check(request: PageRequest) -> Callable[[Placement], bool]:
 def _keep_shining(figures: OrganizationFigures, rows: QuerySet[Any], asked: OrganizationFilter) -> QuerySet[Any]:
     if asked.not_green:
         rows = rows.filter(organization_id__in=[*figures.shining(Light.RED), *figures.shining(Light.YELLOW)])
-    return rows.filter(organization_id__in=figures.shining(asked.light)) if asked.light else rows
+    return rows.filter(organization_id__in=bind_keys(figures.shining(asked.light))) if asked.light else rows
 
 
 def build_table(figures: OrganizationFigures, closed: bool = False, ranked: bool = False) -> Table:

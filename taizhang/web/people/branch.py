@@ -11,7 +11,6 @@ from typing import Any
 from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import (
     BooleanField,
-    Count,
     ExpressionWrapper,
     F,
     Func,
@@ -22,11 +21,13 @@ from django.db.models import (
     Subquery,
     Value,
 )
-from django.db.models.functions import ExtractDay, ExtractMonth
+from django.db.models.functions import Cast, Coalesce, ExtractDay, ExtractMonth
+from django.db.models.lookups import GreaterThanOrEqual
 from django.utils.formats import date_format
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.statements import Statement
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.records.attendance import ROLL
@@ -49,12 +50,15 @@ def annotate_members(memberships: QuerySet[Any], on: date) -> QuerySet[Any]:
         person=OuterRef("person"), activity__submission__state__in=STANDING_STATES, activity__held_on__lte=on
     )
     expected = lines.filter(counts=True, activity__held_on__gte=date(on.year, 1, 1))
+    talks = select_talk_status(on)
+    # For EXISTS, PostgreSQL would read the talks of the whole district.
+    has_talked = Coalesce(GreaterThanOrEqual(talks["last_talk_on"], date(on.year, 1, 1)), False)
     members = memberships.annotate(
-        **select_talk_status(on),
+        **{**talks, "has_talked": has_talked},
         expected=_count(expected),
         came=_count(expected.filter(presence=Presence.PRESENT)),
         on_leave=_count(expected.filter(presence=Presence.LEAVE)),
-        birthday=ExtractMonth("person__born_on") * 100 + ExtractDay("person__born_on"),
+        birthday=Cast(ExtractMonth("person__born_on") * 100 + ExtractDay("person__born_on"), IntegerField()),
     ).alias(last_missed=_select_last_missed(lines, on))
     no_talk = _is(OWED_A_TALK & Q(has_talked=False)) if list_talk_codes(on) else Value(False)
     annotated: QuerySet[Any] = members.annotate(**{NO_TALK: no_talk, MISSED: _is(Q(last_missed=[True] * IN_A_ROW))})
@@ -66,10 +70,10 @@ def filter_by_concern(members: QuerySet[Any], concern: str) -> QuerySet[Any]:
     return members.filter(**{concern: True}) if concern in dict(CONCERNS) else members.none()
 
 
-def count_concerns(members: QuerySet[Any]) -> dict[str, int]:
+def count_concerns(members: Statement) -> dict[str, int]:
     """Count all members, and those of each concern; one query."""
-    concerns = {f"with_{concern}": Count("pk", filter=Q(**{concern: True})) for concern, _label in CONCERNS}
-    return members.aggregate(members=Count("pk"), **concerns)
+    rows = members.order_by().values(*dict(CONCERNS)).fetch_dicts()
+    return {"members": len(rows), **{f"with_{name}": sum(bool(row[name]) for row in rows) for name in dict(CONCERNS)}}
 
 
 def build_concern_chips(counts: Mapping[str, int] | None) -> tuple[Chip, ...]:

@@ -4,10 +4,12 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
+from taizhang.core.statements import prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models.placement import DatedQuerySet
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.web.ui.pages import PageRequest
 
@@ -40,9 +42,9 @@ def list_contacts(request: PageRequest, organization_id: UUID) -> list[Contact]:
     return [contact for contact in contacts if contact.person_id != request.account.person_id]
 
 
-@cached_by_table("orgs_membership", "orgs_person")
+@cached("orgs_membership", "orgs_person")
 def _load_contacts(organization_id: UUID, on: date) -> list[Contact]:
-    members = Membership.objects.on(on).filter(organization=organization_id).order_by("person__sort_key", "person_id")
-    rows = list(members.values(*NAME_COLUMNS, "person__phone_masked"))
+    members = prepare_all(Membership).then(DatedQuerySet.on, on).filter(organization=organization_id)
+    rows = members.order_by("person__sort_key", "person_id").values(*NAME_COLUMNS, "person__phone_masked").fetch_dicts()
     names = distinguish_names(rows)
     return [Contact(row["person_id"], names[row["person_id"]]) for row in rows if row["person__phone_masked"]]

@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
 
 from django.contrib.postgres.expressions import ArraySubquery
@@ -11,6 +12,7 @@ from django.http import HttpResponseBase
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.absences import is_absent
@@ -116,11 +118,8 @@ def _render_branch(request: PageRequest) -> HttpResponseBase:
     request.GET = query  # type: ignore[assignment]
     filters, on = MemberFilter.from_query(query), request.on
     path = find_filter_path(request, filters)
-    members = branch.annotate_members(rows(request, filters, path, KEEP), on)
-
-    def count() -> dict[str, int]:
-        return branch.count_concerns(branch.annotate_members(rows(request, PersonFilter(), "", KEEP), on))
-
+    members = prepare(_select_members, request, filters, path).select_related("person", "organization")
+    count = partial(branch.count_concerns, prepare(_select_members, request, PersonFilter(), ""))
     counts = cached_for_user(request, ("concerns",), count)
     is_whole = not path and {name for _condition, name, _value in filters.set()} <= {"view", "concern"}
     context = {
@@ -136,6 +135,10 @@ def _render_branch(request: PageRequest) -> HttpResponseBase:
     chips = branch.build_concern_chips(counts if is_whole else None)
     listing = Listing(_("Members of our branch"), table, "people/branch.html", chips=chips, cached=True)
     return render_list(request, listing, filters, members, options=_options(request, filters), context=context)
+
+
+def _select_members(request: PageRequest, filters: PersonFilter, path: str) -> QuerySet[Any]:
+    return branch.annotate_members(rows(request, filters, path, KEEP), request.on)
 
 
 def _render_register(request: PageRequest) -> HttpResponseBase:
@@ -246,7 +249,10 @@ def calculate_age(born_on: date | None, on: date) -> int | None:
 
 def _options(request: PageRequest, filters: PersonFilter) -> dict[str, Any]:
     """Return the organisations offered: those high in the tree, and the one chosen."""
+    return {"organization": organization_options(prepare(_select_offered, request, filters), filters.organization)}
+
+
+def _select_offered(request: PageRequest, filters: PersonFilter) -> QuerySet[Placement]:
     high = (Kind.DISTRICT, Kind.STREET, Kind.UNIT, Kind.COMMUNITY)
     is_offered = Q(kind__in=high) | Q(organization__code=filters.organization)
-    places = within(request, Placement.objects.filter(is_offered), Permission.PEOPLE_VIEW).order_by("path")
-    return {"organization": organization_options(places, filters.organization)}
+    return within(request, Placement.objects.filter(is_offered), Permission.PEOPLE_VIEW).order_by("path")

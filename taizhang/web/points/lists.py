@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import active_language
+from taizhang.core.statements import Statement, as_statement
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Person, Placement
@@ -117,7 +118,7 @@ class Account:
     name: str
     holder: Holder
     year: int
-    entries: EntryQuerySet
+    entries: EntryQuerySet | Statement
     balance: Callable[[], Balance]
     awards: Callable[[], Sequence[Award]]
     score: ShownScore | None = None  # if it is set, the entries are a member's activity points
@@ -157,7 +158,8 @@ def answer_account(
     options = {**names, "institution": institutions, "period": month_choices(account.year), "rule": rule_choices}
     context = {"holding": account, "balance": balance, "waits": waits, "rules": rules}
     context |= {"words": labels, "chosen": chosen, **more}
-    return render_list(request, listing, chosen, with_titles(account.entries), options=options, context=context)
+    rows = as_statement(account.entries).then(with_titles)
+    return render_list(request, listing, chosen, rows, options=options, context=context)
 
 
 @dataclass(frozen=True)

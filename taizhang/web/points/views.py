@@ -11,6 +11,7 @@ from django.urls import reverse as address_of
 from django.utils.http import urlencode
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.member_points import explain_activity_points, find_scored_period, is_scored
@@ -60,7 +61,7 @@ def points(request: PageRequest) -> HttpResponseBase:
         name=place.name,
         holder=Holder.ORGANIZATION,
         year=year,
-        entries=balances.find_entries(organization_id=place.organization_id, year=year, on=find_balance_day(request)),
+        entries=prepare(balances.find_organization_entries, place.organization_id, year, find_balance_day(request)),
         balance=lambda: balances.organization_balance(place.organization_id, year, find_balance_day(request)),
         awards=lambda: find_pending_awards(place.organization_id, year),
     )

@@ -8,20 +8,21 @@ from functools import cached_property
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.inputs import list_labels
 from taizhang.core.language import active_language
 from taizhang.core.models import AuditEntry
+from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import has_reviewer
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.models import STATE_RELATIONS, Duty
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.duties.queries import find_current_duties
+from taizhang.domain.duties.queries import list_current_duties
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.names import office_name, placement
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
@@ -29,7 +30,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import PointSource, calculate_awards
 from taizhang.domain.records.attendance import GROUND_BY_CODE, RecordRequirements
 from taizhang.domain.records.entry import RecordEntry
-from taizhang.domain.records.models import Activity, Ballot, Claim, Decision, Evidence, Presence
+from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, Decision, Evidence, Presence
 from taizhang.domain.records.queries import WITHOUT_POINTS
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import Refused
@@ -289,11 +290,7 @@ class RecordDetail:
     @cached_property
     def _duties(self) -> list[Duty]:
         """The duties it counts for, and those its decisions created; one query."""
-        claims = Claim.objects.filter(activity=self.activity)
-        became = Duty.objects.filter(source_id__in=self.activity.decisions.order_by().values("pk"))
-        both = claims.values("duty_id").union(became.order_by().values("pk"))
-        rows = Duty.objects.filter(pk__in=both).annotate(claimed=Exists(claims.filter(duty=OuterRef("pk"))))
-        return list(rows.known().order_by("due_on", "institution"))
+        return prepare(_select_duties, self.activity.pk).select_related(*STATE_RELATIONS).fetch()
 
     @cached_property
     def points(self) -> list[Points]:
@@ -308,19 +305,19 @@ class RecordDetail:
     @cached_property
     def steps(self) -> list[Step]:
         """Its moves, the latest first."""
-        return list(Step.objects.filter(submission=self.activity.submission_id).order_by("-at", "-id"))
+        return prepare_all(Step).filter(submission=self.activity.submission_id).order_by("-at", "-id").fetch()
 
     @cached_property
     def revisions(self) -> list[tuple[datetime, str, list[Difference]]]:
         """What every revision changed, the latest first."""
         if not getattr(self.activity, "is_revised", True):
             return []
-        entries = AuditEntry.objects.about(self.activity.pk).filter(verb="records.revise").order_by("-number")
+        entries = prepare_all(AuditEntry).filter(subject_id=self.activity.pk, verb="records.revise")
         people = {str(line.person_id): line.name for line in self.roll}
         duties = {str(duty.pk): duty for duty in self.duties}
         return [
             (entry.at, entry.actor_name, describe_changes(entry.details, people, duties, self.pack))
-            for entry in entries
+            for entry in entries.order_by("-number").fetch()
         ]
 
     @property
@@ -344,7 +341,8 @@ class RecordDetail:
 def _frozen(activity: Activity) -> list[RollRow]:
     """Return the roll as it was, with namesakes distinguished."""
     columns = [name for name in RollRow._fields if name not in ("person_id", "name")]
-    rows = list(activity.attendances.order_by("person__sort_key").values(*NAME_COLUMNS, *columns))
+    lines = prepare_all(Attendance).filter(activity=activity.pk).order_by("person__sort_key")
+    rows = lines.values(*NAME_COLUMNS, *columns).fetch_dicts()
     names = distinguish_names(rows)
     return [RollRow(row["person_id"], names[row["person_id"]], *(row[name] for name in columns)) for row in rows]
 
@@ -377,10 +375,9 @@ def find_next_steps(request: PageRequest, told: RecordDetail) -> NextSteps:
     activity, today = told.activity, request.today
     key = activity.organization_id
     place, rules = placement(key, today), find_pack(today)
-    listed = [describe_duty(duty, rules, today, place) for duty in find_current_duties(key, today)]
+    listed = [describe_duty(duty, rules, today, place) for duty in list_current_duties(key, today)]
     unfinished = sorted((detail for detail in listed if not detail.finished), key=_late)
-    offices = Submission.objects.values_list(office_name("reviewer", today), has_reviewer("reviewer", today))
-    name, is_staffed = offices.get(pk=activity.submission_id)
+    name, is_staffed = prepare(_select_reviewer, activity.submission_id, today).fetch_tuples()[0]
     return NextSteps(name, unfinished, summarize_for_chat(told), is_staffed)
 
 
@@ -417,3 +414,16 @@ def _for_all(detail: RecordDetail, code: str) -> bool:
         return detail.pack is not None and detail.pack.institution(code).attendees in FOR_ALL
     except Refused:  # a kind that the pack of that day does not know
         return False
+
+
+def _select_reviewer(submission_id: UUID, on: date) -> QuerySet[Any, Any]:
+    submission = Submission.objects.filter(pk=submission_id)
+    return submission.values_list(office_name("reviewer", on), has_reviewer("reviewer", on))
+
+
+def _select_duties(activity_id: UUID) -> QuerySet[Duty]:
+    claims = Claim.objects.filter(activity=activity_id)
+    became = Duty.objects.filter(source_id__in=Decision.objects.filter(activity=activity_id).order_by().values("pk"))
+    both = claims.values("duty_id").union(became.order_by().values("pk"))
+    rows = Duty.objects.filter(pk__in=both).annotate(claimed=Exists(claims.filter(duty=OuterRef("pk"))))
+    return rows.order_by("due_on", "institution")

@@ -8,13 +8,14 @@ from typing import Any
 from uuid import UUID
 
 from django.contrib.postgres.expressions import ArraySubquery
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import JSONObject
 from django.utils.translation import gettext
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.core.inputs import serialize_inputs
 from taizhang.core.language import active_language, in_words
+from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
@@ -28,7 +29,6 @@ from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
 from taizhang.domain.records.actions.drafts import (
     find_checked_in,
-    find_drafts,
 )
 from taizhang.domain.records.attendance import (
     ROSTER_TABLES,
@@ -173,7 +173,7 @@ class FormPage:
     @cached_property
     def duties(self) -> list[Duty]:
         """What a gathering of today may count for, done or not, soonest due first: also what is due only later."""
-        return list(find_open_duties(self.request.today).filter(organization_id=self.place.organization_id))
+        return prepare(find_open_duties, self.request.today).filter(organization_id=self.place.organization_id).fetch()
 
     @property
     def owed(self) -> list[Duty]:
@@ -195,8 +195,7 @@ class FormPage:
         """The files saved for it so far."""
         if self.fresh:
             return []
-        of_it = Q(draft_id=self.id) | Q(activity_id=self.id)
-        return list(Evidence.objects.filter(of_it, organization_id=self.place.organization_id))
+        return prepare(_select_files, self.id, self.place.organization_id).fetch()
 
     @cached_property
     def entry(self) -> RecordEntry | None:
@@ -303,7 +302,11 @@ class FormPage:
         return {**context, "lecture": lecture, **more}
 
 
-@cached_by_table(*ROSTER_TABLES)
+def _select_files(key: UUID, organization_id: UUID) -> QuerySet[Evidence]:
+    return Evidence.objects.filter(Q(draft_id=key) | Q(activity_id=key), organization_id=organization_id)
+
+
+@cached(*ROSTER_TABLES)
 def _load_shown_roll(organization_id: UUID, day: date, *, committee: bool) -> Roll:
     return Rosters.load([organization_id], day, day).roll(organization_id, day, committee=committee)
 
@@ -326,7 +329,7 @@ def suggest_values(
 ) -> dict[str, list[Any]]:
     """Suggest values for an untouched form; `wanted` is the duty from which the recorder came, `plan` the plan."""
     day = plan.day if plan else _day(pack, [wanted] if wanted else owed, on)
-    last = _load_defaults(place.organization_id, day)
+    (last,) = prepare(_select_defaults, place.organization_id, day).fetch_dicts()
     values: dict[str, list[Any]] = {
         "held_on": [day.isoformat()],
         "starts_at": [f"{last['starts_at']:%H:%M}" if last.get("starts_at") else ""],
@@ -356,13 +359,13 @@ def _day(pack: PackFile | None, duties: Sequence[Duty], on: date) -> date:
     return next((day for day in days if (day.year, day.month) == (on.year, on.month) and day <= on), on)
 
 
-def _load_defaults(organization_id: UUID, day: date) -> Mapping[str, Any]:
-    """Load the hours and place of the last gathering, if any, and the `leaves` of a day; one query."""
+def _select_defaults(organization_id: UUID, day: date) -> QuerySet[Any, Any]:
+    """Select the hours and place of the last gathering, if any, and the `leaves` of a day."""
     last = Activity.objects.filter(organization_id=organization_id).order_by("-held_on", "-id")
     columns = {name: Subquery(last.values(name)[:1]) for name in ("starts_at", "ends_at", "place")}
     members = Membership.objects.on(day).filter(organization=organization_id).values("person")
     leaves = Leave.objects.filter(day=day, person__in=members).values(row=JSONObject(person="person", reason="reason"))
-    return Organization.objects.values(**columns, leaves=ArraySubquery(leaves)).get(pk=organization_id)
+    return Organization.objects.values(**columns, leaves=ArraySubquery(leaves)).filter(pk=organization_id)
 
 
 def blank_form(sheet: FormPage, duty: str, institution: str = "") -> FormData:
@@ -377,13 +380,14 @@ def blank_form(sheet: FormPage, duty: str, institution: str = "") -> FormData:
 
 def form_from_draft(person: Person, key: UUID) -> FormData | None:
     """Return what the user typed before, if there is a draft."""
-    draft = find_drafts(person).filter(pk=key).first()
+    draft = prepare_all(Draft).filter(person=person.pk, pk=key).fetch_first()
     return FormData.of(draft.body) if draft is not None else None
 
 
 def find_drafts_here(person: Person, place: Placement) -> list[Draft]:
     """List the user's drafts for an organisation, latest first."""
-    return list(find_drafts(person).filter(organization_id=place.organization_id)[:50])
+    drafts = prepare_all(Draft).filter(person=person.pk, organization=place.organization_id)
+    return drafts.select_related("organization").limit(50).fetch()
 
 
 def find_place(activity: Activity, request: PageRequest) -> Placement:

@@ -4,22 +4,22 @@ from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, Q, QuerySet
-from django.db.models.functions import TruncMonth
+from django.db.models import Count, DateField, Q, QuerySet
+from django.db.models.functions import Cast, TruncMonth
 from django.http import HttpResponseBase
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
+from taizhang.core.statements import Statement, prepare, prepare_all
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
-from taizhang.domain.records.actions.drafts import find_drafts
 from taizhang.domain.records.measures import list_red_themes
-from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision
+from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision, Draft
 from taizhang.kernel.period_kind import Kind as Every
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
@@ -27,10 +27,11 @@ from taizhang.web.records import labels
 from taizhang.web.records.labels import name_themes
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.chips import build_chips
-from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
 from taizhang.web.ui.lists.views import Bar, Listing, Summary, render_list
 from taizhang.web.ui.pages import PageRequest, page, tree_day, within, within_or_past, within_then
+from taizhang.web.ui.readers import find_own_subtree
 
 STATE_CHIPS = build_chips(
     "state",
@@ -112,8 +113,6 @@ def records(request: PageRequest) -> HttpResponseBase:
     """List everything submitted in scope, whatever its state."""
     chosen = RecordPageFilter.from_query(request.GET)
     place = _place(request, chosen.organization) if chosen.organization else None
-    pack = find_pack(tree_day(request))
-    kinds = [(rule.code, in_words(rule.short)) for rule in pack.institutions] if pack else []
     listing = Listing(
         _("Records"),
         TABLE,
@@ -121,16 +120,28 @@ def records(request: PageRequest) -> HttpResponseBase:
         summary=lambda found: _by_month(found, chosen),
         cached=True,
         chips=STATE_CHIPS,
+        sources=find_own_subtree(request.account, request.today),
     )
-    options = {"institution": kinds, "period": [(str(chosen.period), written(chosen.period))]}
-    options["organization"] = [(chosen.organization, place.short_name)] if place else []
+    context = {"words": labels, "drafts": prepare_all(Draft).filter(person=request.account.person_id).count()}
+    rows = prepare(_select_chosen, request, chosen, place).select_related("submission")
+    return render_list(request, listing, chosen, rows, options=_list_options(request, chosen, place), context=context)
+
+
+def _list_options(request: PageRequest, chosen: RecordPageFilter, place: Placement | None) -> dict[str, Options]:
+    pack = find_pack(tree_day(request))
     office = _place(request, chosen.reviewer) if chosen.reviewer else None
-    options["reviewer"] = [(chosen.reviewer, office.short_name)] if office else []
-    options["theme"] = labels.list_themes(pack)
-    context = {"words": labels, "drafts": find_drafts(request.account.person).count()}
+    return {
+        "institution": [(rule.code, in_words(rule.short)) for rule in pack.institutions] if pack else [],
+        "period": [(str(chosen.period), written(chosen.period))],
+        "organization": [(chosen.organization, place.short_name)] if place else [],
+        "reviewer": [(chosen.reviewer, office.short_name)] if office else [],
+        "theme": labels.list_themes(pack),
+    }
+
+
+def _select_chosen(request: PageRequest, chosen: RecordFilter, place: Placement | None) -> ActivityQuerySet:
     rows = find_records(request, chosen.organization, place)
-    rows = keep_red(rows, request.on) if chosen.red else rows
-    return render_list(request, listing, chosen, rows, options=options, context=context)
+    return keep_red(rows, request.on) if chosen.red else rows
 
 
 def find_records(request: PageRequest, code: str = "", place: Placement | None = None) -> ActivityQuerySet:
@@ -160,10 +171,14 @@ def _place(request: PageRequest, code: str) -> Placement | None:
     return within(request, places, VIEW).first() or within_then(request, places, VIEW, until=tree_day(request)).first()
 
 
-def _by_month(rows: QuerySet[Any], chosen: RecordFilter) -> Summary:
+def _by_month(rows: Statement, chosen: RecordFilter) -> Summary:
     """Count the records of each of the last months, each linked to its rows."""
-    months = rows.order_by().annotate(month=TruncMonth("held_on")).values_list("month").annotate(Count("pk"))
-    counts = list(months.order_by("-month")[:MONTHS])
+    counts = rows.then(_select_month_counts).limit(MONTHS).fetch_tuples()
     found = [(Period.containing(first, Every.MONTH), count) for first, count in counts]
     bars = [Bar(written(month), count, chosen.query_string(period=month)) for month, count in reversed(found)]
     return Summary(gettext("By month held"), bars)
+
+
+def _select_month_counts(rows: QuerySet[Any]) -> Any:
+    months = rows.annotate(month=Cast(TruncMonth("held_on"), DateField())).values_list("month")
+    return months.annotate(Count("pk")).order_by("-month")

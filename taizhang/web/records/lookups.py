@@ -1,13 +1,15 @@
 """Find a record or an organisation within reach."""
 
 from collections.abc import Mapping
+from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.http import HttpResponse, HttpResponseRedirect
 
 from taizhang.core.models import AuditEntry
+from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -48,9 +50,7 @@ def find_record_to_revise(request: PageRequest, key: UUID) -> Any:
 def find_readable_record(request: PageRequest, key: UUID) -> Activity:
     """Find a record in scope, or of a gathering at which the user was expected."""
     if policy.may(request.account, Permission.RECORDS_VIEW, on=request.today):
-        revisions = AuditEntry.objects.about(key).filter(verb="records.revise")
-        rows = Activity.objects.select_related(*RELATED).with_parts().annotate(is_revised=Exists(revisions))
-        activity = within_or_past(request, rows, Permission.RECORDS_VIEW).filter(pk=key).first()
+        activity = prepare(_select_readable, request, key).select_related(*RELATED).fetch_first()
         if activity is not None:
             return _one(activity)
     if not Attendance.objects.filter(activity_id=key, person_id=request.account.person_id).exists():
@@ -58,9 +58,16 @@ def find_readable_record(request: PageRequest, key: UUID) -> Activity:
     return _one(Activity.objects.select_related(*RELATED).with_parts().placed(F("held_on")).get(pk=key))
 
 
+def _select_readable(request: PageRequest, key: UUID) -> QuerySet[Activity]:
+    revisions = AuditEntry.objects.about(key).filter(verb="records.revise")
+    rows = Activity.objects.with_parts().annotate(is_revised=Exists(revisions))
+    return within_or_past(request, rows, Permission.RECORDS_VIEW).filter(pk=key)
+
+
 def is_of_other_organization(key: UUID, place: Placement) -> bool:
     """Check whether an identifier is that of another organisation's record."""
-    return Activity.objects.filter(pk=key).exclude(organization_id=place.organization_id).exists()
+    owners = prepare_all(Activity).filter(pk=key).fetch_column("organization")
+    return any(owner != place.organization_id for owner in owners)
 
 
 def read_id(values: Mapping[str, str], name: str = "id") -> UUID:
@@ -88,12 +95,13 @@ def record_not_found() -> Refused:
 
 def find_only_organization(request: PageRequest) -> str:
     """Find the code of the organisation in scope if there is only one, and the user does not search; else ""."""
-
-    def find() -> list[str]:
-        return list(within(request, Placement.objects.all()).values_list("organization__code", flat=True)[:2])
-
+    find = partial(prepare(_select_places, request).limit(2).fetch_column, "organization__code")
     codes = cached_for_user(request, ("first organizations", request.permission), find, TREE_TABLES)
     return codes[0] if len(codes) == 1 and not request.GET.get("q", "").strip() else ""
+
+
+def _select_places(request: PageRequest) -> QuerySet[Placement]:
+    return within(request, Placement.objects.all())
 
 
 def choose_organization(request: PageRequest, template: str, context: Mapping[str, Any] | None = None) -> HttpResponse:

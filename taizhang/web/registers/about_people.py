@@ -8,7 +8,7 @@ from uuid import UUID
 from django.db.models import Exists, OuterRef
 from django.urls import reverse
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.definitions.fields import REFERENCES
@@ -44,7 +44,7 @@ def list_personal_entries(request: PageRequest, person: Person) -> Mapping[str, 
     return by_title
 
 
-@cached_by_table(Register._meta.db_table)
+@cached(Register._meta.db_table)
 def _find_shown_versions() -> list[UUID]:
     """Find the versions of the registers whose latest version asks for it, except those with personal details."""
     registers = [register for register in Register.objects.order_by("version") if register.readable]

@@ -5,13 +5,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
 from functools import partial
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.language import in_words
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.kinds import Kind
@@ -111,8 +113,8 @@ def _fills(desk: Desk, filler: Filler | None, *, is_own: bool = True) -> bool:
     return any(Post(role, line, 0 if is_own else 1).fills(filler) for role in desk.roles)
 
 
-def _find_reached(request: PageRequest, desk: Desk) -> EntryQuerySet:
-    scope = policy.scope(request.account, VIEW, on=request.today).limit_to(desk.place.path)
+def _find_reached(request: PageRequest, path: str) -> EntryQuerySet:
+    scope = policy.scope(request.account, VIEW, on=request.today).limit_to(path)
     entries = Entry.objects.standing(request.on)
     return entries if scope.boundless else entries.placed(request.on).filter(scope.condition("org_path"))
 
@@ -130,9 +132,14 @@ def _find_usage(request: PageRequest, desk: Desk) -> Lookup[Usage]:
         for code in sorted(entries, key=lambda code: (-deadlines[code], -entries[code], code))[:MOST_SHORTCUTS]:
             yield ToDo(titles[code], "", reverse("registers:entries", args=[code]), ICON, section=Section.SHORTCUT)
 
-    versions = _find_reached(request, desk).listed(request.on).order_by().values("register_id")
+    rows = prepare(_select_usage, request, desk.place.path)
+    return Lookup(rows, Usage, describe)
+
+
+def _select_usage(request: PageRequest, path: str) -> QuerySet[Any, Any]:
+    versions = _find_reached(request, path).listed(request.on).order_by().values("register_id")
     timed = Count("pk", filter=Q(pk__in=Deadline.objects.values("entry")))
-    return Lookup(versions.annotate(count=Count("pk"), timed=timed), Usage, describe)
+    return versions.annotate(count=Count("pk"), timed=timed)
 
 
 def _find_due_steps(request: PageRequest, desk: Desk) -> Lookup[DueStep]:
@@ -143,12 +150,17 @@ def _find_due_steps(request: PageRequest, desk: Desk) -> Lookup[DueStep]:
                 address, title = reverse("registers:entry", args=[row.entry_id]), in_words(definition.title)
                 yield ToDo(row.title, title, address, ICON, gettext("Enter the step"), due_on=row.due_on, about=row.pk)
 
+    rows = prepare(_select_due_steps, request, desk.place.organization_id).limit(MOST_LINES)
+    return Lookup(rows, DueStep, describe)
+
+
+def _select_due_steps(request: PageRequest, organization_id: UUID) -> QuerySet[Any, Any]:
     deadline = Deadline.objects.filter(pk=OuterRef("source_id"))
-    own = Deadline.objects.filter(entry__organization=desk.place.organization_id, entry__removed_at=None)
+    own = Deadline.objects.filter(entry__organization=organization_id, entry__removed_at=None)
     duties = Duty.objects.filter(source_id__in=own.values("pk"), due_on__lte=request.on + SOON).to_do(request.on)
     columns = {"entry_id": "entry_id", "version": "entry__register_id", "step": "step"}
     rows = duties.annotate(**{name: Subquery(deadline.values(column)) for name, column in columns.items()})
-    return Lookup(rows.order_by("due_on", "title")[:MOST_LINES], DueStep, describe)
+    return rows.order_by("due_on", "title")
 
 
 def _find_waiting_steps(request: PageRequest, desk: Desk) -> Lookup[WaitingStep]:
@@ -163,26 +175,35 @@ def _find_waiting_steps(request: PageRequest, desk: Desk) -> Lookup[WaitingStep]
             note = gettext("%(register)s · waiting for your confirmation") % {"register": in_words(definition.title)}
             yield ToDo(row.label or in_words(definition.title), note, address, ICON, gettext("Confirm"), urgent=True)
 
+    rows = prepare(_select_waiting_steps, request, desk.place.organization_id).limit(MOST_LINES)
+    return Lookup(rows, WaitingStep, describe)
+
+
+def _select_waiting_steps(request: PageRequest, organization_id: UUID) -> QuerySet[Any, Any]:
     taken = StepTaken.objects.filter(pk=OuterRef("subject_id"), entry__removed_at=None).order_by()
-    waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT, reviewer=desk.place.organization_id)
+    waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT, reviewer=organization_id)
     columns = {"entry": "entry_id", "version": "entry__register_id", "step": "step"}
     rows = waiting.exclude(submitted_by_id=request.account.person_id).filter(Exists(taken))
     rows = rows.annotate(**{name: Subquery(taken.values(column)) for name, column in columns.items()})
-    return Lookup(rows.order_by("submitted_at")[:MOST_LINES], WaitingStep, describe)
+    return rows.order_by("submitted_at")
 
 
 def _find_latest_rows(request: PageRequest, desk: Desk) -> Lookup[LatestRows]:
+    rows = prepare(_select_latest_rows, request, desk.place.organization_id)
+    return Lookup(rows, LatestRows, partial(_describe_missing_figures, request, desk))
+
+
+def _select_latest_rows(request: PageRequest, organization_id: UUID) -> QuerySet[Any, Any]:
     kept = LogRow.objects.filter(removed_at=None)
     later = kept.filter(entry=OuterRef("entry"), log=OuterRef("log"), on__gt=OuterRef("on"))
-    own = kept.filter(~Exists(later), entry__organization=desk.place.organization_id, entry__removed_at=None)
+    own = kept.filter(~Exists(later), entry__organization=organization_id, entry__removed_at=None)
     left_behind = Entry.objects.filter(is_left_behind(request.on), pk=OuterRef("entry"))
     groups = (
         own.filter(~Exists(left_behind))
         .order_by()
         .values("log", "on", version=F("entry__register_id"), step=F("entry__step"))
     )
-    rows = groups.annotate(count=Count("entry", distinct=True))
-    return Lookup(rows, LatestRows, partial(_describe_missing_figures, request, desk))
+    return groups.annotate(count=Count("entry", distinct=True))
 
 
 def _describe_missing_figures(request: PageRequest, desk: Desk, rows: list[LatestRows]) -> Iterator[ToDo]:
@@ -223,7 +244,12 @@ def _find_waiting_rows(request: PageRequest, desk: Desk) -> Lookup[WaitingRows]:
                 address = f"{reverse('registers:entry', args=[row.entry_id])}#log-{row.log}"
                 yield ToDo(what, note % {"count": row.count}, address, ICON, gettext("Confirm"), urgent=True)
 
-    waiting = LogRow.objects.waiting().filter(entry__in=_find_reached(request, desk).values("pk"))
+    rows = prepare(_select_waiting_rows, request, desk.place.path).limit(MOST_LINES)
+    return Lookup(rows, WaitingRows, describe)
+
+
+def _select_waiting_rows(request: PageRequest, path: str) -> QuerySet[Any, Any]:
+    waiting = LogRow.objects.waiting().filter(entry__in=_find_reached(request, path).values("pk"))
     others = waiting.exclude(by_person_id=request.account.person_id).order_by("entry_id", "log")
     groups = others.values("entry_id", "log", version=F("entry__register_id"), organization=F("entry__organization"))
-    return Lookup(groups.annotate(count=Count("pk"))[:MOST_LINES], WaitingRows, describe)
+    return groups.annotate(count=Count("pk"))

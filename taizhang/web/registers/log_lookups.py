@@ -3,6 +3,9 @@
 from collections.abc import Iterable, Sequence
 from uuid import UUID
 
+from django.db.models import QuerySet
+
+from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.log_rights import may_confirm
@@ -44,12 +47,16 @@ def find_rights(request: PageRequest, logs: Iterable[LogDefinition], organizatio
 
 def find_waiting_rows(request: PageRequest) -> list[LogRow]:
     """Return the changes of logs that a person can confirm as the second one, longest waiting first."""
+    waiting = prepare(_select_waiting_rows, request).select_related("entry", "entry__register", "replaces")
+    rows = [row for row in waiting.fetch() if _has_log(row)]
+    return _keep_confirmable(request, rows)[:MOST_WAITING] if rows else []
+
+
+def _select_waiting_rows(request: PageRequest) -> QuerySet[LogRow]:
     entries = within(request, Entry.objects.standing().filter(register__withdrawn_at=None), WRITE)
     readable = find_readable_entries(request).filter(pk__in=entries.values("pk"))
     waiting = LogRow.objects.waiting().filter(entry__in=readable.values("pk"))
-    others = waiting.exclude(by_person_id=request.account.person_id).select_related("entry__register", "replaces")
-    rows = [row for row in others.order_by("at", "id") if _has_log(row)]
-    return _keep_confirmable(request, rows)[:MOST_WAITING] if rows else []
+    return waiting.exclude(by_person_id=request.account.person_id).order_by("at", "id")
 
 
 def _has_log(row: LogRow) -> bool:

@@ -3,14 +3,16 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import datetime, timedelta
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.timezone import localdate
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.days import end_of_day
+from taizhang.core.statements import prepare
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportState
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
@@ -42,15 +44,19 @@ class WaitingReport:
 
 def list_reports(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Add those passed to the reader; of those passed to nobody the own drafts, and what the office is to sign."""
-    if not desk.may(SIGN):
-        return
+    if desk.may(SIGN):
+        reports = prepare(_select_waiting, request, desk.place.organization_id, desk.may(WRITE))
+        yield Lookup(reports.limit(MOST_REPORTS), WaitingReport, _describe)
+
+
+def _select_waiting(request: PageRequest, office_id: UUID, may_write: bool) -> QuerySet[Any, Any]:
     person_id = request.account.person_id
-    own = Q(state=ReportState.CHECKED, organization=desk.place.organization_id)
-    if desk.may(WRITE):
+    own = Q(state=ReportState.CHECKED, organization=office_id)
+    if may_write:
         own |= Q(state=ReportState.DRAFT, written_by_id=person_id)
     unpassed = Q(own, passed_to_id=None, as_of__gte=end_of_day(request.today - FORGOTTEN_AFTER))
     reports = within(request, Report.objects.filter(Q(passed_to_id=person_id) | unpassed), SIGN)
-    yield Lookup(reports.order_by("as_of", "id")[:MOST_REPORTS], WaitingReport, _describe)
+    return reports.order_by("as_of", "id")
 
 
 def _describe(reports: list[WaitingReport]) -> Iterator[ToDo]:

@@ -7,11 +7,12 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-from django.db.models import BooleanField, Case, Exists, F, Func, OuterRef, Q, Subquery, When
+from django.db.models import BooleanField, Case, Exists, Expression, F, Func, OuterRef, Q, QuerySet, Subquery, When
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
 from taizhang.core.language import in_words
+from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission
@@ -28,6 +29,7 @@ from taizhang.web.ui.lists.views import Listing
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, within
 
 REVIEW = Permission.RECORDS_REVIEW
+RELATED = ("submission", "organization")
 MOST_CHOICES = 200
 LATEST_APPROVALS = 5
 Options = Sequence[tuple[str, str]]
@@ -87,44 +89,49 @@ def find_approved_lately(request: PageRequest) -> ActivityQuerySet:
 
 def find_within_reach(request: PageRequest) -> ActivityQuerySet:
     """Return every record that the user may review, whatever its state."""
-    return within(request, Activity.objects.select_related("submission", "organization"), REVIEW)
+    return within(request, Activity.objects.select_related(*RELATED), REVIEW)
 
 
 def find_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
     """Return what waits for the user's offices, or on request for any office below."""
-    return queue.apply(find_addressed(request, queue))
+    rows: ActivityQuerySet = find_addressed(request, queue).build()
+    return queue.apply(rows)
 
 
-def find_addressed(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
+def find_addressed(request: PageRequest, queue: QueueFilter) -> Statement:
     """Return the same before the user-independent conditions."""
+    rows = prepare(_select_waiting, request, queue).select_related(*RELATED)
+    if queue.everyone:
+        return rows
+    grants = policy.held(request.account, request.today)
+    office_ids = {grant.organization_id for grant in grants if REVIEW in ROLES[grant.role].permissions}
+    came = tuple(key for key, reviewer in _find_strays(request).items() if reviewer in office_ids)
+    return rows.then(_keep_own, bind_keys([*office_ids, *list_unstaffed_offices(request.today)]), came)
+
+
+def _select_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:
     rows = find_within_reach(request).filter(submission__state=State.SUBMITTED)
     if queue.days:
         rows = rows.filter(submission__submitted_at__lt=request.by.at - timedelta(days=queue.days))
-    if queue.organization:
-        rows = rows.under(find_organization(request, queue.organization, REVIEW).path)
-    return rows if queue.everyone else rows.filter(_mine(request))
+    return rows.under(find_organization(request, queue.organization, REVIEW).path) if queue.organization else rows
 
 
-def find_following(rows: ActivityQuerySet, activity: Activity) -> UUID | None:
+def find_following(request: PageRequest, queue: QueueFilter, activity: Activity) -> UUID | None:
     """Find the submission of the next record of a queue, from its beginning after the last."""
-    at = activity.submission.submitted_at
-    later = Q(submission__submitted_at__gt=at) | Q(submission__submitted_at=at, pk__gt=activity.pk)
-    others = rows.exclude(pk=activity.pk).order_by(Case(When(later, then=0), default=1), *_build_table().order)
-    return others.values_list("submission_id", flat=True).first()
+    at = bind_moment(activity.submission.submitted_at)
+    others = find_addressed(request, queue).then(_order_after, queue, activity.pk, at)
+    return next(iter(others.limit(1).fetch_column("submission_id")), None)
 
 
-def filter_choices(request: PageRequest, queue: QueueFilter, addressed: ActivityQuerySet) -> dict[str, Options]:
-    """Return the filter's choices: the organisations that have something waiting, and the institutions of the pack.
+def _order_after(rows: ActivityQuerySet, queue: QueueFilter, key: UUID, at: Expression) -> ActivityQuerySet:
+    later = Q(submission__submitted_at__gt=at) | Q(submission__submitted_at=at, pk__gt=key)
+    return queue.apply(rows).exclude(pk=key).order_by(Case(When(later, then=0), default=1), *_build_table().order)
 
-    `addressed` is the result of `find_addressed`, which takes long to build.
-    """
+
+def filter_choices(request: PageRequest, queue: QueueFilter) -> dict[str, Options]:
+    """Return the filter's choices: the organisations that have something waiting, and the institutions of the pack."""
     selection = replace(queue, organization="")
-
-    def find() -> list[tuple[str, str]]:
-        waiting = find_waiting(request, selection) if queue.organization else queue.apply(addressed)
-        rows = waiting.order_by(F("org_name"))
-        return list(rows.values_list("organization__code", "org_name").distinct()[:MOST_CHOICES])
-
+    find = find_addressed(request, selection).then(_select_organizations, selection).limit(MOST_CHOICES).fetch_tuples
     pack = find_pack(request.today)
     institutions = [(rule.code, in_words(rule.short)) for rule in pack.institutions] if pack else []
     return {
@@ -133,24 +140,29 @@ def filter_choices(request: PageRequest, queue: QueueFilter, addressed: Activity
     }
 
 
-def _mine(request: PageRequest) -> Q:
-    """Addressed to the person's office or to one without staff, or handed in by a branch that has come to it since."""
-    grants = policy.held(request.account, request.today)
-    office_ids = {grant.organization_id for grant in grants if REVIEW in ROLES[grant.role].permissions}
-    came = [key for key, reviewer in _find_strays(request).items() if reviewer in office_ids]
-    addressed_to = Q(submission__reviewer_id__in=[*office_ids, *list_unstaffed_offices(request.today)])
-    return addressed_to | Q(pk__in=came) if came else addressed_to
+def _select_organizations(rows: ActivityQuerySet, queue: QueueFilter) -> QuerySet[Any, Any]:
+    return queue.apply(rows).order_by(F("org_name")).values_list("organization__code", "org_name").distinct()
+
+
+def _keep_own(rows: ActivityQuerySet, office_ids: Keys, came: tuple[UUID, ...]) -> ActivityQuerySet:
+    """Keep what is addressed to some offices, and the records of branches that have come to the reader's since."""
+    return rows.filter(Q(submission__reviewer_id__in=office_ids) | Q(pk__in=came))
 
 
 def _find_strays(request: PageRequest) -> dict[UUID, UUID]:
     """Find what waits for an office no longer above it, and who reviews it now; queried once a request."""
     strays: dict[UUID, UUID] | None = request.__dict__.get("_strays")
     if strays is None:
-        rows = find_within_reach(request).filter(submission__state=State.SUBMITTED).exclude(_still_above(request))
-        listed = rows.order_by().values_list("pk", "organization_id", "submission__reviewer_id")
-        found = {key: (organization, reviewer) for key, organization, reviewer in listed}
+        listed = prepare(_select_reviewers, request).fetch_tuples()
+        found = {key: (organization, reviewer) for key, organization, reviewer, is_above in listed if not is_above}
         strays = request.__dict__["_strays"] = find_misaddressed(found, request.today) if found else {}
     return strays
+
+
+def _select_reviewers(request: PageRequest) -> QuerySet[Any, Any]:
+    """Select whether each reviewer is still above; as a filter, that would be asked for the whole district."""
+    rows = find_within_reach(request).filter(submission__state=State.SUBMITTED)
+    return rows.order_by().values_list("pk", "organization_id", "submission__reviewer_id", _still_above(request))
 
 
 def _still_above(request: PageRequest) -> Exists:

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.cache import watch_tables
+from taizhang.core.statements import prepare
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.records.actions.reviews import (
     approve_records,
@@ -18,7 +19,7 @@ from taizhang.domain.records.actions.reviews import (
     send_back_record,
     undo_approvals,
 )
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.queries import find_duplicates, preview_approvals
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
@@ -30,6 +31,7 @@ from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
 from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
 from taizhang.web.reviews.lists import (
+    RELATED,
     REVIEW,
     QueueFilter,
     build_listing,
@@ -44,7 +46,6 @@ from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, cached_for_user, page, render_page
-from taizhang.web.ui.shortcuts import first_or_refuse
 
 LOG_TABLES = watch_tables(*TREE_TABLES, "registers_register", "registers_entry", "registers_logrow")
 
@@ -54,7 +55,7 @@ def reviews(request: PageRequest) -> HttpResponseBase:
     """List what waits for the office, longest first; several may be selected at once."""
     queue = QueueFilter.from_query(request.GET)
     rows = find_addressed(request, queue)
-    offered = filter_choices(request, queue, rows)
+    offered = filter_choices(request, queue)
     context = {
         "queue": queue,
         "steps": _count_waiting_steps(request),
@@ -64,7 +65,7 @@ def reviews(request: PageRequest) -> HttpResponseBase:
 
 
 def _count_waiting_steps(request: PageRequest) -> int:
-    steps = cached_for_user(request, ("waiting steps",), lambda: find_waiting_entries(request).count())
+    steps = cached_for_user(request, ("waiting steps",), prepare(find_waiting_entries, request).count)
     return steps + cached_for_user(request, ("waiting rows",), lambda: len(find_waiting_rows(request)), LOG_TABLES)
 
 
@@ -79,7 +80,7 @@ def review(request: PageRequest, key: UUID) -> HttpResponse:
     context |= {"changed": _since(detail, last), "last": last, "query": queue.query_string()}
     state = State(activity.submission.state)
     waits = state == State.SUBMITTED  # settled records are opened outside the queue
-    context |= {"next": find_following(find_waiting(request, queue), activity) if waits else None, "state": state}
+    context |= {"next": find_following(request, queue, activity) if waits else None, "state": state}
     context |= {"own": activity.submission.submitted_by_id == request.account.person_id, "on": request.on}
     context["twins"] = find_duplicates([activity])[activity.pk] if waits else ()
     return render_page(request, "reviews/review.html", context)
@@ -131,14 +132,17 @@ def reopened(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 def _find(request: PageRequest, key: UUID) -> Activity:
-    rows = find_within_reach(request).select_related("chair", "submission__reviewer").with_parts()
-    return first_or_refuse(rows.filter(submission_id=key), record_not_found())
+    rows = prepare(find_within_reach, request).then(ActivityQuerySet.with_parts).filter(submission_id=key)
+    activity: Activity | None = rows.select_related(*RELATED, "chair", "submission__reviewer").fetch_first()
+    if activity is None:
+        raise record_not_found()
+    return activity
 
 
 def _onward(request: PageRequest, activity: Activity) -> HttpResponse:
     """Redirect to the next record of the queue, or to the queue when nothing is left."""
     queue = QueueFilter.from_query(request.GET)
-    following = find_following(find_waiting(request, queue), activity)
+    following = find_following(request, queue, activity)
     page_ = reverse("reviews:review", args=[following]) if following else reverse("reviews:queue")
     return see_other(page_ + queue.query_string())
 

@@ -6,7 +6,7 @@ from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -57,7 +57,7 @@ def load_gazetteer(request: PageRequest) -> Gazetteer:
     return _load(scope, request.today) if scope else Gazetteer({}, {})
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _load(scope: policy.Scope, on: date) -> Gazetteer:
     rows = Placement.objects.on(on).filter(scope.condition()).order_by("path")
     columns = ("search", "organization_id", "organization__code", "name", "short_name", "path", "kind")

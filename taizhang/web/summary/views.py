@@ -20,6 +20,7 @@ from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past, page, render_page
 from taizhang.web.ui.templating import organization_options
 
@@ -42,7 +43,8 @@ def summary(request: PageRequest) -> HttpResponseBase:
     period = filters.period or Period.containing(request.on, Kind.WEEK)
     place, spans = _place(request, filters.organization), _spans(filters, request.on, period)
     report = SummaryReport(request, place, period, locked_on=show_as_locked(request, place, period))
-    parts, title = report.parts, f"{report.place.short_name} · {written(period)}"
+    with recent_counts(request):
+        parts, title = report.parts, f"{report.place.short_name} · {written(period)}"
     lines = [replace(line, part=part.name) for part in parts for line in part.lines]
     if (output_format := request.GET.get("format", "")) == "xlsx":
         return workbook_response(TABLE, lines, f"{report.place.short_name}-{period}", Origin(title, request.path))

@@ -1,14 +1,15 @@
 """What concerns a reader: the facts by which the menu decides whether a page has something for them.
 
-An app registers its concerns in a file `concerns.py`. Those that a page needs are read in one query, and cached.
+An app registers its concerns in a file `concerns.py`. Those that a page needs are read in one round trip, and cached.
 """
 
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
-from django.db.models import Exists, QuerySet
+from django.db.models import Exists, QuerySet, Value
 
 from taizhang.core.cache import ALL_FACTS, cached_parts, watch_tables
+from taizhang.core.statements import fetch_each, prepare
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Organization
@@ -26,8 +27,9 @@ class Concern(NamedTuple):
 
 
 def concern(name: str, *, reads: Iterable[Any] | None = None) -> Callable[[Source], Source]:
-    """Register a function that returns the rows that concern a reader, or the answer itself; it runs no query.
+    """Register a function that returns the rows that concern a reader, or the answer itself.
 
+    It becomes a prepared statement, so it runs no query and reads only the account and the day of the request.
     `reads` names the tracked models that it reads besides the tree. Without it, the answer lasts until any action.
     """
     tables = (ALL_FACTS,) if reads is None else watch_tables(*TREE_TABLES, *(model._meta.db_table for model in reads))
@@ -42,14 +44,19 @@ def concern(name: str, *, reads: Iterable[Any] | None = None) -> Callable[[Sourc
 def find_concerns(reader: PageRequest, names: Iterable[str]) -> frozenset[str]:
     """Return those of some concerns that hold for a reader today; no query while they are cached."""
     tables = {name: CONCERNS[name].tables for name in sorted(names)}
-    key = "concerns", tuple(tables), reader.account.pk, policy.held(reader.account, reader.today), reader.today
+    key = "concerns", reader.account.pk, policy.held(reader.account, reader.today), reader.today
     answers = cached_parts(key, tables, lambda missing: _read(reader, missing))
     return frozenset(name for name, holds in answers.items() if holds)
 
 
 def _read(reader: PageRequest, names: list[str]) -> list[bool]:
-    answers: dict[str, Any] = {name: CONCERNS[name].source(reader) for name in names}
-    if queries := {name: Exists(rows) for name, rows in answers.items() if isinstance(rows, QuerySet)}:
-        any_row = Organization.objects.order_by()  # the ORM cannot select from nothing
-        answers.update(zip(queries, any_row.values_list(*queries.values())[0], strict=True))
-    return [bool(answers[name]) for name in names]
+    return list(map(bool, fetch_each(prepare(_select_row, reader, CONCERNS[name].source) for name in names)))
+
+
+def _select_row(reader: PageRequest, source: Source) -> QuerySet[Any, Any]:
+    """Select one row if a concern holds."""
+    rows = source(reader)
+    any_row = Organization.objects.order_by().values_list(Value(1))  # the ORM cannot select from nothing
+    if isinstance(rows, QuerySet):
+        return any_row.filter(Exists(rows))[:1]
+    return any_row[:1] if rows else any_row.none()

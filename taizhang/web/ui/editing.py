@@ -31,7 +31,7 @@ from django.http import HttpResponse, QueryDict
 from django.utils.crypto import salted_hmac
 from django.utils.translation import gettext
 
-from taizhang.core.cache import LOOKS
+from taizhang.core.cache_states import LOOKS
 from taizhang.core.models import AuditEntry
 from taizhang.web.ui.http import UNPROCESSABLE, is_htmx
 from taizhang.web.ui.merging import Texts, Value, build_data, build_input

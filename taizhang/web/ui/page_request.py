@@ -24,5 +24,6 @@ class PageRequest(HttpRequest):
     permission: Permission | None  # what the page's gate asked for
     no_store: bool  # the answer holds personal details, of which no browser may keep a copy
     looked_at: set[UUID]  # records with such details that were noted as seen
+    counts_note: str  # exists only if the page shows counts that are not current; see `recent_counts`
     if TYPE_CHECKING:
         htmx: HtmxDetails

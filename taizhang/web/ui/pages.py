@@ -21,7 +21,8 @@ from django.utils.html import format_html
 from django.utils.translation import get_language, gettext
 
 from taizhang.core.actor import Actor, Channel
-from taizhang.core.cache import cached_as, cached_by_table, request_cache
+from taizhang.core.cache import Sources, cached, cached_as, request_cache
+from taizhang.core.statements import bind_text, prepare, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.past_scopes import covered, covered_condition
@@ -237,15 +238,15 @@ def cached_for_user(
     request: PageRequest,
     key: tuple[object, ...],
     count: Callable[[], T],
-    tables: tuple[str, ...] = (),
+    sources: Sources = (),
     version: str = "",
 ) -> T:
     """Cache a slow count of the rows that this user may see, until the next audited action.
 
     `key` holds plain values: the name of the count, and all that selects its rows besides rights, days and language.
-    `tables` and `version` are those of `cached_as`.
+    `sources` and `version` are those of `cached_as`.
     """
-    return cached_as((key, identify_reader(request)), count, tables, version)
+    return cached_as((key, identify_reader(request)), count, sources, version)
 
 
 def identify_reader(request: PageRequest) -> tuple[object, ...]:
@@ -255,17 +256,21 @@ def identify_reader(request: PageRequest) -> tuple[object, ...]:
     return user, request.on, tree_day(request), request.today, get_language()
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _highest(scope: policy.Scope, on: date) -> Placement | None:
-    places = Placement.objects.on(on).filter(scope.condition()).select_related("organization")
-    return places.order_by("path").first()
+    places = prepare(_select_in_scope, scope, on).select_related("organization")
+    return cast(Placement | None, places.fetch_first())
 
 
-@cached_by_table(*TREE_TABLES)
+def _select_in_scope(scope: policy.Scope, on: date) -> PlacementQuerySet:
+    return Placement.objects.on(on).filter(scope.condition()).order_by("path")
+
+
+@cached(*TREE_TABLES)
 def _places(code: str) -> list[Placement]:
     """Return every place of an organisation, oldest first."""
-    places = Placement.objects.filter(organization__code=code).select_related("organization")
-    return list(places.order_by("starts_on"))
+    places = prepare_all(Placement).filter(organization__code=bind_text(code)).select_related("organization")
+    return places.order_by("starts_on").fetch()
 
 
 def _find_in_scope(request: PageRequest, code: str, permission: Permission) -> Placement | None:

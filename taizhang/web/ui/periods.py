@@ -9,7 +9,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.names import first_day
 from taizhang.kernel.errors import Refused
@@ -64,6 +64,6 @@ def choose_tree_day(period_end: date, on: date) -> date:
     return min(on, max(period_end, _find_first_day() or on))
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _find_first_day() -> date | None:
     return first_day()

@@ -11,6 +11,7 @@ from jinja2 import Environment, pass_context
 from jinja2.runtime import Context
 
 from taizhang.core.language import in_words
+from taizhang.core.statements import Statement, as_statement, bind_text
 from taizhang.domain.orgs.kinds import DistrictWord, by_tier
 from taizhang.domain.orgs.models.placement import Placement, PlacementQuerySet
 from taizhang.domain.orgs.past_places import nearest_day
@@ -70,12 +71,12 @@ def has_many_options(options: Sized) -> bool:
     return len(options) > MOST
 
 
-def organization_options(places: PlacementQuerySet, chosen: str = "") -> list[tuple[str, str]]:
+def organization_options(places: PlacementQuerySet | Statement, chosen: str = "") -> list[tuple[str, str]]:
     """Return organisations as options, code and short name: the chosen one, and only enough to show there are many."""
-    options = places.values_list("organization__code", "short_name")
-    found = list(options[: MOST + 1])
+    options = as_statement(places).values_list("organization__code", "short_name")
+    found = options.limit(MOST + 1).fetch_tuples()
     if chosen and all(code != chosen for code, _name in found):
-        found += options.filter(organization__code=chosen)
+        found += options.filter(organization__code=bind_text(chosen)).fetch_tuples()
     return found
 
 

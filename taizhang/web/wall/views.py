@@ -1,16 +1,17 @@
 """Show the wall screen."""
 
-from typing import Any
-
+from django.db.models import Case, QuerySet, When
 from django.db.models.functions import Length
 from django.http import HttpResponse
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.orgs.context import show_last_day
+from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_organization, find_organization_or_past, page, render_page
 from taizhang.web.wall.subjects import Wall
 from taizhang.web.wall.tiles import find_parts
@@ -23,7 +24,8 @@ def wall(request: PageRequest) -> HttpResponse:
     """Show an organisation with all below it, by default the highest within reach; `subject` names the first turn."""
     place = _place(request)
     rules, parts = find_pack(request.on), find_parts(place, request.on)
-    subjects = Wall(request, place, rules, parts).subjects if rules else []
+    with recent_counts(request):
+        subjects = Wall(request, place, rules, parts).subjects if rules else []
     named = [subject for subject in subjects if subject.code == request.GET.get("subject")]
     context = {
         "place": place,
@@ -38,10 +40,7 @@ def _place(request: PageRequest) -> Placement:
     code = request.GET.get("organization", "")
     if code:
         return show_last_day(request, find_organization_or_past(request, code, until=request.on))
-    reach: Any = policy.reachable(request.account, VIEW, on=request.today).order_by(Length("path"), "path")
-    codes = reach.values_list("organization__code", flat=True)
-    tops = [part.path for part in policy.scope(request.account, VIEW, on=request.today).paths]
-    highest = codes.filter(path__in=tops).first() or codes.first()  # if none of them exists any more, what is left
+    highest = next(iter(prepare(_select_highest, request).fetch_column("organization__code")), None)
     if highest is None:
         raise Refused(
             N_("None of your posts gives you access to an organisation here."),
@@ -49,3 +48,10 @@ def _place(request: PageRequest) -> Placement:
             code="wall.unknown",
         )
     return find_organization(request, highest)
+
+
+def _select_highest(request: PageRequest) -> QuerySet[Placement]:
+    """Select the highest organisation of the reader's posts or, if none of them exists any more, of what is left."""
+    tops = [part.path for part in policy.scope(request.account, VIEW, on=request.today).paths]
+    reach = policy.reachable(request.account, VIEW, on=request.today)
+    return reach.order_by(Case(When(path__in=tops, then=0), default=1), Length("path"), "path")[:1]

@@ -10,6 +10,7 @@ from django.db.models import Exists, F, OuterRef, Q
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import CollectionForm, Frequency
@@ -84,7 +85,8 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Offer the page from 1 December until the office has closed the year."""
     if desk.may(OFFICES) and request.on == request.today:
         closing = OfficeYear(desk, find_closing_year(request.today))
-        yield Lookup(select_year_facts(desk.place, closing.year), YearFacts, partial(_describe_offer, closing))
+        facts = prepare(select_year_facts, desk.place.pk, desk.place.organization_id, desk.place.path, closing.year)
+        yield Lookup(facts, YearFacts, partial(_describe_offer, closing))
 
 
 def _describe_offer(closing: OfficeYear, rows: list[YearFacts]) -> Iterator[ToDo]:

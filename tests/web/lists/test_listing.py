@@ -11,7 +11,7 @@ from django.http import QueryDict
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 from taizhang.web.ui.lists.filters import Selection
-from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Count, Table, count_rows
+from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Count, Table, count_together
 
 pytestmark = pytest.mark.django_db
 PLACES, DUTIES = "/organizations/", "/duties/"
@@ -66,8 +66,8 @@ def test_what_columns_ask_of_each_row_is_fetched_for_many_at_once():
 
 
 def test_rows_are_counted_as_far_as_anybody_wants_to_know(tree):
-    assert str(count_rows(Placement.objects.all())) == "6"
-    assert count_rows(Placement.objects.all(), most=4) == Count(4, more=True)
+    assert str(count_together([(Placement.objects.all(), 9)])[0]) == "6"
+    assert count_together([(Placement.objects.all(), 4)]) == [Count(4, more=True)]
     assert str(Count(1000, more=True)) == "1,000+"
 
 

@@ -9,7 +9,7 @@ import pytest
 from django.db import connection
 from django.test.utils import CaptureQueriesContext
 
-from taizhang.core.cache import select_states
+from taizhang.core.cache_states import list_watched_tables, select_states
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Person
@@ -98,7 +98,7 @@ def test_the_own_secretary_rings_without_a_reason_and_the_member_sees_it(cast):
     for page in (read(cast.secretary), read(cast.secretary, f"/people/{cast.member.person_id}/")):
         assert address in page
         assert PHONE not in page
-    states = Person.objects.values_list(select_states())[:1]
+    states = Person.objects.values_list(select_states(list_watched_tables()))[:1]
     before = list(states.all())
     for headers in (HTMX, {}):
         answer = browser_of(cast.secretary).post(address, headers=headers)

@@ -23,6 +23,8 @@ from taizhang.domain.records.models import Activity, StoredFile
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period, Span
 
+VISIT_RELATIONS = ("plan", "plan__organization", "organization", "round", "conclusion")  # what `known` loads
+
 M = TypeVar("M", bound=models.Model)
 
 
@@ -177,7 +179,7 @@ class VisitQuerySet(PlacedQuerySet["Visit"]):
     def known(self) -> Self:
         """Load plan and conclusion, `cancelled` and the number of cancellations (`times`), in the same query."""
         visits = self.annotate(cancelled=~standing(), times=Count("cancellations", distinct=True))
-        return visits.select_related("plan", "plan__organization", "organization", "round", "conclusion")
+        return visits.select_related(*VISIT_RELATIONS)
 
 
 class Visit(BaseModel):

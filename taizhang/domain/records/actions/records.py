@@ -13,6 +13,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import copy_rows, insert_many
 from taizhang.core.inputs import read_inputs, serialize_inputs
+from taizhang.core.statements import bind_keys, prepare_all
 from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.names import reviewers_of
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
@@ -122,7 +123,7 @@ def insert_related_rows(plans: Sequence[Plan]) -> None:
 def _drop_drafts(plans: Sequence[Plan]) -> None:
     """Delete the recorders' own drafts, whatever identifier a form names."""
     writers = {key: plan.by.person_id for plan in plans for key in (plan.entry.draft_id, plan.entry.id) if key}
-    drafts = Draft.objects.filter(pk__in=writers).values_list("pk", "person_id")
+    drafts = prepare_all(Draft).filter(pk__in=bind_keys(writers)).values_list("pk", "person_id").fetch_tuples()
     own_drafts = [key for key, writer in drafts if writers[key] == writer]
     if own_drafts:
         Draft.objects.filter(pk__in=own_drafts).delete()
@@ -188,7 +189,7 @@ def submit_record(*, entry: RecordEntry, by: Actor) -> Activity:
     """Hand a record in; a returned one with the same id is revised. Sending it twice is harmless."""
     with connection.cursor() as cursor:  # the same form sent twice at once: the second waits and finds the first
         cursor.execute("SELECT pg_advisory_xact_lock(hashtextextended(%s, 0))", [str(entry.id)])
-    existing = _stored().filter(pk=entry.id).first()
+    existing: Activity | None = prepare_all(Activity).filter(pk=entry.id).select_related("submission").fetch_first()
     if existing is None:
         return submit_records(entries=[(entry, by)], by=by)[0]
     _refuse_other_organization(existing, entry)

@@ -9,6 +9,7 @@ from django.db import connection
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.statements import bind_keys, prepare_all
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.review_workflow import REVIEW
@@ -80,7 +81,7 @@ def _refuse_known(entries: Iterable[Entry]) -> None:
     for entry in entries:
         kinds.setdefault(entry.subject_kind, []).append(entry.subject_id)
     for kind, subjects in kinds.items():
-        existing = Submission.objects.filter(subject_kind=kind, subject_id__in=subjects).count()
+        existing = prepare_all(Submission).filter(subject_kind=kind, subject_id__in=bind_keys(subjects)).count()
         if existing or len(set(subjects)) < len(subjects):
             raise Refused(
                 N_("Part of this has already been submitted."),

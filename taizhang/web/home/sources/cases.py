@@ -4,13 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from typing import Any
 from uuid import UUID
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.http import urlencode
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.kinds import CaseKind, CaseState
 from taizhang.domain.cases.models import TERMS, Case
@@ -46,10 +48,14 @@ class Offer:
 def list_cases(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the cases that wait for the answer of the desk's office."""
     if desk.may(Permission.CASES_ANSWER) and request.on == request.today:
-        cases = Case.objects.standing().shared(request.today).unanswered()
-        about = Placement.objects.on(request.today).filter(organization=OuterRef("organization")).values("name")
-        cases = cases.filter(office=desk.place.organization_id).annotate(about=Subquery(about[:1]))
-        yield Lookup(cases.order_by("due_on", "id"), OpenCase, partial(_describe_cases, desk))
+        cases = prepare(_select_cases, desk.place.organization_id, request.today)
+        yield Lookup(cases, OpenCase, partial(_describe_cases, desk))
+
+
+def _select_cases(office_id: UUID, today: date) -> QuerySet[Any, Any]:
+    cases = Case.objects.standing().shared(today).unanswered()
+    about = Placement.objects.on(today).filter(organization=OuterRef("organization")).values("name")
+    return cases.filter(office=office_id).annotate(about=Subquery(about[:1])).order_by("due_on", "id")
 
 
 def _describe_cases(desk: Desk, cases: list[OpenCase]) -> Iterator[ToDo]:
@@ -66,8 +72,11 @@ def _describe_cases(desk: Desk, cases: list[OpenCase]) -> Iterator[ToDo]:
 def list_offers_of_help(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the help that is offered because the light is red; it may be ignored, so it is never late."""
     if may_record(request, desk):
-        offers = Case.objects.standing().unanswered().filter(organization=desk.place.organization_id)
-        yield Lookup(offers.filter(kind=CaseKind.SUPPORT)[:1], Offer, _describe_offers)
+        yield Lookup(prepare(_select_offer, desk.place.organization_id), Offer, _describe_offers)
+
+
+def _select_offer(organization_id: UUID) -> QuerySet[Any, Any]:
+    return Case.objects.standing().unanswered().filter(organization=organization_id, kind=CaseKind.SUPPORT)[:1]
 
 
 def _describe_offers(offers: list[Offer]) -> Iterator[ToDo]:

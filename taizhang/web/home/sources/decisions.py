@@ -4,11 +4,14 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from typing import Any
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.models import Duty
 from taizhang.web.additions import Addition, Lookup, ToDo
@@ -31,17 +34,25 @@ class OpenDecision:
 def list_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the open decisions of a branch, each with the person responsible."""
     if desk.view is View.OWN:
-        duties = Duty.objects.filter(organization=desk.place.organization_id, source_id__isnull=False)
-        duties = duties.begun(request.on).unfinished(request.on).exclude(accounted_for(request.on))
-        yield Lookup(duties.order_by("due_on", "id"), OpenDecision, partial(_describe, may_record(request, desk)))
+        duties = prepare(_select_open, desk.place.organization_id, request.on)
+        yield Lookup(duties, OpenDecision, partial(_describe, may_record(request, desk)))
 
 
 def list_assigned_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield those that were given to the reader in another organisation than that of a branch's desk."""
     if request.on == request.today:
-        duties = Duty.objects.filter(assignee=request.account.person_id).unfinished().order_by()
-        elsewhere = duties.exclude(organization=desk.place.organization_id) if desk.view is View.OWN else duties
-        yield Lookup(elsewhere, OpenDecision, _describe_assigned)
+        branch_id = desk.place.organization_id if desk.view is View.OWN else None
+        yield Lookup(prepare(_select_assigned, request.account.person_id, branch_id), OpenDecision, _describe_assigned)
+
+
+def _select_open(organization_id: UUID, on: date) -> QuerySet[Any, Any]:
+    duties = Duty.objects.filter(organization=organization_id, source_id__isnull=False)
+    return duties.begun(on).unfinished(on).exclude(accounted_for(on)).order_by("due_on", "id")
+
+
+def _select_assigned(person_id: UUID, branch_id: UUID | None) -> QuerySet[Any, Any]:
+    duties = Duty.objects.filter(assignee=person_id).unfinished().order_by()
+    return duties.exclude(organization=branch_id) if branch_id else duties
 
 
 def _describe(may_close: bool, duties: list[OpenDecision]) -> Iterator[ToDo]:

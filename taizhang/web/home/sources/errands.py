@@ -3,13 +3,15 @@
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
+from typing import Any
 from uuid import UUID
 
-from django.db.models import F
+from django.db.models import F, QuerySet
 from django.db.models.functions import Least
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import Answer
@@ -40,9 +42,13 @@ def list_forms(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the forms that the organisation of the desk can still answer."""
     scope = policy.scope(request.account, Permission.FORMS_FILL, on=request.today)
     if scope.covers(desk.place.path) and request.on == request.today:
-        answers = Answer.objects.waiting(request.today).filter(organization=desk.place.organization_id)
-        last_day = Least("sending__due_on", "sending__form__expires_on")
-        yield Lookup(answers.annotate(title=F("sending__form__title"), last_day=last_day), WaitingForm, _describe_forms)
+        yield Lookup(prepare(_select_forms, desk.place.organization_id, request.today), WaitingForm, _describe_forms)
+
+
+def _select_forms(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
+    answers = Answer.objects.waiting(today).filter(organization=organization_id)
+    last_day = Least("sending__due_on", "sending__form__expires_on")
+    return answers.annotate(title=F("sending__form__title"), last_day=last_day)
 
 
 def _describe_forms(forms: list[WaitingForm]) -> Iterator[ToDo]:
@@ -55,8 +61,11 @@ def _describe_forms(forms: list[WaitingForm]) -> Iterator[ToDo]:
 def list_readings(request: PageRequest, _desk: Desk) -> Iterator[Addition]:
     """Yield the record of another branch that waits for the reader; it may be declined, so it is never late."""
     if request.on == request.today:
-        readings = Reading.objects.waiting().filter(person=request.account.person_id)
-        yield Lookup(readings[:1], WaitingReading, _describe_readings)
+        yield Lookup(prepare(_select_reading, request.account.person_id), WaitingReading, _describe_readings)
+
+
+def _select_reading(person_id: UUID) -> QuerySet[Any, Any]:
+    return Reading.objects.waiting().filter(person=person_id)[:1]
 
 
 def _describe_readings(readings: list[WaitingReading]) -> Iterator[ToDo]:

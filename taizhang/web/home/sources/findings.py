@@ -4,12 +4,15 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.models import Finding
@@ -42,10 +45,13 @@ def list_findings(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the findings at the desk's own organisation, then what waits for it as an office."""
     key = desk.place.organization_id
     if desk.may(Permission.FINDINGS_RECTIFY):
-        findings = Finding.objects.in_state(*OPEN_STATES).filter(organization=key).order_by("id")
-        yield Lookup(findings, OpenFinding, partial(_describe_open, request.on))
+        yield Lookup(prepare(_select_open, key), OpenFinding, partial(_describe_open, request.on))
     if desk.view is not View.OWN and desk.may(Permission.FINDINGS_RAISE):
-        yield Lookup(count_office_work(key, request.on), FindingCounts, partial(_describe_counts, desk))
+        yield Lookup(prepare(count_office_work, key, request.on), FindingCounts, partial(_describe_counts, desk))
+
+
+def _select_open(organization_id: UUID) -> QuerySet[Any, Any]:
+    return Finding.objects.in_state(*OPEN_STATES).filter(organization=organization_id).order_by("id")
 
 
 def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:

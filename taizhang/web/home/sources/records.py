@@ -2,14 +2,16 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from functools import partial
 from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.records.models import Activity, Draft
@@ -58,8 +60,12 @@ def may_record(request: PageRequest, desk: Desk) -> bool:
 def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the records that an office sent back, for those who may correct them: first why, then which."""
     if may_record(request, desk):
-        records = Activity.objects.filter(organization=desk.place.organization_id, submission__state=State.RETURNED)
-        yield Lookup(records.annotate(because=last_return_reason("submission")), Returned, _describe_returned)
+        yield Lookup(prepare(_select_returned, desk.place.organization_id), Returned, _describe_returned)
+
+
+def _select_returned(organization_id: UUID) -> QuerySet[Any, Any]:
+    records = Activity.objects.filter(organization=organization_id, submission__state=State.RETURNED)
+    return records.annotate(because=last_return_reason("submission"))
 
 
 def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
@@ -76,8 +82,8 @@ def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
 def list_drafts(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the records that the reader has begun."""
     if may_record(request, desk):
-        drafts = Draft.objects.filter(person=request.account.person_id, organization=desk.place.organization_id)
-        yield Lookup(drafts[:MOST_DRAFTS], Begun, partial(_describe_drafts, desk))
+        drafts = prepare_all(Draft).filter(person=request.account.person_id, organization=desk.place.organization_id)
+        yield Lookup(drafts.limit(MOST_DRAFTS), Begun, partial(_describe_drafts, desk))
 
 
 def _describe_drafts(desk: Desk, drafts: list[Begun]) -> Iterator[ToDo]:
@@ -97,8 +103,12 @@ def _read_title(title: object) -> str:
 def list_explanations(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield how many branches wait for an office's answer about a duty that they cannot make up."""
     if desk.view is not View.OWN and desk.may(Permission.RECORDS_REVIEW):
-        explanations = Explanation.objects.waiting_on(request.on).filter(office=desk.place.organization_id)
+        explanations = prepare(_select_explanations, desk.place.organization_id, request.on)
         yield Lookup(explanations, Explained, partial(_describe_explanations, desk, request.on.year))
+
+
+def _select_explanations(office_id: UUID, on: date) -> QuerySet[Any, Any]:
+    return Explanation.objects.waiting_on(on).filter(office=office_id)
 
 
 def _describe_explanations(desk: Desk, year: int, rows: list[Explained]) -> Iterator[ToDo]:

@@ -2,12 +2,14 @@
 
 from collections.abc import Iterator
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
+from typing import Any
 
-from django.db.models import Count, Min, Q, Value
+from django.db.models import Count, Min, Q, QuerySet, Value
 from django.utils import timezone
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import find_unstaffed_offices
 from taizhang.domain.orgs.models import Placement
@@ -27,19 +29,23 @@ class OwnQueue:
     oldest: datetime | None
 
 
-def is_reviewed_by(request: PageRequest, desk: Desk) -> Q:
-    """Build the condition, on the offices at and below a desk, that it is its own or one that has no staff."""
-    return Q(pk=desk.place.pk) | Q(organization__in=find_unstaffed_offices(request.today).values("organization"))
+def is_reviewed_by(path: str, today: date) -> Q:
+    """Build the condition, on the offices at and below a path, that it is the one there or one that has no staff."""
+    return Q(path=path) | Q(organization__in=find_unstaffed_offices(today).values("organization"))
 
 
 def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the records to review; the line is late when the oldest has waited for over a week."""
     if desk.may(Permission.RECORDS_REVIEW):
-        offices = Placement.objects.on(request.on).under(desk.place.path).filter(is_reviewed_by(request, desk))
-        waiting = Submission.objects.waiting().of_records().known_on(request.on)
-        rows = waiting.filter(reviewer__in=offices.values("organization")).order_by().values(all=Value(1))
-        late = Count("pk", filter=Q(submitted_at__date__lt=request.on - LATE_AFTER))
-        yield Lookup(rows.annotate(count=Count("pk"), late=late, oldest=Min("submitted_at")), OwnQueue, _describe)
+        yield Lookup(prepare(_select_queue, desk.place.path, request.on, request.today), OwnQueue, _describe)
+
+
+def _select_queue(path: str, on: date, today: date) -> QuerySet[Any, Any]:
+    offices = Placement.objects.on(on).under(path).filter(is_reviewed_by(path, today))
+    waiting = Submission.objects.waiting().of_records().known_on(on)
+    rows = waiting.filter(reviewer__in=offices.values("organization")).order_by().values(all=Value(1))
+    late = Count("pk", filter=Q(submitted_at__date__lt=on - LATE_AFTER))
+    return rows.annotate(count=Count("pk"), late=late, oldest=Min("submitted_at"))
 
 
 def _describe(queues: list[OwnQueue]) -> Iterator[ToDo]:

@@ -4,11 +4,13 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Visit
@@ -38,12 +40,16 @@ class ComingVisit:
 def list_visits(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the next visits; an unannounced one only to those who may know of it."""
     if desk.may(Permission.VISITS_VIEW):
-        key, person_id, on = desk.place.organization_id, request.account.person_id, request.on
-        plans = policy.scope(request.account, Permission.VISITS_PLAN, on=request.today)
-        to_desk = Q(organization=key) & visible_to_person(person_id, plans, on=request.today)
-        visits = Visit.objects.coming(on).filter(to_desk | assigned_to(person_id)).placed(on)
-        rows = visits.annotate(office_name=office_name("plan__organization", on)).order_by("visits_on", "id")
-        yield Lookup(rows[:MOST_VISITS], ComingVisit, partial(_describe, key))
+        key = desk.place.organization_id
+        yield Lookup(prepare(_select_coming, request, key).limit(MOST_VISITS), ComingVisit, partial(_describe, key))
+
+
+def _select_coming(request: PageRequest, organization_id: UUID) -> QuerySet[Any, Any]:
+    person_id, on = request.account.person_id, request.on
+    plans = policy.scope(request.account, Permission.VISITS_PLAN, on=request.today)
+    to_desk = Q(organization=organization_id) & visible_to_person(person_id, plans, on=request.today)
+    visits = Visit.objects.coming(on).filter(to_desk | assigned_to(person_id)).placed(on)
+    return visits.annotate(office_name=office_name("plan__organization", on)).order_by("visits_on", "id")
 
 
 def _describe(organization_id: UUID, visits: list[ComingVisit]) -> Iterator[ToDo]:

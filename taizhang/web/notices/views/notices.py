@@ -9,9 +9,11 @@ from django.urls import reverse
 from django.utils.dateparse import parse_datetime
 from django.utils.translation import ngettext
 
+from taizhang.core.statements import prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.models.notice import NoticeQuerySet
 from taizhang.domain.notices.queries import count_unread, find_kind_name, mark_all_read, mark_unread, open_notice
 from taizhang.domain.notices.retention import RETENTION_PERIODS
 from taizhang.domain.notices.wording import RULES
@@ -24,7 +26,7 @@ from taizhang.web.ui.pages import PageRequest, page, render_page
 @page(signed_in=True)
 def notice_list(request: PageRequest) -> HttpResponseBase:
     """List the user's own notices, newest first; read ones too, as long as they are kept."""
-    rows = Notice.objects.of(request.account.person_id)
+    rows = prepare_all(Notice).then(NoticeQuerySet.of, request.account.person_id)
     may_issue = policy.may(request.account, Permission.NOTICES_SEND, on=request.today)
     context = {"may_issue": may_issue, "unread": count_unread(request.account.person_id)}
     return render_list(request, INBOX_LISTING, InboxFilter.from_query(request.GET), rows, context=context)

@@ -9,12 +9,13 @@ from django.http import HttpResponse, HttpResponseBase, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.statements import prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.records import REVISABLE, revise_record, submit_record, withdraw_record
 from taizhang.domain.records.evidence import keep, served
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import State
@@ -145,7 +146,7 @@ def _open(request: PageRequest, place: Placement, key: UUID) -> HttpResponse:
     """Show the form; a record submitted meanwhile is shown instead."""
     drafts = find_drafts_here(request.account.person, place)
     form_data = next((FormData.of(draft.body) for draft in drafts if draft.pk == key), None)
-    if form_data is None and Activity.objects.filter(pk=key).exists():
+    if form_data is None and prepare_all(Activity).filter(pk=key).exists():
         return HttpResponseRedirect(f"/records/{key}/")
     if form_data is not None and form_data.text(BASELINE):  # of a record that is being revised
         return HttpResponseRedirect(reverse("records:revision", args=[key]))
@@ -178,7 +179,7 @@ def _submit_merged(request: PageRequest, sheet: FormPage, *, key: UUID) -> HttpR
     if any(edit.conflicts for edit in merges):
         sheet.typed.checked = bool(sheet.typed.wrong)
     elif sheet.entry is not None and sheet.typed.shaped and not sheet.typed.wrong:
-        again = Activity.objects.standing().filter(pk=sheet.id).exists() and not sheet.revises
+        again = prepare_all(Activity).then(ActivityQuerySet.standing).filter(pk=sheet.id).exists() and not sheet.revises
         try:
             activity = (revise_record if sheet.revises else submit_record)(entry=sheet.entry, by=request.by)
         except Refused as refusal:

@@ -71,6 +71,7 @@ from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import (
     PageRequest,
     find_organization_or_past,
@@ -283,7 +284,8 @@ def subtree_scores(request: PageRequest) -> HttpResponseBase:
     request.period_end = period.last
     place = find_chosen_or_past(request, VIEW, until=tree_day(request))
     version = find_scheme_version(period, chosen.scheme)
-    summary = summarize_scores(place.path, period, find_shown_day(request, place, period), chosen.scheme)
+    with recent_counts(request):
+        summary = summarize_scores(place.path, period, find_shown_day(request, place, period), chosen.scheme)
     scheme = load_scheme(version) if version else None
     listing = Listing(_("Scores of organisations below"), _table(summary, scheme), "scores/below.html")
     rows = _find_children(request, place)

@@ -82,7 +82,7 @@ def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
     """Count the duties of a requirement in a state of the ledger."""
     days = _choose_days(asked, requirement)
     page, url = _open_ledger(asked, requirement, state, days)
-    rows, pack = Ledger(page, LedgerFilter.from_query(page.GET)).rows, find_pack(page.today)
+    rows, pack = Ledger(page, LedgerFilter.from_query(page.GET)).select_rows(), find_pack(page.today)
     counts = rows.order_by().aggregate(
         count=Count("pk"), places=Count("organization_id", distinct=True), met=Count("pk", filter=met(page.on))
     )
@@ -140,7 +140,7 @@ def _list_always_in_state(asked: Asked, requirement: str, state: str) -> Reply:
 
 def _count_by_organization(asked: Asked, requirement: str, state: str, days: Span) -> dict[str, int]:
     page = _open_ledger(asked, requirement, state, days)[0]
-    rows = Ledger(page, LedgerFilter.from_query(page.GET)).rows
+    rows = Ledger(page, LedgerFilter.from_query(page.GET)).select_rows()
     return dict(rows.order_by().values_list("organization__code").annotate(count=Count("pk")))
 
 

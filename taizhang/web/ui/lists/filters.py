@@ -15,6 +15,7 @@ from django.db.models import Q, QuerySet
 from django.http import QueryDict
 from django_stubs_ext import StrPromise
 
+from taizhang.core.statements.arguments import NotPreparable, Parameters, find_shape
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_words import read_period
@@ -148,6 +149,14 @@ class Filter:
             "options": list(choices),
             "front": declared.front,
         }
+
+
+@find_shape.register
+def _keep_unfiltered(chosen: Filter, _parameters: Parameters) -> Filter:
+    """Prepare a list only as it first opens: each search would be a statement of its own."""
+    if chosen.sort or chosen.columns or any(declared.type != "carried" for declared, _name, _value in chosen.set()):
+        raise NotPreparable(chosen)
+    return chosen
 
 
 @lru_cache(maxsize=256)

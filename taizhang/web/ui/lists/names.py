@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
-from taizhang.core.cache import cached_by_table
+from taizhang.core.cache import cached
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Reach
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -44,7 +44,7 @@ def with_distinct_names(request: PageRequest, table: Table) -> Table:
     return replace(table, columns=tuple(columns))
 
 
-@cached_by_table(*TREE_TABLES)
+@cached(*TREE_TABLES)
 def _choose_names(scope: policy.Scope, on: date) -> dict[str, str]:
     """Choose among former places too, as rows of the past stand there; the last name of a place counts."""
     places = Placement.objects.filter(scope.condition(), starts_on__lte=on).order_by("starts_on")

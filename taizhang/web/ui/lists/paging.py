@@ -16,6 +16,7 @@ from django.core.exceptions import FieldDoesNotExist, ValidationError
 from django.db.models import Count, Model, Q, QuerySet, Window
 from django.http import QueryDict
 
+from taizhang.core.statements import Statement, as_statement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.templating import change_query
 
@@ -37,7 +38,9 @@ class Slice(Generic[M]):
         return len(self.rows)
 
 
-def slice_rows(rows: QuerySet[M], order: Sequence[str], query: Mapping[str, str], size: int = SIZE) -> Slice[M]:
+def slice_rows(
+    rows: QuerySet[M] | Statement, order: Sequence[str], query: Mapping[str, str], size: int = SIZE
+) -> Slice[M]:
     """Return the page that ?after= or ?before= names, in a total order: field names, "-" before a descending one.
 
     The order must end in something unique. One query, whatever the page.
@@ -46,8 +49,10 @@ def slice_rows(rows: QuerySet[M], order: Sequence[str], query: Mapping[str, str]
     backwards = bool(before) and not after
     ordering = [_turned(name) for name in order] if backwards else list(order)
     cursor, number = _split(before if backwards else after)
-    remaining = _beyond(rows, ordering, _opened(cursor, len(order))) if cursor else rows
-    found = list(remaining.order_by(*ordering)[: size + 1])
+    remaining = as_statement(rows)
+    if cursor:
+        remaining = as_statement(_beyond(remaining.build(), ordering, _opened(cursor, len(order))))
+    found = remaining.order_by(*ordering).limit(size + 1).fetch()
     has_more, page = len(found) > size, found[:size]
     if backwards:
         page.reverse()

@@ -6,10 +6,11 @@ from functools import reduce
 from itertools import islice
 from typing import Any, TypeVar
 
-from django.db.models import IntegerField, QuerySet, Subquery
+from django.db.models import QuerySet
 from django.utils.translation import gettext
 from django_stubs_ext import StrPromise
 
+from taizhang.core.statements import Statement, as_statement, fetch_each
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.formats import format_number
 
@@ -176,22 +177,8 @@ class Count:
         return format_number(self.number) + ("+" if self.more else "")
 
 
-class _RowCount(Subquery):
-    template = "(SELECT count(*) FROM (%(subquery)s) counted)"
-    empty_result_set_value = 0
-
-
-def count_together(selections: Sequence[tuple[QuerySet[Any], int]]) -> list[Count]:
-    """Count several selections of one model in one query, each up to its limit."""
-    if len(selections) < 2:
-        return [count_rows(rows, most) for rows, most in selections]
-    counts = [_RowCount(rows.order_by().values("pk")[: most + 1], IntegerField()) for rows, most in selections]
-    any_row = selections[0][0].model._base_manager.order_by().values_list(*counts)[:1]
-    numbers = next(iter(any_row), [0] * len(counts))
+def count_together(selections: Sequence[tuple[QuerySet[Any] | Statement, int]]) -> list[Count]:
+    """Count several selections in one round trip, each up to its limit."""
+    results = fetch_each(as_statement(rows).select_count(most + 1) for rows, most in selections)
+    numbers = [sum(number for (number,) in rows) for rows in results]
     return [Count(min(number, most), number > most) for number, (_rows, most) in zip(numbers, selections, strict=True)]
-
-
-def count_rows(rows: QuerySet[Any], most: int = MOST) -> Count:
-    """Count the rows, up to a limit."""
-    found = rows.order_by().values("pk")[: most + 1].count()
-    return Count(min(found, most), found > most)

@@ -1,17 +1,20 @@
 """List pages: one filter, one table; the page, its chart, saved filters, paper and workbook show the same rows."""
 
 from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from functools import partial
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Case, Prefetch, Q, QuerySet, When, prefetch_related_objects
+from django.db.models import BooleanField, Case, Expression, Func, Prefetch, Q, QuerySet, When, prefetch_related_objects
 from django.http import HttpResponseBase, HttpResponseRedirect, QueryDict
 from django.utils.translation import gettext
 from django_stubs_ext import StrPromise
 
+from taizhang.core.bulk import uuid_array
+from taizhang.core.cache import Sources
+from taizhang.core.statements import Statement, as_statement, bind_text, prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Placement
@@ -32,6 +35,7 @@ from taizhang.web.ui.templating import change_query
 PASSING = ("after", "before", "format", "all", "id")  # of an address, what is no condition
 FILE_FORMATS = ("xlsx", "print")  # of ?format=; they show no chart
 MOST_IN_CHIP = 9_999
+Urgency = Sequence[Q] | Case | Callable[[date], Case]  # only a function of the day can be prepared
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +67,8 @@ def find_saved_filters(request: PageRequest) -> SavedFilters:
     if not hasattr(request, "account"):
         return SavedFilters(address, query)
     account = request.account
-    offered = SavedFilter.objects.offered(account.pk, sharing_organizations(account, request)).filter(address=address)
+    sharing = tuple(sorted(sharing_organizations(account, request)))
+    offered = prepare(_select_offered, account.pk, sharing).filter(address=bind_text(address)).fetch()
     own = [saved_filter for saved_filter in offered if saved_filter.account_id == account.pk]
     shared = [saved_filter for saved_filter in offered if saved_filter.account_id != account.pk]
     prefetch_related_objects(shared, Prefetch("account", Account.objects.all()))  # with its person
@@ -76,6 +81,10 @@ def find_saved_filters(request: PageRequest) -> SavedFilters:
         shared,
         f"{address}?{default.query}" if default and opened else None,
     )
+
+
+def _select_offered(account_id: UUID, organization_ids: tuple[UUID, ...]) -> QuerySet[SavedFilter]:
+    return SavedFilter.objects.offered(account_id, organization_ids)
 
 
 def sharing_organizations(account: Account, request: PageRequest) -> set[UUID]:
@@ -143,7 +152,7 @@ class Listing:
     table: Table
     template: str
     size: int = SIZE
-    summary: Callable[[QuerySet[Any]], Summary] | None = None
+    summary: Callable[[Any], Summary] | None = None  # gets a queryset or a statement, as `render_list` did
     file: str = ""
     count: Count | None = None
     taken_by: str = ""
@@ -151,12 +160,13 @@ class Listing:
     cached: bool = False  # counts and summary; for rows that follow from the address and change by actions only
     place: str = ""  # the path of the organisation that a cached list shows, where the address need not name it
     chips: Sequence[Chip | str] = ()
-    urgent: Sequence[Q] | Case = ()
+    urgent: Urgency = ()
     select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
+    sources: Sources = ()  # of the cached counts, as for `cached_as`
 
     def narrow(self, rows: QuerySet[Any], asked: Filter) -> QuerySet[Any]:
         """Return the rows that a filter leaves."""
-        return asked.apply(self.select(rows, asked) if self.select else rows)
+        return _narrow(rows, self.select, asked)
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,7 +195,7 @@ def render_list(
     request: PageRequest,
     listing: Listing,
     asked: Filter,
-    rows: QuerySet[Any],
+    rows: QuerySet[Any] | Statement,
     *,
     options: Mapping[str, Options] | None = None,
     context: Mapping[str, Any] | None = None,
@@ -196,16 +206,15 @@ def render_list(
     The template receives title, columns, lines, sort, filters, next, previous, tools. Opened without any condition it
     redirects to the user's default filter.
     """
-    order, found = listing.table.ordering(asked.sort), listing.narrow(rows, asked)
+    order, found = listing.table.ordering(asked.sort), as_statement(rows).then(_narrow, listing.select, asked)
     output_format = request.GET.get("format", "")
     if output_format == "xlsx":
-        return _workbook(request, listing, asked, found.order_by(*order))
+        return _workbook(request, listing, asked, found.order_by(*order).build())
     table = with_distinct_names(request, listing.table.chosen(asked.columns))
     choices = _named(asked, options or {}, tree_day(request))
     if output_format == "print":
-        return print_response(
-            request, table, found.order_by(*order), str(listing.name), asked.conditions(**choices), listing.note
-        )
+        printed = found.order_by(*order).build()
+        return print_response(request, table, printed, str(listing.name), asked.conditions(**choices), listing.note)
     saved_filters = find_saved_filters(request)
     if saved_filters.first is not None:
         return HttpResponseRedirect(saved_filters.first)
@@ -223,25 +232,37 @@ def render_list(
     return render_page(request, listing.template, {**page_context, **(context or {})})
 
 
-def _find_page(request: PageRequest, listing: Listing, asked: Filter, rows: QuerySet[Any]) -> Slice[Any]:
+def _narrow(
+    rows: QuerySet[Any], select: Callable[..., Any] | None, asked: Filter, *changes: tuple[str, Any]
+) -> QuerySet[Any]:
+    """Apply a filter, after the changes that a chip makes to its fields."""
+    asked = replace(asked, **dict(changes)) if changes else asked
+    return asked.apply(select(rows, asked) if select else rows)
+
+
+def _find_page(request: PageRequest, listing: Listing, asked: Filter, rows: Statement) -> Slice[Any]:
     """Find the rows of the page. No index knows which are urgent, so a cached list keeps those of its first page."""
     order = listing.table.ordering(asked.sort)
     if not listing.urgent or asked.sort:
         return slice_rows(rows, order, request.GET, listing.size)
-    order, urgency = ("urgency", *order), listing.urgent if isinstance(listing.urgent, Case) else _rank(listing.urgent)
+    order, ranked = ("urgency", *order), rows.then(_with_urgency, listing.urgent, request.on)
     if listing.cached and not {"after", "before"} & request.GET.keys():
-
-        def find_first() -> list[tuple[UUID, int]]:
-            return list(
-                rows.annotate(urgency=urgency).order_by(*order).values_list("pk", "urgency")[: listing.size + 1]
-            )
-
+        find_first = partial(ranked.order_by(*order).limit(listing.size + 1).fetch_column, "pk")
         key = "first rows", request.path, listing.place, read_conditions(request.GET)
-        first = dict(cached_for_user(request, key, find_first))
-        ranks = range(max(first.values(), default=0))
-        urgency = _rank([Q(pk__in=[pk for pk in first if first[pk] == rank]) for rank in ranks])
-        rows = rows.filter(pk__in=first)
-    return slice_rows(rows.annotate(urgency=urgency), order, request.GET, listing.size)
+        first = cached_for_user(request, key, find_first, listing.sources)
+        ranked = ranked.then(_keep_listed, bind_text(uuid_array(first)))
+    return slice_rows(ranked, order, request.GET, listing.size)
+
+
+def _with_urgency(rows: QuerySet[Any], urgent: Urgency, on: date) -> Any:
+    ranks = urgent(on) if callable(urgent) else urgent
+    return rows.annotate(urgency=ranks if isinstance(ranks, Case) else _rank(ranks))
+
+
+def _keep_listed(rows: QuerySet[Any], keys: Expression) -> QuerySet[Any]:
+    """Keep the rows whose keys are in an array. As a subquery, it would be joined to every row of the list."""
+    array = Func(keys, template="ANY((SELECT %(expressions)s::uuid[])::uuid[])")
+    return rows.filter(Func("pk", array, template="%(expressions)s", arg_joiner=" = ", output_field=BooleanField()))
 
 
 def _rank(conditions: Sequence[Q]) -> Case:
@@ -272,7 +293,7 @@ def _tools(
     request: PageRequest,
     listing: Listing,
     asked: Filter,
-    rows: QuerySet[Any],
+    rows: QuerySet[Any] | Statement,
     part: Slice[Any],
     saved_filters: SavedFilters,
 ) -> ListTools:
@@ -280,11 +301,11 @@ def _tools(
     selections = select_by_chips(chips, asked)
 
     def summarize() -> tuple[list[Count], Summary | None]:
-        summary = listing.summary(listing.narrow(rows, asked)) if listing.summary else None
-        return _count(listing, asked, rows, selections), summary
+        return _count(listing, asked, as_statement(rows), selections), _summarize(listing, asked, rows)
 
     key = "list", request.path, listing.place, saved_filters.query
-    (count, *chip_counts), summary = cached_for_user(request, key, summarize) if listing.cached else summarize()
+    counted = cached_for_user(request, key, summarize, listing.sources) if listing.cached else summarize()
+    (count, *chip_counts), summary = counted
     is_last = part.before and not part.after and not count.more  # so its rows are numbered anew from the end
     return ListTools(
         count=count,
@@ -301,16 +322,26 @@ def _tools(
     )
 
 
-def _count(
-    listing: Listing, asked: Filter, rows: QuerySet[Any], selections: Sequence[tuple[Chip, Filter]]
-) -> list[Count]:
+def _summarize(listing: Listing, asked: Filter, rows: QuerySet[Any] | Statement) -> Summary | None:
+    if listing.summary is None:
+        return None
+    found = as_statement(rows).then(_narrow, listing.select, asked)
+    return listing.summary(found if isinstance(rows, Statement) else found.build())
+
+
+def _count(listing: Listing, asked: Filter, rows: Statement, selections: Sequence[tuple[Chip, Filter]]) -> list[Count]:
     """Count the rows of the list, then those of each chip; in one query, and in none if all is known."""
     counts = {selection: Count(chip.count) for chip, selection in selections if chip.count is not None}
     if listing.count is not None:
         counts[asked] = listing.count
     wanted = [asked, *(selection for _chip, selection in selections)]
     unknown = [selection for selection in dict.fromkeys(wanted) if selection not in counts]
-    limits = [(listing.narrow(rows, selection), MOST if selection == asked else MOST_IN_CHIP) for selection in unknown]
+    names, limits = sorted({chip.field for chip, _selection in selections}), []
+    for selection in unknown:
+        changes = [
+            (name, getattr(selection, name)) for name in names if getattr(selection, name) != getattr(asked, name)
+        ]
+        limits.append((rows.then(_narrow, listing.select, asked, *changes), MOST_IN_CHIP if changes else MOST))
     counts.update(zip(unknown, count_together(limits), strict=True))
     return [counts[selection] for selection in wanted]
 

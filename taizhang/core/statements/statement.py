@@ -1,0 +1,151 @@
+"""A statement: the functions that build a queryset, with their arguments, and the ways to read its rows."""
+
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass
+from typing import Any, Concatenate, ParamSpec, Self
+
+from django.db.models import IntegerField, Model, QuerySet, Subquery, Value
+
+from taizhang.core.statements import execution
+from taizhang.core.statements.instances import build_instances, select_columns
+from taizhang.core.statements.writing import Steps, build_queryset
+
+P = ParamSpec("P")
+Rows = QuerySet[Any, Any]
+
+
+@dataclass(frozen=True, slots=True)
+class Statement:
+    """A queryset that is not built yet. Where its arguments allow no prepared statement, Django runs it as usual."""
+
+    steps: Steps
+    related: tuple[str, ...] = ()
+
+    def then(self, refine: Callable[Concatenate[Any, P], Any], *arguments: P.args, **named: P.kwargs) -> Self:
+        """Add a function that takes the queryset so far, and returns another."""
+        if named:
+            raise TypeError("Pass the arguments of a statement by position.")
+        return type(self)((*self.steps, (refine, arguments)), self.related)
+
+    def filter(self, **lookups: object) -> Self:
+        """Add `QuerySet.filter`."""
+        return self.then(_filter, *lookups.items())
+
+    def order_by(self, *names: str) -> Self:
+        """Add `QuerySet.order_by`."""
+        return self.then(QuerySet.order_by, *names)
+
+    def values(self, *names: str) -> Self:
+        """Add `QuerySet.values`."""
+        return self.then(QuerySet.values, *names)
+
+    def values_list(self, *names: str) -> Self:
+        """Add `QuerySet.values_list`."""
+        return self.then(QuerySet.values_list, *names)
+
+    def limit(self, most: int) -> Self:
+        """Keep only the first rows."""
+        return self.then(_limit, most)
+
+    def select_related(self, *names: str) -> Self:
+        """Load related instances too, each named after its parent; a prepared statement loads no others."""
+        return type(self)(self.steps, (*self.related, *names))
+
+    def select_count(self, most: int | None = None) -> Self:
+        """Select the number of rows, up to a limit; an empty table gives no row."""
+        return self.then(_select_count, most)
+
+    def select_exists(self) -> Self:
+        """Select one row if there is any."""
+        return self.then(_select_exists)
+
+    def build(self) -> Any:
+        """Build the ordinary queryset."""
+        rows = build_queryset(self.steps)
+        return rows.select_related(*self.related) if self.related else rows
+
+    def fetch(self) -> list[Any]:
+        """Read the rows as model instances."""
+        call = execution.write_prepared_call(self.then(select_columns, self.related).steps)
+        if call is None:
+            return list(self.build())
+        return build_instances(call.template.model, self.related, *execution.send([call])[0]) if call.template else []
+
+    def fetch_first(self) -> Any:
+        """Read the first row as a model instance; None if there is none."""
+        return next(iter(self.limit(1).fetch()), None)
+
+    def fetch_tuples(self) -> list[Any]:
+        """Read the rows of a queryset that ends in `values_list`."""
+        call = execution.write_prepared_call(self.steps)
+        return list(build_queryset(self.steps)) if call is None else execution.send([call])[0].rows
+
+    def fetch_dicts(self) -> list[dict[str, Any]]:
+        """Read the rows of a queryset that ends in `values`."""
+        call = execution.write_prepared_call(self.steps)
+        if call is None:
+            return list(build_queryset(self.steps))
+        names, rows = execution.send([call])[0]
+        return [dict(zip(names, row, strict=True)) for row in rows]
+
+    def fetch_column(self, name: str) -> list[Any]:
+        """Read one field or annotation of each row."""
+        return [value for (value,) in self.values_list(name).fetch_tuples()]
+
+    def count(self) -> int:
+        """Count the rows."""
+        return sum(number for (number,) in self.select_count().fetch_tuples())
+
+    def exists(self) -> bool:
+        """Check whether there is any row."""
+        return bool(self.select_exists().fetch_tuples())
+
+
+class _RowCount(Subquery):
+    template = "(SELECT count(*) FROM (%(subquery)s) counted)"
+    empty_result_set_value = 0
+
+
+def prepare(select: Callable[P, Any], *arguments: P.args, **named: P.kwargs) -> Statement:
+    """Begin a statement with a function that builds a queryset from its arguments and from cached rules alone."""
+    if named:
+        raise TypeError("Pass the arguments of a statement by position.")
+    return Statement(((select, arguments),))
+
+
+def prepare_all(model: type[Model]) -> Statement:
+    """Begin a statement with all rows of a model."""
+    return prepare(_select_all, model)
+
+
+def as_statement(rows: Rows | Statement) -> Statement:
+    """Accept a queryset where a statement is wanted; it is not prepared."""
+    return rows if isinstance(rows, Statement) else prepare(QuerySet.all, rows)
+
+
+def fetch_each(statements: Iterable[Statement]) -> list[list[Any]]:
+    """Read the tuples of several statements in one round trip."""
+    steps = [statement.steps for statement in statements]
+    calls = [execution.write_prepared_call(own) or execution.write_plain_call(own) for own in steps]
+    return [result.rows for result in execution.send(calls)]
+
+
+def _select_all(model: type[Model]) -> Rows:
+    return model._default_manager.all()
+
+
+def _filter(rows: Rows, *lookups: tuple[str, object]) -> Rows:
+    return rows.filter(**dict(lookups))
+
+
+def _limit(rows: Rows, most: int) -> Rows:
+    return rows[:most]
+
+
+def _select_count(rows: Rows, most: int | None) -> Rows:
+    any_row: Rows = rows.model._base_manager.order_by()  # the ORM cannot select from nothing
+    return any_row.values_list(_RowCount(rows.order_by().values("pk")[:most], IntegerField()))[:1]
+
+
+def _select_exists(rows: Rows) -> Rows:
+    return rows.order_by().values_list(Value(1))[:1]

@@ -1,0 +1,126 @@
+"""Let Django write the SQL of a queryset, and turn the stand-ins in it into numbered parameters."""
+
+import re
+from collections.abc import Callable, Sequence
+from dataclasses import dataclass
+from functools import lru_cache
+from hashlib import sha256
+from typing import Any, NoReturn
+from uuid import UUID, uuid4
+
+from django.core.exceptions import EmptyResultSet
+from django.db import connection
+from django.db.models import Model, QuerySet, Subquery, TextField
+
+from taizhang.core.cache import cached_as, collect_cached_reads
+from taizhang.core.statements.arguments import MARK, STAND_IN, Restorable
+
+# A function and its arguments. The first builds a queryset; each further one gets that as its first argument.
+Steps = tuple[tuple[Callable[..., Any], tuple[Any, ...]], ...]
+
+MOST_SHAPES = 2000  # of one process; those of earlier days are used least recently
+LITERAL = re.compile(r"'((?:[^']|'')*)'(::)?")
+MARK_WITH_HYPHENS = str(UUID(f"{MARK}00000000"))[:-8]
+
+
+@dataclass(frozen=True, slots=True)
+class Template:
+    """SQL with the parameters $1, $2 and so on, and for each the text with stand-ins that it replaces."""
+
+    name: str
+    sql: str
+    patterns: tuple[str, ...]
+    model: type[Model]
+
+    def fill(self, values: Sequence[str]) -> list[str]:
+        """Return its parameters for the values of the stand-ins."""
+        return [STAND_IN.sub(lambda stand_in: values[int(stand_in[1])], pattern) for pattern in self.patterns]
+
+
+class TemplateWriter:
+    """Writes the template of one shape once or, if its functions read cached rules, again when these change."""
+
+    def __init__(self, shape: Steps) -> None:
+        self.shape = shape
+        self.key = ("statement", uuid4())
+        self.tables: tuple[str, ...] = ()
+        self.lasting: Template | None = None
+
+    def find_template(self) -> Template:
+        """Return the template that is valid now."""
+        if self.tables:
+            return cached_as(self.key, self._write, self.tables)
+        return self.lasting or self._write()
+
+    def _write(self) -> Template:
+        steps = tuple((function, tuple(map(_restore, arguments))) for function, arguments in self.shape)
+        with collect_cached_reads() as tables, connection.execute_wrapper(_refuse_stand_ins):
+            rows = build_queryset(steps)
+        template = _write_template(rows)
+        self.tables = tuple(sorted({*self.tables, *tables}))
+        self.lasting = None if self.tables else template
+        return template
+
+
+class _Written(Exception):
+    """Carries the SQL and its parameters out of Django's compiler, before any query is sent."""
+
+
+class _Intercepted(Subquery):
+    template = "%(subquery)s"
+
+    def as_sql(self, *arguments: Any, **options: Any) -> NoReturn:
+        try:
+            sql, values = super().as_sql(*arguments, **options)
+        except EmptyResultSet:
+            sql, values = "", ()
+        raise _Written(sql, values)
+
+
+@lru_cache(maxsize=MOST_SHAPES)
+def find_writer(shape: Steps) -> TemplateWriter:
+    """Return the one writer of a shape."""
+    return TemplateWriter(shape)
+
+
+def build_queryset(steps: Steps) -> QuerySet[Any, Any]:
+    """Call the functions of a statement in turn."""
+    (select, arguments), *others = steps
+    rows: QuerySet[Any, Any] = select(*arguments)
+    for refine, arguments in others:
+        rows = refine(rows, *arguments)
+    return rows
+
+
+def write_sql(rows: QuerySet[Any, Any]) -> str:
+    """Write the SQL of a queryset of values, as the driver would send it; "" if it can have no rows."""
+    try:
+        list(rows.model._base_manager.values_list(_Intercepted(rows, TextField())))
+    except _Written as written:
+        with connection.cursor() as cursor:
+            return str(cursor.mogrify(*written.args))
+    raise RuntimeError("Django did not write the SQL of a statement.")
+
+
+def _write_template(rows: QuerySet[Any, Any]) -> Template:
+    numbers: dict[tuple[str, str], int] = {}
+
+    def replace(literal: re.Match[str]) -> str:
+        text, cast = literal[1], literal[2] or "::text"
+        if MARK_WITH_HYPHENS in text or (MARK in text and ("'" in text or "\\" in text)):
+            raise ValueError(f"A statement must pass its identifiers and paths to lookups unchanged: {text}")
+        return f"${numbers.setdefault((text, cast), len(numbers) + 1)}{cast}" if MARK in text else literal[0]
+
+    numbered = LITERAL.sub(replace, write_sql(rows))
+    name = f"taizhang_{sha256(numbered.encode()).hexdigest()[:32]}"
+    return Template(name, numbered, tuple(text for text, _cast in numbers), rows.model)
+
+
+def _restore(argument: object) -> object:
+    return argument.restore() if isinstance(argument, Restorable) else argument
+
+
+def _refuse_stand_ins(execute: Callable[..., Any], sql: str, values: Any, *rest: Any) -> Any:
+    if MARK in f"{sql}{values}".replace("-", ""):
+        raise RuntimeError("The functions of a statement must not look up its identifiers or paths.")
+    return execute(sql, values, *rest)

@@ -1,0 +1,26 @@
+"""Let the overview of an office show counts that are a few seconds old while records keep coming in."""
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+
+from django.utils import timezone
+from django.utils.translation import gettext
+
+from taizhang.core.cache import count_overview
+from taizhang.web.ui.page_request import PageRequest
+
+
+@contextmanager
+def recent_counts(request: PageRequest) -> Iterator[None]:
+    """Count within the block, and render after it: the frame then shows the time of counts that are not current.
+
+    A workbook or a printout has no frame, so it is always counted again.
+    """
+    if request.GET.get("format"):
+        yield
+        return
+    with count_overview(request.account.person_id) as overview:
+        yield
+    if overview.counted_at:
+        time = f"{timezone.localtime(overview.counted_at):%H:%M:%S}"
+        request.counts_note = gettext("Counted at %(time)s; more records are coming in.") % {"time": time}

@@ -1,0 +1,59 @@
+"""Describe the reader of a page to prepared statements and to the cache."""
+
+from dataclasses import dataclass
+from datetime import date
+from types import SimpleNamespace
+from uuid import UUID
+
+from django.http import HttpRequest
+
+from taizhang.core.cache import Sources
+from taizhang.core.statements.arguments import NotPreparable, Parameters, Restorable, find_shape
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
+from taizhang.web.ui.page_request import PageRequest
+
+
+@dataclass(frozen=True, slots=True)
+class Reader(Restorable):
+    """All that the functions of a statement can know of a request; readers with the same roles share one."""
+
+    account_id: UUID
+    person_id: UUID
+    grants: tuple[policy.Held, ...]
+    today: date
+    permission: Permission | None
+
+    def restore(self) -> object:
+        """Build a request without address, session or clock, so that a function which needs one fails at once."""
+        account = Account(pk=self.account_id, person_id=self.person_id)
+        account.held[self.today] = self.grants
+        days = {"today": self.today, "on": self.today, "period_end": date.max}
+        return SimpleNamespace(account=account, permission=self.permission, **days)
+
+
+def register_readers() -> None:
+    """Make requests known as arguments of statements."""
+    find_shape.register(HttpRequest, _find_reader)
+
+
+def find_own_subtree(account: Account, today: date) -> Sources:
+    """Return the source of a cached count of what a reader sees: the subtree of their one post, else all facts."""
+    paths = {grant.part.path for grant in policy.held(account, today)}
+    return tuple(paths) if len(paths) == 1 else ()
+
+
+def _find_reader(request: PageRequest, parameters: Parameters) -> Reader:
+    """Find the shape of a request. Those of other days, and those with an API key, are too rare to be prepared."""
+    account, today = request.account, request.today
+    if account.key or request.on != today or getattr(request, "period_end", date.max) != date.max:
+        raise NotPreparable(request)
+    grants = tuple(_find_grant(grant, parameters) for grant in policy.held(account, today))
+    account_id, person_id = find_shape((account.pk, account.person_id), parameters)
+    return Reader(account_id, person_id, grants, today, request.permission)
+
+
+def _find_grant(grant: policy.Held, parameters: Parameters) -> policy.Held:
+    organization_id, path = find_shape((grant.organization_id, grant.part.path), parameters)
+    return policy.Held(grant.role, organization_id, "", policy.Reachable(path, grant.part.reach))

@@ -1,0 +1,159 @@
+"""When all branches record, the daily pages use prepared statements and overviews are not counted each time."""
+
+import re
+from datetime import timedelta
+
+import pytest
+import time_machine
+from django.core.cache import caches
+from django.utils import timezone
+
+from taizhang.core import cache, cache_states
+from taizhang.core.cache import SUBTREE, cached, count_overview
+from taizhang.core.statements import execution
+from taizhang.core.statements.writing import find_writer
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.models import Activity
+from tests.factories.audit import act
+from tests.harness.statements import write_prepared_call
+from tests.web.district import actor, browser_of, gathering
+from tests.web.test_cached_counts import ANEW, BADGE
+
+DAILY = ("/", "/ledger/", "/duties/", "/records/", "/people/", "/points/", "/notices/", "/calendar/", "/records/new/")
+NOTE = re.compile(r"统计于\d\d:\d\d:\d\d")
+OVERVIEW_AGE = cache.OVERVIEW_AGE
+counted = []
+
+
+@cached(SUBTREE)
+def count_records(path):
+    counted.append(path)
+    return Activity.objects.filter(organization__placements__path__startswith=path).count()
+
+
+@cached(SUBTREE)
+def double_records(path):
+    return 2 * count_records(path)
+
+
+def path_of(organization):
+    return Placement.objects.get(organization=organization).path
+
+
+@pytest.fixture(autouse=True)
+def real_overviews(cached_pages, monkeypatch):
+    monkeypatch.setattr(cache, "OVERVIEW_AGE", OVERVIEW_AGE)
+    counted.clear()
+
+
+@pytest.fixture
+def overview(town):
+    """Return what the street's overview counts for its officer, when it has just missed the second of two records."""
+
+    def count(function=count_records):
+        with count_overview(town.street_officer.person_id) as shown:
+            return function(path_of(town.street)), shown.counted_at is not None
+
+    assert count() == (0, False)
+    gathering(town)
+    assert count() == (1, False)  # A single record on a quiet day shows at once.
+    gathering(town)
+    assert count() == (1, True)
+    return count
+
+
+@pytest.mark.parametrize("user", ["secretary", "street_officer", "district_officer"])
+def test_the_daily_pages_are_the_same_with_ordinary_querysets(town, monkeypatch, user):
+    approved, waiting = gathering(town), gathering(town, "L09")
+    gathering(town, of=town.second, by=town.other_secretary)
+    approve_records(submission_ids=[approved.submission_id], by=actor(town.street_officer))
+    browser = browser_of(getattr(town, user))
+    addresses = (*DAILY, "/wall/", "/reviews/", f"/reviews/{waiting.submission_id}/", f"/records/{waiting.pk}/")
+
+    def read():
+        caches["counts"].clear()
+        return [ANEW.sub("", BADGE.sub("", browser.get(address, follow=True).text)) for address in addresses]
+
+    prepared = read()
+    monkeypatch.setattr(execution, "write_prepared_call", lambda _steps: None)
+    assert [address for address, *pages in zip(addresses, prepared, read(), strict=True) if len(set(pages)) > 1] == []
+
+
+def test_the_next_secretary_uses_the_statements_of_the_first(town, monkeypatch):
+    unprepared = []
+    monkeypatch.setattr(
+        execution, "write_prepared_call", lambda steps: write_prepared_call(steps) or unprepared.append(steps[0])
+    )
+    find_writer.cache_clear()
+    shapes = []
+    for secretary in (town.secretary, town.other_secretary):
+        browser = browser_of(secretary)
+        assert {browser.get(address, follow=True).status_code for address in DAILY} == {200}
+        shapes.append(find_writer.cache_info().currsize)
+    assert unprepared == []
+    assert shapes[1] - shapes[0] <= 2 < shapes[0]  # A branch with one member passes a key instead of an array.
+
+
+def test_a_record_and_its_approval_outdate_only_the_counts_at_and_above_its_branch(town):
+    paths = [path_of(one) for one in (town.district, town.street, town.first, town.second, town.unit)]
+    assert list(map(count_records, paths)) == [0, 0, 0, 0, 0]
+    counted.clear()
+    approve_records(submission_ids=[gathering(town).submission_id], by=actor(town.street_officer))
+    assert list(map(count_records, paths)) == [1, 1, 1, 0, 0]
+    assert counted == paths[:3]
+
+
+def test_any_other_action_outdates_every_subtree(town):
+    count_records(path_of(town.unit))
+    act()
+    count_records(path_of(town.unit))
+    assert len(counted) == 2
+
+
+def test_the_search_for_the_last_change_of_a_subtree_is_bounded(town, monkeypatch):
+    monkeypatch.setattr(cache_states, "SEARCHED_ENTRIES", 2)
+    before = cache_states.read_subtree_state(path_of(town.unit))
+    gathering(town)
+    assert cache_states.read_subtree_state(path_of(town.unit)) != before
+
+
+def test_an_overview_is_at_most_thirty_seconds_old(overview):
+    with time_machine.travel(timezone.now() + timedelta(seconds=30)):
+        assert overview() == (2, False)
+
+
+def test_an_overview_includes_the_last_action_of_its_reader(town, overview):
+    approve_records(submission_ids=[Activity.objects.first().submission_id], by=actor(town.street_officer))
+    assert overview() == (2, False)
+
+
+def test_an_overview_follows_any_action_but_a_record_at_once(overview):
+    act()
+    assert overview() == (2, False)
+
+
+def test_other_pages_get_no_older_count(town, overview):
+    assert count_records(path_of(town.street)) == 2
+
+
+def test_no_new_count_rests_on_an_older_one(overview):
+    assert overview(double_records) == (4, False)
+
+
+@pytest.mark.parametrize("address", ["/", "/wall/", "/organizations/"])
+def test_a_page_with_older_counts_shows_their_time(town, address):
+    browser, notes = browser_of(town.district_officer), []
+    for _visit in range(3):
+        notes.append(len(NOTE.findall(browser.get(address).text)))
+        gathering(town)
+    assert notes == [0, 0, 1]
+
+
+def test_the_badge_stays_cached_while_other_branches_record(town):
+    browser = browser_of(town.secretary)
+    browser.get("/")
+    gathering(town, of=town.second, by=town.other_secretary)
+    assert "/inbox/?badge" not in browser.get("/records/").text
+    gathering(town, by=town.recorder)
+    assert "/inbox/?badge" in browser.get("/records/").text
