@@ -217,13 +217,14 @@ def _announce(host: str, port: int) -> None:
         )
 
 
-def _prepare_worker(folder: Path) -> None:
+def _prepare_worker(worker: Any, folder: Path) -> None:
     """Connect a web worker to the database, and start what runs beside its requests."""
     from taizhang.config.audit_copy.sending import start_copying
-    from taizhang.config.warm_up import open_connection
+    from taizhang.config.rehearsal import rehearse
 
     _watch_database(folder)
-    open_connection()
+    rehearse(lambda: worker.alive and not demo.is_incomplete(folder))  # A demo that is still loading opens at once.
+    gc.freeze()
     start_copying()
 
 
@@ -249,7 +250,7 @@ def _gunicorn(host: str, port: int, folder: Path, *, jobs: bool) -> None:
         "bind": f"{_in_url(host)}:{port}",
         "workers": fit_workers_to_database(count_workers(measure_machine()), database.database_url(folder, "app")),
         "when_ready": lambda _arbiter: _announce(host, port),  # not before it listens
-        "post_worker_init": lambda _worker: _prepare_worker(folder),  # gunicorn replaces one that dies
+        "post_worker_init": lambda worker: _prepare_worker(worker, folder),  # gunicorn replaces one that dies
     }
 
     class Application(BaseApplication):  # type: ignore[misc]  # gunicorn ships no types

@@ -1,9 +1,6 @@
 """Do at the start what each web worker would otherwise do while its first visitors wait."""
 
-from contextlib import suppress
-
 from django.conf import settings
-from django.db import Error, connection
 from django.template.loader import get_template
 from django.urls import reverse
 from django.utils import translation
@@ -35,10 +32,3 @@ def warm_up() -> None:
         search_text(translation.gettext("Ledger"))  # any Chinese word: a roll needs the dictionaries of pinyin
     load_topics()
     tracked_tables()
-
-
-def open_connection() -> None:
-    """Open the pool of a worker after it was forked. If the database is away, the worker starts all the same."""
-    with suppress(Error):
-        connection.ensure_connection()
-    connection.close()
