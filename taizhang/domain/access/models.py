@@ -1,7 +1,7 @@
 """Accounts, grants, and the keys by which programs act for accounts."""
 
 from datetime import date, datetime, timedelta
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from hashlib import sha256
 from typing import Any, ClassVar, Self, TypeAlias
 
@@ -11,6 +11,7 @@ from django.contrib.postgres.fields import ArrayField
 from django.db import models
 from django.db.models import Exists, ExpressionWrapper, F, OuterRef, Q, Value
 from django.db.models.functions import Greatest, Lower
+from django.utils.functional import cached_property
 from django_stubs_ext import WithAnnotations
 
 from taizhang.core.models import BaseModel

@@ -6,11 +6,13 @@ import json
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, fields, replace
 from datetime import date
-from functools import cached_property, lru_cache
+from functools import lru_cache
 from hashlib import sha256
 from operator import attrgetter
 from typing import TYPE_CHECKING
 from uuid import UUID
+
+from django.utils.functional import cached_property
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many

@@ -2,9 +2,10 @@
 
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cached_property
 from pathlib import Path
 from typing import Any
+
+from django.utils.functional import cached_property
 
 from taizhang.core.versions import require_near_start
 from taizhang.domain.duties.models import Pack, PackDraft, Standard

@@ -3,11 +3,11 @@
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import date
-from functools import cached_property
 from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db.models import F, Q, QuerySet
+from django.utils.functional import cached_property
 
 from taizhang.core.statements import Keys, Statement, bind_keys, prepare
 from taizhang.domain.duties.packfile.definitions import STUDY_GROUP

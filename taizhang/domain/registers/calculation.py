@@ -7,9 +7,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from decimal import ROUND_HALF_UP, Decimal
-from functools import cache, cached_property
+from functools import cache
 from typing import Any, TypeAlias
 from uuid import UUID
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.registers.definitions.dependencies import Dependencies

@@ -6,8 +6,9 @@ A field is found again by its code, else by its label; an option by its label, a
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from decimal import Decimal
-from functools import cached_property
 from typing import Any
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.burden.fields import normalize_label
 from taizhang.domain.registers.definitions.field_type import FieldType

@@ -3,13 +3,14 @@
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cache, cached_property
+from functools import cache
 from typing import Any
 
 from django.db.models import Case, Count, Exists, F, JSONField, OuterRef, Q, Subquery, Sum, Value, When
 from django.db.models.fields.json import KeyTextTransform, KeyTransform
 from django.db.models.functions import Cast, Coalesce, Least, NullIf, Round
 from django.db.models.lookups import GreaterThanOrEqual, In, IsNull, LessThan, Regex
+from django.utils.functional import cached_property
 
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition

@@ -1,11 +1,11 @@
 """Find the meetings and decisions that a person may see or change."""
 
 from dataclasses import dataclass
-from functools import cached_property
 from typing import Any
 from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils.functional import cached_property
 
 from taizhang.core.inputs import read_inputs
 from taizhang.domain.access.roles import Permission

@@ -3,9 +3,10 @@
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property
 from hashlib import sha256
 from uuid import UUID
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.ballots.queries import read_all_results

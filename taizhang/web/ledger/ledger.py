@@ -3,11 +3,11 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property
 from typing import Any, NamedTuple, TypeVar
 from uuid import UUID
 
 from django.db.models import Case, Count, Exists, F, Func, OuterRef, Q, QuerySet, TextField, Value, When
+from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.core.cache import Sources, watch_tables

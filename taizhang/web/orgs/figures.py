@@ -3,11 +3,12 @@
 from collections import Counter
 from collections.abc import Mapping
 from datetime import date
-from functools import cached_property, reduce
+from functools import reduce
 from operator import or_
 from uuid import UUID
 
 from django.db.models import Count, Q
+from django.utils.functional import cached_property
 
 from taizhang.core.cache import cached
 from taizhang.domain.duties import measures

@@ -3,11 +3,12 @@
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property
 from itertools import groupby
 from operator import attrgetter
 from typing import NamedTuple
 from uuid import UUID
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.orgs.models import Person

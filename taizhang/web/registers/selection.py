@@ -2,12 +2,12 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
-from functools import cached_property
 from uuid import UUID
 
 from django.contrib.postgres.fields import ArrayField
 from django.db.models import F, Func, IntegerField, Max, TextField, UUIDField, Value
 from django.db.models.functions import Coalesce
+from django.utils.functional import cached_property
 
 from taizhang.core.language import active_language
 from taizhang.domain.registers.calculation import EntryState, iterate_states, load_states

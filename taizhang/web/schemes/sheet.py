@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
-from functools import cached_property
 from itertools import groupby
 from operator import attrgetter
 
+from django.utils.functional import cached_property
 from django.utils.translation import get_language, gettext, pgettext
 
 from taizhang.domain.assessments.schemefile.file import DEFAULT_FEWEST, DEFAULT_OBJECTION_DAYS

@@ -7,9 +7,10 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from dataclasses import replace as _replaced
 from datetime import date
-from functools import cached_property
 from typing import TYPE_CHECKING
 from uuid import UUID
+
+from django.utils.functional import cached_property
 
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy

@@ -4,11 +4,12 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property, partial
+from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
 from django.db.models import Count, Q, Sum
+from django.utils.functional import cached_property
 from django.utils.translation import gettext, pgettext, pgettext_lazy
 
 from taizhang.core.language import in_words

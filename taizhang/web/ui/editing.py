@@ -19,7 +19,7 @@ from contextlib import suppress
 from contextvars import ContextVar
 from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
-from functools import cached_property, wraps
+from functools import wraps
 from secrets import token_urlsafe
 from typing import Concatenate, ParamSpec
 
@@ -29,6 +29,7 @@ from django.core.cache import cache
 from django.db import connection, models, transaction
 from django.http import HttpResponse, QueryDict
 from django.utils.crypto import salted_hmac
+from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.core.cache_states import LOOKS

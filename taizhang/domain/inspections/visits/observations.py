@@ -5,11 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from functools import cached_property
 from typing import Any
 from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, QuerySet, Value
+from django.utils.functional import cached_property
 
 from taizhang.domain.duties.packfile.checklists import CheckItem, Checklist, CheckSection
 from taizhang.domain.inspections.models import Assignment, Conclusion, Observation, Seen, Visit, VisitQuerySet

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterable, Sequence
 from datetime import date
-from functools import cached_property
 from uuid import UUID
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.orgs.imports.directory import Directory, Found, KnownOrganization
 from taizhang.domain.orgs.imports.naming import core_name

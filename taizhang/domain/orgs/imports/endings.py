@@ -3,8 +3,8 @@
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
 
+from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.endings import FINAL_ENDINGS, REGISTRATIONS, Departure, read_departure, refuse_return

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from functools import cached_property
 from graphlib import TopologicalSorter
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition

@@ -7,8 +7,9 @@ from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
 from enum import StrEnum
-from functools import cached_property
 from typing import Any
+
+from django.utils.functional import cached_property
 
 from taizhang.core.editions import Edition
 from taizhang.domain.duties.packfile.definitions import Wording

@@ -6,8 +6,9 @@ from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
 from typing import Any
+
+from django.utils.functional import cached_property
 
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType

@@ -7,12 +7,12 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from enum import StrEnum
-from functools import cached_property
 from typing import NamedTuple, TypeAlias
 from uuid import UUID
 
 from django.db.models import F, Q, Value
 from django.db.models.functions import Least
+from django.utils.functional import cached_property
 
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.measures import counted_to_date

@@ -4,13 +4,13 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
-from functools import cached_property
 from itertools import pairwise
 from typing import Any, NamedTuple, Self
 from uuid import UUID
 
 from django.db.models import Exists, Min, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce, NullIf
+from django.utils.functional import cached_property
 
 from taizhang.core.models import AuditSubject
 from taizhang.domain.duties.seals import Seal

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from functools import cache, cached_property, lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, TypeAlias
+
+from django.utils.functional import cached_property
 
 from taizhang import packs
 from taizhang.domain.duties.packfile.cursor import Cursor, read_file

@@ -2,13 +2,13 @@
 
 import logging
 import time
-from functools import cached_property
 from typing import Any
 from urllib.parse import quote_plus
 
 import jwt
 from django.http import HttpRequest, HttpResponse
 from django.utils.crypto import constant_time_compare, salted_hmac
+from django.utils.functional import cached_property
 
 from taizhang.kernel.web_addresses import is_protected
 from taizhang.web.outside.errors import CallRefused, EarlierSession, ServiceError
