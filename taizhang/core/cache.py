@@ -11,7 +11,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial, wraps
 from hashlib import sha256
-from typing import Any, NamedTuple, ParamSpec, TypeVar
+from typing import Any, NamedTuple, ParamSpec, TypeVar, overload
 from uuid import UUID
 
 from django.core.cache import caches
@@ -91,13 +91,19 @@ def per_request(function: Callable[P, R]) -> Callable[P, R]:
     return answer
 
 
-def cached(*tables: str) -> Callable[[Callable[P, R]], Callable[P, R]]:
+@overload
+def cached(count: Callable[P, R], /) -> Callable[P, R]: ...
+@overload
+def cached(*tables: str) -> Callable[[Callable[P, R]], Callable[P, R]]: ...
+def cached(*tables: Any) -> Any:
     """Cache a function until an action writes to one of some tracked tables, or without any until the next action.
 
     With SUBTREE, records and reviews outside the path of its first argument leave it valid. Its arguments are plain
     values and include all that it depends on: the day, and the path or the rights that limit what the user may see.
     Callers must not change the result.
     """
+    if tables and callable(tables[0]):  # The decorator was written without parentheses.
+        return cached()(tables[0])
     watch_tables(*(table for table in tables if table != SUBTREE))
 
     def decorate(count: Callable[P, R]) -> Callable[P, R]:

@@ -19,7 +19,7 @@ VERB = "tests.act"
 made: list[str] = []
 
 
-@cached()
+@cached
 def acts(verb: str) -> int:
     made.append(verb)
     return AuditEntry.objects.filter(verb=verb).count()

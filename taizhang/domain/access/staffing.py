@@ -113,7 +113,7 @@ def find_unstaffed_offices(on: date) -> QuerySet[Placement]:
     return places.filter(Exists(below), ~has_reviewer("organization", on), kind__in=OFFICE_KINDS)
 
 
-@cached()
+@cached
 def list_unstaffed_offices(on: date) -> list[UUID]:
     """List their identifiers, for pages that ask in several queries."""
     return prepare(find_unstaffed_offices, on).fetch_column("organization")

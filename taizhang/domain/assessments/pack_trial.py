@@ -63,7 +63,7 @@ def plan_duties(pack: PackFile, year: int, until: date) -> dict[DutyKey, Planned
     return _without_waived(duties, year)
 
 
-@cached()
+@cached
 def load_obliged_organizations(on: date) -> list[ObligedOrganization]:
     """Return all organisations with their facts on a day; cached while a pack is being edited."""
     return load_obliged(on)

@@ -91,7 +91,7 @@ def reweigh_scheme(scheme: SchemeFile, pack: PackFile) -> SchemeFile:
     return from_content(content, rules=lambda _day: pack)
 
 
-@cached()
+@cached
 def _published() -> list[tuple[SchemeVersion, str | None]]:
     """Return all versions, each with whom it says it judges."""
     versions: Any = SchemeVersion.objects.standing().defer("content").annotate(judges=F("content__judges"))

@@ -291,7 +291,7 @@ class ScoreSummary:
     is_closed: bool = False  # marks and grades are results
 
 
-@cached()
+@cached
 def summarize_scores(path: str, period: Period, on: date, code: str = "") -> ScoreSummary | None:
     """Summarise the scores below a path by a period's main scheme, or the overlay with a code; None without one.
 
@@ -384,7 +384,7 @@ def _completion_rates(fact_table: "FactTable", steps: dict[int, str], period: Pe
     return measures
 
 
-@cached()
+@cached
 def calculate_live_lines(path: str, period: str, on: date, code: str = "") -> tuple[ResultLine, ...]:
     """Calculate the live lines of everything below a path as of a day; without a scheme there are none.
 

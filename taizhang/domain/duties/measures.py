@@ -191,7 +191,7 @@ def programme(on: date, kind: str) -> QuerySet[ProgrammeItem]:
     return ProgrammeItem.objects.filter(pack=_in_force(on), pack__isnull=False, kind=kind)
 
 
-@cached()
+@cached
 def _programme(on: date) -> Mapping[str, int]:
     """Count the items of each kind in the pack in force."""
     items = ProgrammeItem.objects.filter(pack=_in_force(on), pack__isnull=False)

@@ -44,7 +44,7 @@ def find_unissued_months(on: date) -> list[Period]:
     return [month for month in list_months_in_use(on) if not any(period.contains(month) for period in periods)]
 
 
-@cached()
+@cached
 def _load_issuances() -> _Issuances:
     """Load what was issued from the audit trail: duties cannot tell, as none need begin in a month that was issued."""
     entries = AuditEntry.objects.filter(verb="duties.issue", subject_id=None).not_undone().order_by()

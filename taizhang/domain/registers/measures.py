@@ -48,7 +48,7 @@ class Measured:
     faults: Mapping[str, Refused]
 
 
-@cached()
+@cached
 def measure_register(code: str, on: date, path: str = ROOT) -> Measured:
     """Calculate every measure of a register; one that cannot be calculated stops no other."""
     register = find_version(code, on, ended=True)
@@ -110,7 +110,7 @@ def _as_number(value: Any) -> Decimal | None:
     return number.quantize(Decimal(1)) if number == number.to_integral_value() else number
 
 
-@cached()
+@cached
 def count_skipped(code: str, on: date, path: str = ROOT) -> Mapping[str, int]:
     """Count for each measure the entries in which it met a text in the place of a value; leave out those without."""
     register = find_version(code, on, ended=True)

@@ -27,7 +27,7 @@ def has_later_corrections(on: date) -> bool:
     return on != (settings.TODAY or timezone.localdate()) and _has_later(on)
 
 
-@cached()
+@cached
 def _has_later(on: date) -> bool:
     return _find_later(on).exists()
 

@@ -49,7 +49,7 @@ def _add_up(summands: list[Summand], year: str, paths: dict[UUID, str], top: str
     return sum((summand.number for summand in below if str(summand.day.year) == year), Decimal(0))
 
 
-@cached()
+@cached
 def _find_summands(sum_of: SumOf, on: date) -> list[Summand] | None:
     """Find what the entries of the other register add; None if it is missing or sensitive, or has no such sum."""
     register = find_version(sum_of.register, on, ended=True)

@@ -91,7 +91,7 @@ def _count_missing(first: Period, kinds: Sequence[str], on: date, path: str) -> 
     return sum(any((str(period), kind) not in reported for kind in kinds) for period in _finished_periods(first, on))
 
 
-@cached()
+@cached
 def _reported_periods(on: date, path: str) -> Container[tuple[str, str]]:
     """Return the periods of the year that an office has signed for, each with its kind."""
     rows = _reports_after_move(ReportMove.SIGN, on, path).filter(period__startswith=str(on.year))

@@ -21,7 +21,7 @@ def find_shown_score(person_id: UUID, period: Period, on: date) -> MemberScore |
     return scores.select_related("round", "answered_by").order_by("round__shown_on").last()
 
 
-@cached()
+@cached
 def calculate_running_score(person_id: UUID, period: Period, on: date) -> MemberScore | None:
     """Calculate a score as it stands, without saving it; it has no units if the scheme does not count the member."""
     day = min(period.last, on)

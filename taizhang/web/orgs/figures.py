@@ -121,7 +121,7 @@ def _members(paths: tuple[str, ...], on: date) -> Counter[str]:
     return counts
 
 
-@cached()
+@cached
 def _completion(paths: tuple[str, ...], on: date) -> dict[str, Measure]:
     """Sum up what is met of what is due this month, by each and those below."""
     summed: dict[str, Measure] = {}

@@ -340,7 +340,7 @@ def parse_upload(text: str, name: str) -> SchemeFile:
     return parse_scheme(text, name, rules=find_pack_or_first)
 
 
-@cached()
+@cached
 def load_all_facts(year: int, on: date, live: bool, tree_on: date, measures: tuple[str, ...]) -> FactTable:
     """Load the facts of a year as known on a day, of every organisation, as far as they are needed; cached.
 

@@ -305,7 +305,7 @@ def _no_return() -> Refused:
     )
 
 
-@cached()
+@cached
 def _count(path: str, year: int, on: date) -> tuple[CountedYear, Mapping[str, Unit], Numbers]:
     """Count an organisation and those directly below; return the days, those below and the numbers, by path."""
     counted = CountedYear.of(path, year, on)

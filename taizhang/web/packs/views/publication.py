@@ -181,7 +181,7 @@ def _what_if(request: PageRequest, offer: CheckedFile, version: SchemeVersion, p
     return WhatIf(facts, old, new, period, visible_paths(request), replanned)
 
 
-@cached()
+@cached
 def _replanned(key: str, measures: tuple[str, ...], period: str, today: date) -> ReplannedDuties:
     """Return the duties a file would have created; cached while its pages are read."""
     parsed_period = Period.parse(period)

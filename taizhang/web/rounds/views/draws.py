@@ -183,7 +183,7 @@ def _build_outlook(request: PageRequest, round: Any, again: bool) -> FrameOutloo
     return _calculate_outlook(round.pk, draw_request, days, request.today) if days else None
 
 
-@cached()
+@cached
 def _calculate_outlook(key: UUID, wish: DrawRequest, days: Sequence[date], on: date) -> FrameOutlook:
     """Return whom the frame would hold; cached, since every change of the form asks again about all organisations."""
     frame = build_frame(Round.objects.select_related("plan__organization").get(pk=key), wish, days, on)

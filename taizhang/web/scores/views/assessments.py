@@ -307,7 +307,7 @@ def _closing_numbers(request: PageRequest, place: Placement, period: Period, ver
     return {"judged": judged, "incomplete": incomplete, "spread": spread, "seen": digest}
 
 
-@cached()
+@cached
 def _count_results(path: str, version_id: UUID, period: Period, on: date) -> tuple[int, int, Counter[str], str]:
     """Count those judged, those with something missing, and each grade; return them with the digest of all results."""
     from taizhang.domain.assessments.calculation import calculate_period  # numpy comes with it
