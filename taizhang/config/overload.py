@@ -21,6 +21,7 @@ WRITE_WAIT = 15
 READ_WAIT = 12
 OVERLOADED_READ_WAIT = 1
 RECOVERY = 5  # seconds without a refusal, after which an overload is over
+EXAM_PATH = "/exam/"  # A whole hall begins at once, and the clock of a refused candidate would run on.
 
 log = logging.getLogger(__name__)
 
@@ -36,7 +37,8 @@ class OverloadMiddleware:
         """Answer or refuse a request."""
         is_overloaded = monotonic() < self._overloaded_until
         read_wait = OVERLOADED_READ_WAIT if is_overloaded else READ_WAIT
-        if seconds_waited.get() <= (read_wait if request.method in SAFE else WRITE_WAIT):
+        is_in_time = seconds_waited.get() <= (read_wait if request.method in SAFE else WRITE_WAIT)
+        if is_in_time or request.path_info.startswith(EXAM_PATH):
             return self.get_response(request)
         self._overloaded_until = monotonic() + RECOVERY
         if not is_overloaded:

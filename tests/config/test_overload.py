@@ -149,3 +149,7 @@ def test_a_record_that_is_typed_during_an_overload_is_saved_afterwards(live, pag
     page.get_by_role("button").click()
     expect(page.locator("h1")).to_contain_text("主题党日")
     assert Activity.objects.get().minutes.splitlines() == TYPED.splitlines()
+
+
+def test_the_candidates_of_an_exam_are_never_refused(client, queue, db):
+    assert [client.get(path).status_code for path in ("/exams/", "/exam/")] == [503, 200]
