@@ -1,6 +1,6 @@
 """Let all 955 secretaries sign in and record their gathering, while offices approve, members read and a wall shows.
 
-The work of 15 minutes is done in 5, which triples the load; `--minutes N` sets another time. Secretaries and members
+The run takes 15 minutes; `--minutes N` does the same work in another time. Secretaries and members
 arrive at random moments. Secretaries sign in with passwords of full strength, and all others are signed in already.
 """
 
@@ -25,7 +25,7 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Placement, Post
 
-REAL_MINUTES, DEFAULT_MINUTES = 15, 5
+REAL_MINUTES = 15
 BRANCHES = 955
 P95_TARGET = 300  # milliseconds
 # These are seconds of the real day.
@@ -86,7 +86,7 @@ class Day:
 
 def run() -> list[Figure]:
     """Prepare the accounts, play the day, and compare the database with what was acknowledged."""
-    minutes = int(os.environ.get("BENCH_MINUTES", DEFAULT_MINUTES))
+    minutes = int(os.environ.get("BENCH_MINUTES", REAL_MINUTES))
     secretaries, members, tally = _prepare_secretaries(), _prepare_members(), Tally()
     offices = [account for account in list_accounts(Role.OFFICE) if account.code_until is None]
     with serving_district() as port:

@@ -72,8 +72,8 @@ SECTIONS = {
     "activity_day": Section(
         "The activity day",
         "Within 15 minutes, all 955 secretaries sign in with their passwords, and preview and submit a record. "
-        "Meanwhile the offices approve, one member of each branch opens their page, and a wall screen refreshes. By "
-        "default the time is scaled to 5 minutes, which triples the load; `--minutes 15` runs in real time. Static "
+        "Meanwhile the offices approve, one member of each branch opens their page, and a wall screen refreshes. "
+        "It runs in real time; `--minutes 5` triples the load, which two cores cannot carry. Static "
         "files, photographs and automatically saved drafts are not part of the load.",
     ),
     "exams": Section(
