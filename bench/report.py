@@ -170,8 +170,11 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Demo district: speed-up of scoring over an ORM loop with one query per organisation": (
         "Over half of the time goes to one query, which finds the state of each duty of the year."
     ),
+    "In real time: response time, p95": (
+        "Checking a password takes about 0.2 s of a core, and about one request in eleven is a sign-in."
+    ),
     "Page response time with 30 concurrent users, median": (
-        "Each submission invalidates the cached counts, and Django then has to build their queries again."
+        "This was measured without prepared statements. With them, rendering templates is the largest cost."
     ),
     "Page response time with 30 concurrent users, p95": (
         "All users start at the same moment, and a secretary's home page reads from about twenty sources."
