@@ -216,3 +216,24 @@
   old: return fills and (rights.operator or person_id != row.by_person_id)
   new: return fills
   test: tests/domain/registers/test_rights.py::test_only_an_operator_confirms_their_own_row
+
+- subject: days
+  fault: A year can be locked on 31 December, while branches may still record for it.
+  file: taizhang/domain/years/actions.py
+  old: 'if today <= days.last:'
+  new: 'if today < days.last:'
+  test: tests/domain/years/test_locking.py::test_a_year_cannot_be_locked_on_its_last_day
+
+- subject: days
+  fault: A merge overlooks that the duplicate's membership ends on the first day of the kept one.
+  file: taizhang/domain/orgs/merges/references.py
+  old: starts_on__lte=row.ends_on or date.max
+  new: starts_on__lt=row.ends_on or date.max
+  test: tests/domain/orgs/merges/test_overlaps.py::test_an_earlier_membership_of_the_duplicate_ends_before_the_kept_one_begins
+
+- subject: days
+  fault: A merge overlooks that the duplicate's membership begins on the last day of the kept one.
+  file: taizhang/domain/orgs/merges/references.py
+  old: exclude(ends_on__lt=row.starts_on)
+  new: exclude(ends_on__lte=row.starts_on)
+  test: tests/domain/orgs/merges/test_overlaps.py::test_a_later_membership_of_the_duplicate_is_added_only_if_it_shares_no_day

@@ -1,0 +1,28 @@
+"""A year can be locked from the first day after it."""
+
+from datetime import date, datetime
+
+import pytest
+
+from taizhang.core.actor import Actor
+from taizhang.domain.duties.seals import Seal
+from taizhang.domain.years.actions import lock_year
+from tests.domain.refusals import refused
+
+pytestmark = pytest.mark.django_db
+
+
+def officer_at(moment: str) -> Actor:
+    return Actor("孙丽", datetime.fromisoformat(f"{moment}+08:00"))
+
+
+def test_a_year_cannot_be_locked_on_its_last_day(cast):
+    with refused("years.running"):
+        lock_year(office=cast.district, year=2018, by=officer_at("2018-12-31T23:59"))
+    assert not Seal.objects.exists()
+
+
+def test_a_year_can_be_locked_in_the_first_minute_of_the_next(cast):
+    lock_year(office=cast.district, year=2018, by=officer_at("2019-01-01T00:00"))
+    seal = Seal.objects.standing().get()
+    assert (seal.first_on, seal.last_on) == (date(2018, 1, 1), date(2018, 12, 31))
