@@ -48,9 +48,21 @@ def read_isolated(
     This process can do something `meanwhile`; if that fails, the other is ended.
     """
     file.seek(0)
+    output = run_in_child(reader, file, meanwhile, seconds)
+    result: Result | Refused = pickle.loads(output)  # noqa: S301  # written by `pickle_result`
+    if isinstance(result, Refused):
+        raise result
+    return result
+
+
+def run_in_child(
+    reader: Callable[[IO[bytes]], object], file: IO[bytes], meanwhile: Callable[[], object] | None, seconds: int
+) -> bytes:
+    """Run `pickle_result` in a new process, and return its output."""
     command = [sys.executable, "-m", __name__, reader.__module__, reader.__name__, str(seconds)]
-    environment, pipe = pin_imports(os.environ), subprocess.PIPE
+    environment = pin_imports(os.environ)
     environment["OPENBLAS_NUM_THREADS"] = "1"  # openpyxl loads NumPy, which would reserve memory for every core.
+    pipe = subprocess.PIPE
     with subprocess.Popen(command, env=environment, stdin=file, stdout=pipe, stderr=pipe) as process:
         try:
             if meanwhile:
@@ -61,10 +73,15 @@ def read_isolated(
     if process.returncode:
         failure = ReaderExhausted if process.returncode in ENDS_BY_LIMIT else ReaderFailed
         raise failure(errors.decode(errors="replace"))
-    result: Result | Refused = pickle.loads(output)  # noqa: S301  # written by `_main`
-    if isinstance(result, Refused):
-        raise result
-    return result
+    return output
+
+
+def pickle_result(reader: Callable[[IO[bytes]], object], file: IO[bytes], output: IO[bytes]) -> None:
+    """Write what a reader makes of a file, or its refusal, to an output."""
+    try:
+        pickle.dump(reader(file), output)
+    except Refused as refusal:
+        pickle.dump(refusal, output)
 
 
 def _main(module: str, name: str, seconds: str) -> None:
@@ -75,9 +92,7 @@ def _main(module: str, name: str, seconds: str) -> None:
     _limit(resource.RLIMIT_CORE, 0)
     gc.disable()  # readers build many small objects, and no circles
     try:
-        pickle.dump(reader(file), sys.stdout.buffer)
-    except Refused as refusal:
-        pickle.dump(refusal, sys.stdout.buffer)
+        pickle_result(reader, file, sys.stdout.buffer)
     except MemoryError:
         sys.exit(EXHAUSTED)
 

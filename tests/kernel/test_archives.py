@@ -24,6 +24,7 @@ from taizhang.kernel.tables import workbooks
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.modules.exams.files import read_questions
 
+pytestmark = pytest.mark.child_process
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
 MB = 1024 * 1024
 CODE = "a" * 64

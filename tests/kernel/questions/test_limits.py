@@ -18,6 +18,7 @@ from taizhang.kernel.word import limits as word_limits
 from taizhang.kernel.word.document import read_document
 from tests.kernel.word.word_files import cell, paragraph, setting, table, write_word
 
+pytestmark = pytest.mark.child_process
 SMALL = word_limits.Limits(lines=200, characters=1000, remedy="")
 
 

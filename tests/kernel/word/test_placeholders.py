@@ -47,6 +47,7 @@ def test_a_placeholder_is_filled_wherever_word_splits_it():
     assert [run.text for run in filled.paragraphs[3].runs if run.bold] == ["兹有刘新"]
 
 
+@pytest.mark.child_process
 def test_tables_headers_and_text_boxes_are_filled_and_other_parts_stay():
     document = Document()
     document.add_table(1, 1).cell(0, 0).text = "{{表}}"
@@ -88,6 +89,7 @@ def with_macros() -> bytes:
     ],
     ids=["open brace", "no archive", "macros", "too many"],
 )
+@pytest.mark.child_process
 def test_a_file_that_cannot_be_filled_is_refused(build, code):
     with pytest.raises(Refused) as refusal:
         list_placeholders(build())

@@ -13,6 +13,7 @@ from tests.kernel.filling.workbooks.forms import NAME, fill, five_branches, load
 from tests.libreoffice import convert
 
 
+@pytest.mark.child_process
 def test_an_old_form_keeps_its_look_and_its_protection(path):
     book = xlwt.Workbook()
     old = book.add_sheet(NAME)

@@ -68,6 +68,7 @@ def test_shared_formulas_and_the_lists_of_excel_2010_are_read_and_continued(path
     assert b"<f>SUM(C8:D8)</f>" in markup
 
 
+@pytest.mark.child_process
 def test_borders_to_the_edges_of_the_sheet_are_cut_off(path):
     with make_form(path) as (book, sheet):
         sheet.write_row("G4", [""] * 250, book.add_format({"border": 1}))
@@ -77,6 +78,7 @@ def test_borders_to_the_edges_of_the_sheet_are_cut_off(path):
     assert load(fill(path, five_branches())).max_row == 1_048_576
 
 
+@pytest.mark.child_process
 def test_a_form_with_too_many_formatted_cells_is_refused(path, monkeypatch):
     monkeypatch.setattr("taizhang.kernel.filling.workbooks.book.MOST_STORED", 40)
     with make_form(path):
@@ -91,6 +93,7 @@ def test_a_text_file_is_refused(path):
         read_blank(path)
 
 
+@pytest.mark.child_process
 def test_a_form_with_a_damaged_part_is_refused(path):
     with make_form(path) as (_book, sheet):
         sheet.data_validation("F4", {"validate": "list", "source": ["是"]})

@@ -16,6 +16,7 @@ from taizhang.kernel.tables.files import read_sheets
 from tests.kernel.filling.workbooks.forms import NAME, edit_part, fill, five_branches, load, make_form, read_parts
 
 
+@pytest.mark.child_process
 def test_inserted_rows_are_like_the_pattern_and_the_totals_cover_them(path):
     with make_form(path):
         pass
