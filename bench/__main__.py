@@ -6,7 +6,7 @@ in its own process, with Django set up in demo mode on 31 May 2018 and a tempora
 Those in IN_THE_DEMO get a copy of the demo district instead.
 Use `bench.timing.interleaved` to compare implementations, so that a busy machine slows each of them equally.
 
-To add a benchmark, add its file here and its section to `bench.report`, which generates docs/performance.md from the
+To add a benchmark, add its file here and its section to `bench.report`, which generates bench/RESULTS.md from the
 output of `--json`.
 """
 

@@ -1,4 +1,4 @@
-"""Generate docs/performance.md from the output of `./dev bench --json`: `python -m bench.report FILE.json ...`.
+"""Generate bench/RESULTS.md from the output of `./dev bench --json`: `python -m bench.report FILE.json ...`.
 
 A result in a later file replaces the result with the same label in an earlier file, so that a benchmark can be run
 alone. Only results that have a target are shown, and those that are compared with another product.
@@ -32,12 +32,11 @@ class Comparison(NamedTuple):
     text: str
 
 
-INTRODUCTION = """# Performance
+INTRODUCTION = """# Results of the benchmarks
 
-This page is for administrators who want to know what one server can handle, and for developers who check a change for
-speed. It lists every performance target with its latest result.
-
-`./dev bench` runs all benchmarks, and `./dev bench NAME` runs one. The command exits with 1 if a target is missed.
+This page is for readers who want to check a figure. It lists every performance target with its method and its latest
+result. [Performance](../docs/operating/performance.md) summarises what one server carries, and
+[Benchmarks](../docs/developing/benchmarks.md) explains how to measure and how to generate this page.
 
 * The targets apply to a machine with two idle cores. The demo district has 955 branches and 23,298 people.
 * The machine is virtual, and its speed varies: two runs of the same code can differ by more than half. Light other
@@ -48,15 +47,7 @@ speed. It lists every performance target with its latest result.
 * A speed-up is the time of the baseline divided by the time of Taizhang, so 2 × means twice as fast.
 * The "load" of a machine is its one-minute load average at the end of the run. Above 2, processes wait for a core.
 
-The [glossary](glossary.md) explains terms such as duty, record and scheme."""
-CLOSING = """## Updating this page
-
-`bench/report.py` generates this page from the files in `bench/results/`. It reads them in the order of their names, and
-a later result replaces an earlier one with the same label. For example, to measure the imports again on an idle
-machine:
-
-    ./dev bench --json imports > bench/results/2027-01-15-imports.json
-    .venv/bin/python -m bench.report bench/results/*.json > docs/performance.md"""
+The [glossary](../docs/using/glossary.md) explains terms such as duty, record and scheme."""
 SECTIONS = {
     "pages": Section(
         "Single pages",
@@ -139,8 +130,7 @@ SECTIONS = {
     ),
     "backup_restore": Section(
         "Backup and restore",
-        "The demo district is backed up and then restored into a new data folder. The target for restoring and "
-        "verifying it is at most 60 seconds.",
+        "The demo district is backed up and then restored into a new data folder.",
     ),
     "microbenchmarks": Section(
         "Microbenchmarks",
@@ -223,7 +213,7 @@ def page(runs: Iterable[Run]) -> str:
         blocks += [f"## {section.title}", _wrap(section.text), *_describe_results(name, runs)]
     for name, comparison in COMPARISONS.items():
         blocks += _describe_comparison(name, comparison, runs)
-    return "\n\n".join([*blocks, CLOSING]) + "\n"
+    return "\n\n".join(blocks) + "\n"
 
 
 def _describe_results(name: str, runs: Sequence[Run]) -> Iterator[str]:
@@ -265,8 +255,8 @@ def _describe_comparison(name: str, comparison: Comparison, runs: Sequence[Run])
 
 
 def _describe_run(opening: str, command: str, run: Run) -> str:
-    """Return the date, the command and the machine of a run."""
-    return f"{opening} on {run['day']} with `{command}`.\nMachine: {run['machine']}."
+    """Return the command and the machine of a run."""
+    return f"{opening} with `{command}`.\nMachine: {run['machine']}."
 
 
 def _list_cells(result: Result) -> tuple[str, ...]:

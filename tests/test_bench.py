@@ -125,15 +125,15 @@ def recorded_run(day: str, **benchmarks: list[Figure]) -> report.Run:
     return {"day": day, "machine": f"the machine of {day}", "benchmarks": results}
 
 
-def test_the_report_has_the_latest_result_of_each_target_under_its_date_command_and_machine():
+def test_the_report_has_the_latest_result_of_each_target_under_its_command_and_machine():
     first = [Figure("a roster", 4.26, "s", at_most=5), Figure("speed", 12, "×", at_least=10)]
     second = [Figure("a roster", 3, "s", at_most=5), Figure("a baseline", 9, "s")]
     page = report.page([recorded_run("Monday", imports=first), recorded_run("Friday", imports=second)])
     assert [line for line in page.splitlines() if line.startswith(("Measured", "Machine", "| a ", "| speed"))] == [
-        "Measured on Monday with `./dev bench imports`.",
+        "Measured with `./dev bench imports`.",
         "Machine: the machine of Monday.",
         "| speed | at least 10 × | 12 × | Yes |",
-        "Measured on Friday with `./dev bench imports`.",
+        "Measured with `./dev bench imports`.",
         "Machine: the machine of Friday.",
         "| a roster | at most 5 s | 3 s | Yes |",
     ]
@@ -158,9 +158,17 @@ def test_the_report_gives_the_reason_of_a_missed_target_only_and_does_not_round_
     assert "| 5.04 s | **No.** The disk. |" in page and "The moon." not in page
 
 
-def test_every_target_that_is_missed_has_its_reason():
+def build_results_page() -> str:
     results = sorted((bench.FOLDER / "results").glob("*.json"))
-    assert report.NO_REASON not in report.page(json.loads(path.read_text("utf-8")) for path in results)
+    return report.page(json.loads(path.read_text("utf-8")) for path in results)
+
+
+def test_every_target_that_is_missed_has_its_reason():
+    assert report.NO_REASON not in build_results_page()
+
+
+def test_the_page_of_results_has_the_latest_results():
+    assert (bench.FOLDER / "RESULTS.md").read_text("utf-8") == build_results_page()
 
 
 def test_the_processor_time_of_thirty_pages_is_that_of_the_best_visit_of_each():

@@ -1,6 +1,5 @@
 """Check that what the documentation names exists: links, files, commands, variables, pictures, tests."""
 
-import json
 import os
 import re
 from pathlib import Path
@@ -9,7 +8,6 @@ from urllib.parse import unquote
 import pytest
 import yaml
 
-from bench import report
 from taizhang.config import cli
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_COLUMNS, MOST_ROWS
@@ -163,11 +161,6 @@ def test_the_architecture_names_every_app_of_the_domain():
     text = (ROOT / "docs" / "architecture.md").read_text("utf-8")
     apps = [path.parent.name for path in (ROOT / "taizhang" / "domain").glob("*/__init__.py")]
     assert [app for app in apps if not re.search(rf"\b{app}\b", text)] == []
-
-
-def test_the_page_of_performance_has_the_last_results():
-    results = [json.loads(path.read_text("utf-8")) for path in sorted((ROOT / "bench" / "results").glob("*.json"))]
-    assert (ROOT / "docs" / "performance.md").read_text("utf-8") == report.page(results)
 
 
 def test_the_page_of_tables_has_the_limits_of_the_reader():
