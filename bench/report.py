@@ -158,6 +158,7 @@ COMPARISONS = {
         "project uses.",
     ),
 }
+SEPARATE_RUNS = "The two products were measured in separate runs, so a small difference means little."
 NO_REASON = "The cause has not been examined yet."
 SLOW_PHASE = "The miss is within the variation of the machine. It has not been profiled."
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
@@ -236,15 +237,15 @@ def _describe_results(name: str, runs: Sequence[Run]) -> Iterator[str]:
 
 
 def _describe_comparison(name: str, comparison: Comparison, runs: Sequence[Run]) -> Iterator[str]:
-    """Yield the latest results of another product, next to the results of ours that were the latest at that time."""
-    positions = [position for position, run in enumerate(runs) if name in run["benchmarks"]]
-    if not positions:
+    """Yield the latest results of another product, next to the latest results of ours."""
+    their_runs = [run for run in runs if name in run["benchmarks"]]
+    if not their_runs:
         return
-    their_run = runs[positions[-1]]
-    our_run = [run for run in runs[: positions[-1] + 1] if comparison.benchmark in run["benchmarks"]][-1]
+    their_run = their_runs[-1]
+    our_run = [run for run in runs if comparison.benchmark in run["benchmarks"]][-1]
     ours = {result["what"]: result for result in our_run["benchmarks"][comparison.benchmark]}
     yield f"## Comparison with {comparison.product}"
-    yield _wrap(f"{comparison.text} `bench/{name}.py` explains how to install it.")
+    yield _wrap(f"{comparison.text} {SEPARATE_RUNS} `bench/{name}.py` explains how to install it.")
     yield _describe_run("Taizhang was measured", f"./dev bench {comparison.benchmark}", our_run)
     yield _describe_run(f"{comparison.product} was measured", comparison.command, their_run)
     rows = [

@@ -146,9 +146,11 @@ def test_every_benchmark_has_a_section_in_the_report():
 def test_another_product_is_compared_with_our_latest_run_and_an_answer_that_differs_is_lost():
     phones = [http_load.Phone(0, "a", answers=["A", "B", "C"]), http_load.Phone(0, "b", answers=["A", "B", "C"])]
     lost = http_load.count_lost(phones, {"a": ["A", "D", "C"], "b": ["A", "B"]})
-    ours = recorded_run("Monday", exams=[Figure(lost.what, 0, "")])
+    earlier = recorded_run("Monday", exams=[Figure(lost.what, 1, "")])
     theirs = recorded_run("Friday", compare_django_mcq=[replace(lost, at_most=None)])
-    assert f"| {lost.what} | 0 | 2 |" in report.page([ours, theirs]).partition("## Comparison with django-mcq")[2]
+    latest = recorded_run("Sunday", exams=[Figure(lost.what, 0, "")])
+    page = report.page([earlier, theirs, latest])
+    assert f"| {lost.what} | 0 | 2 |" in page.partition("## Comparison with django-mcq")[2]
 
 
 def test_the_report_gives_the_reason_of_a_missed_target_only_and_does_not_round_the_miss_away(monkeypatch):
