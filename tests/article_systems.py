@@ -1,4 +1,4 @@
-"""List the article's systems, pages and figures. `python -m tests.article_systems` writes docs/systems.md."""
+"""List the article's systems, pages and figures. `python -m tests.article_systems` writes docs/using/systems.md."""
 
 from fnmatch import fnmatchcase
 from pathlib import Path
@@ -6,11 +6,11 @@ from tomllib import loads
 from typing import NamedTuple
 
 ROOT = Path(__file__).resolve().parents[1]
-PAGE = ROOT / "docs" / "systems.md"
+PAGE = ROOT / "docs" / "using" / "systems.md"
 FIGURES = [row["id"] for row in loads((ROOT / "taizhang/packs/erqi-2018.figures.toml").read_text("utf-8"))["figure"]]
 HEAD = """# Systems
 
-This page is for readers who know the [source article](../README.md) and want to find its subjects in Taizhang. A
+This page is for readers who know the [source article](../../README.md) and want to find its subjects in Taizhang. A
 *system* is one of the practices that the article describes. Each row gives its Chinese and English name, the addresses
 of its pages, and the identifiers of the article's figures that Taizhang calculates for it. The last cell is empty where
 Taizhang calculates no figure.

@@ -121,7 +121,7 @@ def test_every_variable_that_is_named_is_read(path):
 
 
 def test_every_variable_that_is_read_is_explained():
-    said = set(re.findall(r"TAIZHANG_[A-Z_]+", (ROOT / "docs" / "operations.md").read_text("utf-8")))
+    said = set(re.findall(r"TAIZHANG_[A-Z_]+", (ROOT / "docs" / "operating" / "settings.md").read_text("utf-8")))
     assert variables() - said == set()
 
 
@@ -158,13 +158,13 @@ def test_every_page_begins_by_saying_whom_it_is_for(path):
 
 
 def test_the_architecture_names_every_app_of_the_domain():
-    text = (ROOT / "docs" / "architecture.md").read_text("utf-8")
+    text = (ROOT / "docs" / "developing" / "architecture.md").read_text("utf-8")
     apps = [path.parent.name for path in (ROOT / "taizhang" / "domain").glob("*/__init__.py")]
     assert [app for app in apps if not re.search(rf"\b{app}\b", text)] == []
 
 
 def test_the_page_of_tables_has_the_limits_of_the_reader():
-    text = (ROOT / "docs" / "tables.md").read_text("utf-8")
+    text = (ROOT / "docs" / "using" / "importing.md").read_text("utf-8")
     assert f"{MOST_BYTES // 1024 // 1024} MB, {MOST_ROWS:,} rows, {MOST_COLUMNS} columns" in text
 
 

@@ -64,7 +64,7 @@ PROMISED = {
     "taizhang.web.ui.lists.views": "Bar Listing Summary render_list",
     "taizhang.web.ui.navigation": "MENU",
     "taizhang.web.ui.pages": "PageRequest find_organization page render_page within",
-    # use-the-api.md
+    # add-an-endpoint.md
     "taizhang.web.api.bodies": "Sent",
     "taizhang.web.api.endpoint": "get post put read_filter",
     "taizhang.web.api.idempotency": "run_once",
@@ -72,7 +72,7 @@ PROMISED = {
     "taizhang.web.api.parameters": "asked",
     "taizhang.web.api.responses": "Created Page paginate",
     "taizhang.web.api.schemas": "Sent",
-    # read-a-score.md
+    # scores.md
     "taizhang.kernel.periods": "Period",
     "taizhang.kernel.scoring.changing": "ways",
     "taizhang.kernel.scoring.evaluate": "evaluate",

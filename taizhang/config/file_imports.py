@@ -19,9 +19,8 @@ COLUMN_PARTS = ("letter", "title", "stored", "choices")
 def add_arguments(parser: ArgumentParser, *, about: Sequence[str] = (), several: bool = False) -> None:
     """Add the file or files and the output format; `about` names the lists whose columns the help shows."""
     columns = [", ".join(item.title for item in items(name)) for name in about]
-    parser.epilog = (
-        " ".join(f"Columns: {titles}." for titles in columns) + " Other headings are read, too: docs/tables.md"
-    )
+    known_headings = " ".join(f"Columns: {titles}." for titles in columns)
+    parser.epilog = f"{known_headings} Other headings are read, too: docs/using/reading-tables.md"
     parser.add_argument("file", type=Path, nargs="+" if several else None, help="the file to import")
     parser.add_argument("--dry-run", action="store_true", help="preview only, do not import")
     parser.add_argument("--json", action="store_true", help="output as JSON")

@@ -1,4 +1,7 @@
-"""Django's settings. What differs between installations comes from the environment (see docs/operations.md)."""
+"""Django's settings. What differs between installations comes from the environment.
+
+See docs/operating/settings.md.
+"""
 
 import os
 from pathlib import Path
@@ -198,7 +201,7 @@ SECURE_PROXY_SSL_HEADER = ("HTTP_X_FORWARDED_PROTO", "https") if HTTPS else None
 SECURE_REFERRER_POLICY = "same-origin"
 X_FRAME_OPTIONS = "DENY"
 
-# Outgoing messages: see docs/howto/add-a-connector.md.
+# Outgoing messages: see docs/developing/add-a-connector.md.
 SITE_URL = os.environ.get("TAIZHANG_URL", "").rstrip("/")  # what messages link to
 PHONE_URL = os.environ.get("TAIZHANG_PHONE_URL", "").rstrip("/")  # what slips and QR codes for phones lead to
 EMAIL_HOST = os.environ.get("TAIZHANG_EMAIL_HOST", "")  # empty: no e-mail

@@ -1,5 +1,5 @@
 # Requirements that no supplied pack contains, and that an office can add to its own in the editor.
-# Each is written as in a pack (docs/howto/add-a-standard.md), without `projects`.
+# Each is written as in a pack (docs/configuring/pack-reference.md), without `projects`.
 documents:
   study-groups:
     title:

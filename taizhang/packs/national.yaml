@@ -1,6 +1,6 @@
 # The pack that a new district is offered: what national regulations ask of every grassroots organisation, with clause and source.
 # It knows no theme, mechanisms or projects of a place; an office that has some adds them. How to read and change it:
-# docs/howto/add-a-standard.md
+# docs/configuring/pack-files.md
 # Grades: O official page, M copy of an official text (its host is never linked), N news, L local scheme,
 #         C computed or proposed here, U unverified.
 pack: national
@@ -147,7 +147,7 @@ visits:
 # Checklists (四类基层党组织建设标准): what inspectors look at on a visit. An item is for the organisations of its `categories`, so that
 # each of the four standards is made of what all share and what is its own. Asked is only what the ledger cannot show; nothing is
 # prepared for a visit, and pictures are never asked for. `essential`: unmet, its whole section counts nothing. `may_not_apply`: may leave
-# the denominator. method: record, interview, look, test. How to change one: docs/howto/add-a-standard.md
+# the denominator. method: record, interview, look, test. How to change one: docs/configuring/pack-files.md
 checklists:
   statement:
     zh: 只看台账看不出来的事，不要求为检查准备任何材料。每项标准合计100分；条目的选择和分值是本包的建议，可由主管部门修改。

@@ -1,4 +1,4 @@
-"""PgBouncer in front of the database, with the lines of docs/operations.md and without them."""
+"""PgBouncer in front of the database, with the lines of docs/operating/databases.md and without them."""
 
 import re
 import shutil
@@ -21,7 +21,7 @@ from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, choose_acco
 from tests import databases
 
 PROGRAM = shutil.which("pgbouncer") or "/usr/sbin/pgbouncer"
-DOCUMENTED = (Path(__file__).parents[2] / "docs" / "operations.md").read_text("utf-8")
+DOCUMENTED = (Path(__file__).parents[2] / "docs" / "operating" / "databases.md").read_text("utf-8")
 LINES = re.findall(r"^    (pool_mode = .+|ignore_startup_parameters = .+)$", DOCUMENTED, re.MULTILINE)
 PORT = 6432  # only a name of the socket file
 

@@ -13,12 +13,12 @@ from taizhang.config.database import database_settings
 from taizhang.core.witness_files import find_witness_file
 from tests import programs
 from tests.deploy.sites import DEPLOY, MAIN_FILE, NGINX
-from tests.deploy.test_guides import read_guide
+from tests.deploy.test_guides import read_page
 from tests.deploy.test_units import ANALYZE, PROGRAM
 from tests.servers import reserve_port, wait_until
 
 CLUSTER = DEPLOY / "cluster"
-DISTRICTS, MACHINES_OF_A_DISTRICT = 12, 2  # of the city in docs/sizing.md
+DISTRICTS, MACHINES_OF_A_DISTRICT = 12, 2  # of the city in docs/operating/sizing.md
 
 
 def read_setting(name: str) -> str:
@@ -31,11 +31,11 @@ def read_patroni() -> dict:
 
 @pytest.mark.parametrize("guide", ["several-machines.md", "several-machines.zh-CN.md"])
 def test_a_guide_names_every_file_for_several_machines(guide):
-    assert [path.name for path in CLUSTER.iterdir() if path.name not in read_guide(guide)] == []
+    assert [path.name for path in CLUSTER.iterdir() if path.name not in read_page(guide)] == []
 
 
 def test_both_guides_to_several_machines_have_the_same_commands():
-    english, chinese = (read_guide(f"several-machines{language}.md") for language in ("", ".zh-CN"))
+    english, chinese = (read_page(f"several-machines{language}.md") for language in ("", ".zh-CN"))
     assert re.findall(r"(?m)^    .+", english) == re.findall(r"(?m)^    .+", chinese)
 
 
@@ -44,7 +44,7 @@ def test_the_database_admits_the_connections_of_a_city(page):
     needed = DISTRICTS * MACHINES_OF_A_DISTRICT * (9 * int(read_setting("TAIZHANG_WORKERS")) + 10)
     allowed = read_patroni()["postgresql"]["parameters"]["max_connections"]
     assert needed < allowed
-    assert f"{needed} / {allowed:,}" in read_guide(page)
+    assert f"{needed} / {allowed:,}" in read_page(page)
 
 
 def test_no_commit_is_acknowledged_by_one_machine_alone():

@@ -11,6 +11,7 @@ from taizhang.config import cli
 from tests.deploy.sites import DEPLOY
 from tests.update_messages import CATALOGUE
 
+DOCS = DEPLOY.parent / "docs"
 CHINESE = "operations.zh-CN.md"
 GUIDES = ["operations.md", CHINESE]
 # A command at the start of a line of code or between backticks, after any variables, and up to its end.
@@ -26,8 +27,20 @@ FOREIGN_QUOTES = {
 }
 
 
-def read_guide(name: str) -> str:
-    return (DEPLOY.parent / "docs" / name).read_text("utf-8").replace("\\\n", "")
+def read_page(name: str) -> str:
+    """Return a page of docs/operating, with each continued command on one line."""
+    return (DOCS / "operating" / name).read_text("utf-8").replace("\\\n", "")
+
+
+def list_pages(guide: str) -> list[str]:
+    """Return the pages in the language of a guide to which its index links."""
+    names = re.findall(r"\]\(operating/([\w.-]+)", (DOCS / guide).read_text("utf-8"))
+    return sorted({name for name in names if (".zh-CN" in name) == (guide == CHINESE)})
+
+
+def read_guide(guide: str) -> str:
+    """Return the pages of a guide that are about one machine. test_cluster.py checks those about several."""
+    return "\n".join(read_page(name) for name in list_pages(guide) if not name.startswith("several-machines"))
 
 
 def list_options(command: str) -> set[str]:
@@ -35,6 +48,11 @@ def list_options(command: str) -> set[str]:
     if hasattr(module, "arguments"):
         module.arguments(parser)
     return set(re.findall(r"--[\w-]+", parser.format_usage()))
+
+
+def test_the_two_indexes_lead_to_every_page_for_operators():
+    listed = [name for guide in GUIDES for name in list_pages(guide)]
+    assert sorted(listed) == sorted(path.name for path in (DOCS / "operating").iterdir())
 
 
 @pytest.mark.parametrize("guide", GUIDES)

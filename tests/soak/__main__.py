@@ -1,4 +1,4 @@
-"""Run the files of deploy/cluster on loopback, under load and faults. See docs/testing.md."""
+"""Run the files of deploy/cluster on loopback, under load and faults. See docs/developing/special-tests.md."""
 
 import os
 import shutil

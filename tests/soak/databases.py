@@ -1,4 +1,4 @@
-"""Run etcd, Patroni and pgBackRest from the shipped files, with the commands of docs/several-machines.md."""
+"""Run etcd, Patroni and pgBackRest from the shipped files, with the commands of docs/operating/several-machines.md."""
 
 import shutil
 from contextlib import suppress

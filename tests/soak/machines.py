@@ -28,7 +28,7 @@ PATIENCE = 600  # seconds for one step, on a busy machine
 
 @dataclass
 class Machine:
-    """One machine of docs/several-machines.md. Its address ends with the same number as there."""
+    """One machine of docs/operating/several-machines.md. Its address ends with the same number as there."""
 
     shared: Path
     name: str

@@ -1,6 +1,6 @@
 """Prepared statements for the busiest requests: Django writes their SQL once, and PostgreSQL plans it once.
 
-See docs/prepared-statements.md.
+See docs/developing/prepared-statements.md.
 """
 
 from taizhang.core.statements.arguments import Keys, bind_keys, bind_moment, bind_text

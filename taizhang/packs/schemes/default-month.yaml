@@ -1,5 +1,5 @@
 # The default scheme of a month: the institutions by the weights of the rule pack.
-# Data that an office edits; how to read and change it: docs/howto/add-a-scheme.md
+# Data that an office edits; how to read and change it: docs/configuring/scheme-files.md
 scheme: month
 version: 1
 period: month

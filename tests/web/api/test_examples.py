@@ -1,4 +1,4 @@
-"""The examples of docs/howto/use-the-api.md, run as they stand there."""
+"""The examples of docs/integrating/api.md, run as they stand there."""
 
 import os
 import re
@@ -12,7 +12,7 @@ from taizhang.domain.records.models import Activity, Attendance
 from tests.web.api.programs import key_of
 from tests.web.district import district
 
-GUIDE = Path(__file__).resolve().parents[3] / "docs" / "howto" / "use-the-api.md"
+GUIDE = Path(__file__).resolve().parents[3] / "docs" / "integrating" / "api.md"
 
 
 @pytest.fixture

@@ -11,7 +11,7 @@ from taizhang.domain.registers.models import Entry
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
-GUIDE = Path(__file__).parents[3] / "docs" / "howto" / "add-a-register.md"
+GUIDE = Path(__file__).parents[3] / "docs" / "configuring" / "register-files.md"
 
 
 def test_lost_umbrellas_are_complete_after_the_guide(town, tmp_path, monkeypatch, capsys):
