@@ -17,6 +17,7 @@ from taizhang.kernel.bundle import MARK, RUNTIME
 
 LAUNCHER = Path(__file__).with_name("launcher.sh")
 DOCUMENTS = ("README*.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "LICENSE", "NOTICE")
+RESULTS = "bench/RESULTS.md"  # The documents link to it.
 FOLDERS = ("deploy", "docs", "taizhang/packs")
 TESTED_MACHINE = "x86_64"
 
@@ -33,7 +34,7 @@ def build_bundle(output: Path, *, compression: int) -> Path:
     with TemporaryDirectory(prefix="taizhang-bundle-") as folder:
         top = Path(folder, f"taizhang-{version}")
         _install_components(top)
-        _copy_documents(top)
+        copy_documents(top)
         write_launcher(top, machine)
         (top / MARK).write_text(f"{version}\n", "utf-8")
         _tell("Packing the archive …")
@@ -50,6 +51,18 @@ def write_launcher(top: Path, machine: str) -> None:
     (top / RUNTIME / "bin" / launcher.name).symlink_to(Path("..", "..", launcher.name))
 
 
+def copy_documents(top: Path) -> None:
+    """Copy the documents, the deployment files and the supplied packs into the top folder."""
+    for pattern in DOCUMENTS:
+        for document in REPOSITORY.glob(pattern):
+            shutil.copy(document, top)
+    for name in FOLDERS:
+        source = REPOSITORY / name
+        shutil.copytree(source, top / source.name, ignore=shutil.ignore_patterns("__*__*"))
+    (top / RESULTS).parent.mkdir()
+    shutil.copy(REPOSITORY / RESULTS, top / RESULTS)
+
+
 def _install_components(top: Path) -> None:
     _tell("Installing Python and PostgreSQL …")
     components = install_runtime(top / RUNTIME)
@@ -61,15 +74,6 @@ def _install_components(top: Path) -> None:
     debian.copy_common_licences(top / LICENCES)
     _tell("Compiling the bytecode …")
     compile_bytecode(top / RUNTIME)
-
-
-def _copy_documents(top: Path) -> None:
-    for pattern in DOCUMENTS:
-        for document in REPOSITORY.glob(pattern):
-            shutil.copy(document, top)
-    for name in FOLDERS:
-        source = REPOSITORY / name
-        shutil.copytree(source, top / source.name, ignore=shutil.ignore_patterns("__*__*"))
 
 
 def _tell(message: str) -> None:
