@@ -8,15 +8,20 @@ from urllib.parse import unquote
 import pytest
 import yaml
 
+from bundle.build import copy_documents
 from taizhang.config import cli
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_COLUMNS, MOST_ROWS
 
 ROOT = Path(__file__).resolve().parents[1]
-DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md")])
+INDEX = ROOT / "docs" / "README.md"
+RESULTS = ROOT / "bench" / "RESULTS.md"
+DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), RESULTS])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
 PLACES = ("taizhang/", "tests/", "docs/", "bench/", "bundle/", "deploy/", "requirements/", ".ci/")
 CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), ROOT / "dev"]
+SOURCE_SUFFIXES = {"", ".py", ".po", ".html", ".js", ".sh", ".toml", ".txt", ".yaml"}
+FIGURE = re.compile(r"\[(\d[^\]]*)\]\([./]*bench/RESULTS\.md#([\w-]+)\)")
 
 
 def short(path: Path) -> str:
@@ -38,21 +43,77 @@ def marked(text: str) -> list[str]:
     return re.findall(r"`([^`\n]+)`", text)
 
 
+def make_anchor(heading: str) -> str:
+    """Return the anchor that a heading makes."""
+    return re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-")
+
+
 def anchors(path: Path) -> set[str]:
-    """Return the anchors of a page, as its headings make them."""
-    headings = re.findall(r"^#+ (.+)$", path.read_text("utf-8"), re.MULTILINE)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).replace(" ", "-") for heading in headings}
+    """Return the anchors of a page."""
+    return {make_anchor(heading) for heading in re.findall(r"^#+ (.+)$", read(path), re.MULTILINE)}
 
 
-@pytest.mark.parametrize("path", DOCS, ids=short)
-def test_every_link_leads_somewhere(path):
+def find_broken_links(path: Path) -> list[str]:
+    """Return the links of a page whose file or anchor does not exist."""
     lost = []
     for link in links(path.read_text("utf-8")):
         place, _hash, anchor = link.partition("#")
         target = (path.parent / unquote(place)).resolve() if place else path
         if not target.exists() or (anchor and anchor not in anchors(target)):
             lost.append(link)
-    assert lost == []
+    return lost
+
+
+@pytest.mark.parametrize("path", DOCS, ids=short)
+def test_every_link_leads_somewhere(path):
+    assert find_broken_links(path) == []
+
+
+def test_the_index_lists_every_page():
+    items = re.findall(r"^\* .+", read(INDEX), re.MULTILINE)
+    listed = {(INDEX.parent / link).resolve() for item in items for link in links(item)}
+    assert sorted(map(short, set(DOCS) - listed - {INDEX, *READMES})) == []
+
+
+def test_the_links_of_the_documents_also_work_in_the_bundle(tmp_path):
+    copy_documents(tmp_path)
+    pages = [*(tmp_path / "docs").rglob("*.md"), *tmp_path.glob("README*.md"), tmp_path / short(RESULTS)]
+    assert len(pages) > len(READMES) + 1
+    assert [(page.name, link) for page in pages for link in find_broken_links(page)] == []
+
+
+def list_sources() -> list[Path]:
+    """Return the text files outside the documents that may name a page: code, messages, data and deployment files."""
+    paths = [path for place in PLACES if place != "docs/" for path in (ROOT / place).rglob("*")]
+    texts = [path for path in paths if path.suffix in SOURCE_SUFFIXES or path.is_relative_to(ROOT / "deploy")]
+    return [ROOT / "dev", ROOT / "pyproject.toml", *(path for path in texts if path.is_file())]
+
+
+def test_every_page_that_a_source_or_a_message_names_exists():
+    texts = {short(path): path.read_text("utf-8", errors="ignore") for path in list_sources()}
+    named = {(source, page) for source, text in texts.items() for page in re.findall(r"docs/[\w./-]+\.md", text)}
+    assert ("deploy/taizhang.service", "docs/operations.zh-CN.md") in named
+    assert sorted((source, page) for source, page in named if not (ROOT / page).exists()) == []
+
+
+def list_results() -> dict[str, set[str]]:
+    """Return the results of the benchmarks with their units, by the anchor of their section."""
+    results = {}
+    for section in read(RESULTS).split("\n## ")[1:]:
+        heading, *lines = section.splitlines()
+        rows = [line.split(" | ") for line in lines if line.startswith("| ")]
+        results[make_anchor(heading)] = {row[2] for row in rows}
+    return results
+
+
+@pytest.mark.parametrize("path", [*READMES, ROOT / "docs" / "operating" / "performance.md"], ids=short)
+def test_a_repeated_figure_links_to_the_section_that_has_it(path):
+    text = read(path).replace(" 毫秒", " ms").replace(" 秒", " s").replace(" 条]", " /s]")
+    figures = FIGURE.findall(text)
+    results = list_results()
+    assert figures
+    assert [(figure, anchor) for figure, anchor in figures if not {figure, f"{figure} /s"} & results[anchor]] == []
+    assert re.findall(r"\d m?s\b", FIGURE.sub("", text)) == []
 
 
 @pytest.mark.parametrize("path", DOCS, ids=short)
