@@ -15,7 +15,7 @@ from taizhang.domain.assessments.schemes import find_main_version
 from taizhang.domain.duties.packfile.pack import build_pack, calculate_digest
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.kernel.period_kind import Kind
-from taizhang.web.packs.views.publication import CheckedFile, cache_checked_file
+from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file
 
 OFFICER = "lijiayan"
 SOON, A_SECOND = 300, 1000  # ms

@@ -367,8 +367,8 @@ allauth's socialaccount:
     second factor; requests and PyJWT are imported with the first provider
   source: allauth, Third-Party Accounts, and its source
   code:
-    - taizhang/web/outside/adapter.py
-    - taizhang/web/outside/providers/base.py
+    - taizhang/web/access/outside/adapter.py
+    - taizhang/web/access/outside/providers/base.py
   tests:
     - test_whatever_goes_wrong_ends_at_the_password_and_logs_no_secret
     - test_a_second_factor_a_closed_account_and_a_lock_hold_on_this_way_too
@@ -379,7 +379,7 @@ Signing in with WeCom:
     CorpId/userid; 40014 and 42001 mean a stale token. Not tried against the service
   source: WeCom, 企业微信Web登录, 网页授权登录, 获取访问用户身份, 获取access_token
   code:
-    - taizhang/web/outside/providers/wecom.py
+    - taizhang/web/access/outside/providers/wecom.py
   tests:
     - test_wecom_needs_no_scan_in_its_app_and_its_token_is_kept_until_it_expires
 Signing in with a private WeCom:
@@ -391,7 +391,7 @@ Signing in with a private WeCom:
     binarywang/WxJava, pull request 1065; w7corp/easywechat, issue 2205; the addresses in public source code that calls
     such servers
   code:
-    - taizhang/web/outside/providers/wecom.py
+    - taizhang/web/access/outside/providers/wecom.py
   tests:
     - test_a_wecom_that_a_government_runs_is_asked_instead_of_the_public_one
     - test_the_app_of_a_private_wecom_is_not_taken_for_the_public_one
@@ -402,7 +402,7 @@ WeCom's domain file:
   source: public nginx configurations that answer this request; WeCom's own description of the content was not found
   code:
     - taizhang/config/outside_services.py
-    - taizhang/web/outside/views.py
+    - taizhang/web/access/outside/views.py
   tests:
     - test_wecom_finds_its_domain_file_also_over_http_and_before_the_app_is_configured
 Signing in with DingTalk:
@@ -411,7 +411,7 @@ Signing in with DingTalk:
     the service
   source: DingTalk, 获取登录用户的访问凭证, 获取用户token, 获取用户通讯录个人信息
   code:
-    - taizhang/web/outside/providers/dingtalk.py
+    - taizhang/web/access/outside/providers/dingtalk.py
   tests:
     - test_the_password_is_needed_once_and_nothing_but_a_digest_is_kept
 Signing in with Feishu:
@@ -421,7 +421,7 @@ Signing in with Feishu:
   source: >-
     Feishu, 获取授权码, 获取 user_access_token, 获取用户信息, Get user_access_token (v2); larksuite/oapi-sdk-go, issue 230
   code:
-    - taizhang/web/outside/providers/feishu.py
+    - taizhang/web/access/outside/providers/feishu.py
   tests:
     - test_the_password_is_needed_once_and_nothing_but_a_digest_is_kept
     - test_feishu_redeems_codes_at_its_newer_endpoint_only_on_request
@@ -438,7 +438,7 @@ OpenID Connect:
   assumption: the provider has a discovery document, repeats the nonce, and signs ID tokens with a published key
   source: OpenID Connect Core 1.0, 3.1.3.7; Discovery 1.0, 4.3; RFC 7636
   code:
-    - taizhang/web/outside/providers/oidc.py
+    - taizhang/web/access/outside/providers/oidc.py
   tests:
     - test_an_id_token_must_be_signed_by_the_provider_for_this_client_and_this_request
     - test_a_user_links_with_the_password_once_and_then_signs_in_without_it
@@ -449,7 +449,7 @@ Sessions of an OpenID Connect provider:
   source: >-
     OpenID Connect Core 1.0, 2 and 3.1.2.1; Auth0, Force Reauthentication in OIDC; GluuFederation/oxAuth, issue 1714
   code:
-    - taizhang/web/outside/providers/oidc.py
+    - taizhang/web/access/outside/providers/oidc.py
   tests:
     - test_the_provider_asks_the_next_person_at_the_computer_who_they_are
     - test_a_provider_that_does_not_ask_again_signs_nobody_in
@@ -460,7 +460,7 @@ Clients of an OpenID Connect provider:
     clients; a provider refuses a client before it spends the code
   source: OpenID Connect Core 1.0, 3.1.3.2 and 9; RFC 6749, 2.3.1 and 5.2
   code:
-    - taizhang/web/outside/providers/oidc.py
+    - taizhang/web/access/outside/providers/oidc.py
   tests:
     - test_the_secret_is_sent_in_the_way_that_is_registered_for_the_client
     - test_a_client_that_is_registered_for_basic_sends_its_credentials_form_encoded_in_the_header

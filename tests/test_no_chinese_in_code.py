@@ -24,13 +24,13 @@ DATA = {
     "modules/exams/provisional_banks.py": "the stored name of a bank whose exam is not published yet",
     "domain/burden/rules.py": "how a field is called that may not be asked for",
     "domain/burden/fields.py": "what a field is called that is known already",
-    "web/templates/calendar/changing.html": "what is typed to change days",
-    "web/templates/calendar/workdays.html": "what is typed to change days",
+    "web/templates/records/calendar/changing.html": "what is typed to change days",
+    "web/templates/records/calendar/workdays.html": "what is typed to change days",
     "domain/cases/anonymity.py": "what stands in the place of a name that is veiled in a text",
     "domain/notices/connectors/wording.py": "how mail servers and webhooks word their refusals",
     "domain/orgs/actions/posts.py": "the stored name of an office that is set up with its first staff",
     "domain/orgs/actions/calendar.py": "the title of the yearly notice",
-    "web/exchange/views.py": "names of the sheets of the national record",
+    "web/orgs/exchange/views.py": "names of the sheets of the national record",
     "web/search/results.py": "how a day is typed",
     "domain/duties/packfile/definitions.py": "codes of a pack, in both languages",
     "domain/duties/packfile/sections.py": "how a picture is called, whatever a pack calls it",
@@ -66,7 +66,7 @@ DATA = {
     "seeds": "fictional people and what they wrote",
     "kernel": "values that explain themselves, beside their English",
     "web/ui/gallery.py": "invented rows of the gallery",
-    "web/people/labels.py": "values of the national record",
+    "web/orgs/people/labels.py": "values of the national record",
 }
 SIGNS = {"台", "简", "繁"}  # the mark of the product; the languages, each in itself
 

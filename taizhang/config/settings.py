@@ -179,7 +179,7 @@ STAFF_SECOND_FACTOR = environment.staff_second_factor()
 MFA_ADAPTER = "taizhang.config.signin.MFAAdapter"
 MFA_SUPPORTED_TYPES = ["totp", "recovery_codes"]
 MFA_TOTP_ISSUER = "Taizhang"
-SOCIALACCOUNT_ADAPTER = "taizhang.web.outside.adapter.OutsideAdapter"
+SOCIALACCOUNT_ADAPTER = "taizhang.web.access.outside.adapter.OutsideAdapter"
 SOCIALACCOUNT_PROVIDERS = read_outside_services()  # empty: no other service is offered or called
 WECOM_DOMAIN_CODE = read_wecom_domain_code()  # WeCom verifies the domain before the app has its other settings
 

@@ -13,11 +13,12 @@ from taizhang.web.help.topics import load_topics
 TEMPLATES = PACKAGE / "web" / "templates"
 # The pages of every day. All templates would take several seconds more at each start.
 DAILY = (
-    *("frame.html", "kit/*.html", "search/palette.html", "home/*.html", "ledger/*.html", "calendar/*.html"),
-    *("records/*.html", "reviews/*.html", "duties/list.html", "people/list.html", "points/*.html"),
-    *("people/branch.html", "people/calls.html", "summary/*.html", "orgs/list.html"),
+    *("frame.html", "kit/*.html", "search/palette.html", "home/*.html"),
+    *("duties/ledger/*.html", "records/calendar/*.html"),
+    *("records/*.html", "reviews/*.html", "duties/list.html", "orgs/people/list.html", "points/*.html"),
+    *("orgs/people/branch.html", "orgs/people/calls.html", "summary/*.html", "orgs/list.html"),
     *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "orgs/as_of.html", "notices/inbox.html"),
-    *("findings/beside.html", "staffing/parts.html", "figures/overview.html", "wall/*.html"),
+    *("inspections/findings/beside.html", "access/staffing/parts.html", "figures/overview.html", "wall/*.html"),
     *("account/login.html", "me/me.html", "me/parts.html", "busy.html", "errors/fragment.html"),
 )
 

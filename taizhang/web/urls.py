@@ -1,11 +1,20 @@
-"""The URLs of all pages: each app defines its own."""
-
-from pathlib import Path
+"""The URLs of all pages: each folder defines its own."""
 
 from django.urls import URLPattern, URLResolver, include, path
 
 # Django tries the patterns in turn, so those of every day come first.
-DAILY = ("home", "records", "reviews", "ledger", "duties", "people", "calendar", "points", "notices", "wall", "figures")
-APPS = [*DAILY, *sorted({file.parent.name for file in Path(__file__).parent.glob("*/urls.py")} - {*DAILY})]
+DAILY = (
+    "home", "records", "reviews", "duties.ledger", "duties", "orgs.people", "records.calendar", "points", "notices",
+    "wall", "figures",
+)  # fmt: skip
+OTHERS = (
+    "access", "api", "archives", "ballots", "burden", "cases", "orgs.exchange", "feeds", "inspections.field", "filling",
+    "preferences", "inspections.findings", "help", "history", "orgs.imports", "inspections", "access.keys", "me",
+    "menu", "orgs.merges", "oddities", "orgs", "access.outside", "duties.packs", "records.paper", "policies",
+    "inspections.recounts", "registers", "reports", "assessments.review_meetings", "inspections.rounds",
+    "cases.samples", "assessments.schemes", "assessments.scores", "search", "setup", "access.staffing",
+    "reports.statistics", "summary", "inspections.supervision", "ui", "years",
+)  # fmt: skip
+FOLDERS = (*DAILY, *OTHERS)
 
-urlpatterns: list[URLPattern | URLResolver] = [path("", include(f"taizhang.web.{app}.urls")) for app in APPS]
+urlpatterns: list[URLPattern | URLResolver] = [path("", include(f"taizhang.web.{folder}.urls")) for folder in FOLDERS]

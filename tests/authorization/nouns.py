@@ -11,8 +11,8 @@ from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Activity, Closing, PaperUpload
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.ids import uuid7
-from taizhang.web.packs.views.publication import CheckedFile
-from taizhang.web.packs.views.publication import cache_checked_file as keep_offer
+from taizhang.web.duties.packs.views.publication import CheckedFile
+from taizhang.web.duties.packs.views.publication import cache_checked_file as keep_offer
 from tests.authorization.world import DAY, MOMENT, World
 from tests.factories import duties as duty_factories
 from tests.factories import orgs

@@ -21,7 +21,7 @@ from taizhang.domain.registers.models import Register
 from taizhang.kernel.ballots import Item, Marks
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
-from taizhang.web.schemes.content import order_bands
+from taizhang.web.assessments.schemes.content import order_bands
 from tests.authorization.apps.burden import draft as checked_in
 from tests.authorization.apps.calendar import visit
 from tests.authorization.apps.findings import own as own_finding

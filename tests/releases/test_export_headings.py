@@ -27,7 +27,7 @@ EXEMPT = {
     "domain/archives/building.py: _pack_folders",  # tests/domain/archives/test_headings.py
     "domain/archives/contents/tables.py: _write_results",  # likewise
     "web/kit/listing.py: answer",  # serves the modules of other authors
-    "web/paper/views.py: corrections",  # the sheets of paper:sheets, as they were filled in
+    "web/records/paper/views.py: corrections",  # the sheets of paper:sheets, as they were filled in
     "web/registers/period_table.py: _read_pasted",  # puts pasted rows back into their field
 }
 

@@ -38,9 +38,9 @@ from taizhang.domain.registers.actions.steps import NOTE, take_step
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.kernel.errors import Refused
 from taizhang.web.api.openapi import describe_api
-from taizhang.web.calendar.plan_form import PlanForm
 from taizhang.web.orgs.forms import DescriptionForm, FoundingForm, GroupForm, OfficeForm
-from taizhang.web.people.forms import ItemsForm
+from taizhang.web.orgs.people.forms import ItemsForm
+from taizhang.web.records.calendar.plan_form import PlanForm
 from taizhang.web.records.forms import BallotForm, DecisionForm, FactsForm
 from taizhang.web.registers.forms import StepForm
 from tests.domain.registers.offices import Offices, acting
@@ -228,8 +228,12 @@ def test_no_other_text_is_described_by_the_wide_limit_of_its_type():
     ("template", "limit"),
     [
         ("registers/reason.html", entries.LONGEST_REASON),
-        *((f"{name}.html", fields.LONGEST_REASON) for name in ("reports/report", "findings/acts", "findings/letter")),
-        *((f"{name}.html", fields.LONGEST_REASON) for name in ("forms/form", "inspections/visit", "reviewing/meeting")),
+        ("reports/report.html", fields.LONGEST_REASON),
+        ("inspections/findings/acts.html", fields.LONGEST_REASON),
+        ("inspections/findings/letter.html", fields.LONGEST_REASON),
+        ("burden/forms/form.html", fields.LONGEST_REASON),
+        ("inspections/visit.html", fields.LONGEST_REASON),
+        ("assessments/review_meetings/meeting.html", fields.LONGEST_REASON),
     ],
 )
 def test_a_reason_that_is_asked_for_without_a_form_has_the_limit_of_its_action(template, limit):

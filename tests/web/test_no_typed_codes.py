@@ -17,7 +17,7 @@ PARSED_INPUT = re.compile(r"Period\.parse\((request\.|data\b|text\)|self\.cleane
 MESSAGE = re.compile(r'\b(?:_|N_|gettext)\(\s*"([^"]*)"')
 # Each source file of pages that may match a pattern, and why.
 EXCEPTIONS = {
-    "web/outside/providers/oidc.py": "the reason is for the operator's log",
+    "web/access/outside/providers/oidc.py": "the reason is for the operator's log",
     "web/access/forms.py": "administrators get no suggestions; the field takes a full or a short name",
 }
 

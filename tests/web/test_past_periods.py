@@ -31,8 +31,8 @@ from taizhang.domain.reports.documents import compose_printout, find_kind
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
-from taizhang.web.people.locked_days import CONSENT
-from taizhang.web.scores.views.mark_batches import FIELD_PREFIX
+from taizhang.web.assessments.scores.views.mark_batches import FIELD_PREFIX
+from taizhang.web.orgs.people.locked_days import CONSENT
 from tests.factories import duties, inspections, orgs
 from tests.factories.orgs import DAY, SEED
 from tests.web.district import browser_of, gathering

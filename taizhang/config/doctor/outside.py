@@ -12,8 +12,8 @@ def check_outside_services(site: str) -> Iterator[Remark]:
     from allauth.socialaccount.models import SocialAccount
     from django.urls import reverse
 
-    from taizhang.web.outside.errors import ServiceError
-    from taizhang.web.outside.registry import list_services, load_provider
+    from taizhang.web.access.outside.errors import ServiceError
+    from taizhang.web.access.outside.registry import list_services, load_provider
 
     services = list_services()
     for key, name in services.items():

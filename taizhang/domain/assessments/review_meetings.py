@@ -29,7 +29,8 @@ from taizhang.kernel.periods import Period, Span
 
 VOTE_GRADES = (ReviewGrade.GOOD, ReviewGrade.FAIRLY, ReviewGrade.FAIR, ReviewGrade.POOR)
 FEWEST_VOTES = 3  # with fewer votes, the counts would reveal who voted for what; they are then unknown
-# What is counted, and its wording. The links to the rows behind it are in web/review_meetings/views/reports.py.
+# What is counted, and its wording. The links to the rows behind it are in
+# web/assessments/review_meetings/views/reports.py.
 SENTENCE_TEXTS: Mapping[str, str] = {
     "duties": N_("Of {owed} duties due from {first} to {last}, {met} were completed, {on_time} of them on time."),
     "waived": N_("{waived} duties were waived and are not included in the number due."),

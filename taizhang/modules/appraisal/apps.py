@@ -17,7 +17,7 @@ class AppraisalConfig(AppConfig):
         from taizhang.modules.appraisal.views.own import render_score
         from taizhang.web.additions import FACTS, gathering_page, home_page
         from taizhang.web.me.cards import register_lines, register_sheets
-        from taizhang.web.people.columns import ModuleColumn, register_column
+        from taizhang.web.orgs.people.columns import ModuleColumn, register_column
         from taizhang.web.points.member_scores import Scorer, register_scorer
 
         home_page.register("appraisal", additions.add_to_home, order=50, reads=FACTS)

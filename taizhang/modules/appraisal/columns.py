@@ -7,7 +7,7 @@ from uuid import UUID
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.web.people.columns import Cell
+from taizhang.web.orgs.people.columns import Cell
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

@@ -20,9 +20,9 @@ from taizhang.modules.appraisal.lists import describe_grade
 from taizhang.modules.appraisal.lookups import find_own_notes, keeps
 from taizhang.modules.appraisal.member_scores import calculate_running_score, find_shown_score
 from taizhang.modules.appraisal.models import Appraisal, AppraisalLine, GradeCorrection, MemberMark, MemberScore
+from taizhang.web.assessments.scores.labels import mark
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.orgs.context import url_on_day
-from taizhang.web.scores.labels import mark
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
 

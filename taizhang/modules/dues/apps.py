@@ -30,7 +30,7 @@ class DuesConfig(AppConfig):
         from taizhang.modules.dues import additions, asking, columns, facts, import_kind, ledger_table
         from taizhang.web.additions import gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines, register_sheets
-        from taizhang.web.people.columns import ModuleColumn, register_column
+        from taizhang.web.orgs.people.columns import ModuleColumn, register_column
 
         IMPORT_KINDS[import_kind.KIND] = import_kind.build_import_kind()
         register_facts(facts.build_source())

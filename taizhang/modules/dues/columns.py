@@ -10,7 +10,7 @@ from taizhang.domain.access import policy
 from taizhang.modules.dues.labels import describe_standing
 from taizhang.modules.dues.lookups import COLLECT
 from taizhang.modules.dues.members import load_members
-from taizhang.web.people.columns import Cell
+from taizhang.web.orgs.people.columns import Cell
 from taizhang.web.ui.pages import PageRequest
 
 

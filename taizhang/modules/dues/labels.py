@@ -15,7 +15,7 @@ from taizhang.kernel.dues.bands import Band
 from taizhang.kernel.dues.months import as_period
 from taizhang.modules.dues.members import Member
 from taizhang.modules.dues.models import Decidable, Payment, Relief, Remittance, State, Withdrawable
-from taizhang.web.people.labels import ENDING_LABELS
+from taizhang.web.orgs.people.labels import ENDING_LABELS
 from taizhang.web.ui.formats import format_day, format_moment
 
 RELIEF_STATES: Mapping[str, StrPromise] = {

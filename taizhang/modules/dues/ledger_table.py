@@ -21,7 +21,7 @@ from taizhang.domain.orgs.names import REVIEWING
 from taizhang.modules.dues.lookups import COLLECT, VIEW
 from taizhang.modules.dues.members import Member
 from taizhang.modules.dues.year_ledger import MONTHS, LedgerLine, Mark, Sums, YearLedger
-from taizhang.web.people.labels import ENDING_LABELS
+from taizhang.web.orgs.people.labels import ENDING_LABELS
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.lists.exports import write_workbook
 from taizhang.web.ui.lists.tables import Column, Table

@@ -26,7 +26,7 @@ class LearningConfig(AppConfig):
         from taizhang.modules.learning import additions, asking, columns, duty_facts, personal, receivers, reports  # noqa: F401
         from taizhang.web.additions import home_page
         from taizhang.web.me.cards import register_lines, register_sheets
-        from taizhang.web.people.columns import ModuleColumn, register_column
+        from taizhang.web.orgs.people.columns import ModuleColumn, register_column
 
         register_facts(duty_facts.build_source())
         register_fields("study", reports.build_study_fields())

@@ -9,7 +9,7 @@ from django.urls import reverse
 from taizhang.modules.learning.calculation import calculate_progress
 from taizhang.modules.learning.hours import find_hours_rule, load_histories
 from taizhang.modules.learning.lookups import MEMBERS, may_at
-from taizhang.web.people.columns import Cell
+from taizhang.web.orgs.people.columns import Cell
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
 

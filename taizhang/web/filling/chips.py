@@ -14,7 +14,7 @@ from taizhang.domain.filling.sources.counts import AND, DURING, SHARE
 from taizhang.kernel.filling.layout import CELLS, ROWS
 from taizhang.kernel.filling.structure import FormSheet
 from taizhang.kernel.tables.corrections import IMPORT, SKIP, make_key
-from taizhang.web.imports.chips import Chip, Option, list_options
+from taizhang.web.orgs.imports.chips import Chip, Option, list_options
 
 TIMES = ("month", "quarter", "year", *(f"M{month:02}" for month in range(1, 13)), "Q1", "Q2", "Q3", "Q4")
 

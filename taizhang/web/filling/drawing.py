@@ -23,8 +23,8 @@ from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place, Shee
 from taizhang.kernel.tables.cells import Sheet, filled
 from taizhang.kernel.tables.corrections import IMPORT, Role, make_key, name_column
 from taizhang.web.filling.chips import build_sheet_chip, build_source_chip, list_table_chips
-from taizhang.web.imports.chips import Chip, build_row_chip
-from taizhang.web.imports.drawing import DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
+from taizhang.web.orgs.imports.chips import Chip, build_row_chip
+from taizhang.web.orgs.imports.drawing import DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
 
 WIDE = 8  # columns from which a table needs more than a screen; the chips are wider than those of an import
 NUMERIC = (Kind.NUMBER, Kind.MONEY, Kind.RATE)

@@ -19,7 +19,7 @@ from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.filling.structure import Slot
 from taizhang.web.filling.chips import build_source_chip
 from taizhang.web.filling.drawing import describe_input, draw_form
-from taizhang.web.imports.shown import MOST_BUTTONS, read_opened
+from taizhang.web.orgs.imports.shown import MOST_BUTTONS, read_opened
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
 

@@ -29,7 +29,7 @@ from taizhang.domain.orgs.models.person import Ground
 from taizhang.web.access.verbs import CHANNELS, saying
 from taizhang.web.duties.labels import short_names
 from taizhang.web.history.sealed import seal
-from taizhang.web.people.labels import ENDING_LABELS, GROUND_LABELS, REGISTRATION_LABELS
+from taizhang.web.orgs.people.labels import ENDING_LABELS, GROUND_LABELS, REGISTRATION_LABELS
 from taizhang.web.records.detail import RECORD_FIELD_LABELS, RecordChangeFormatter
 from taizhang.web.ui.formats import NOTHING, format_day, format_period, format_periods_in
 from taizhang.web.ui.lists.paging import page_links, slice_rows

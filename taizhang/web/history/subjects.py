@@ -16,17 +16,17 @@ from taizhang.domain.access.roles import Permission as P
 from taizhang.domain.orgs.merges.survivors import map_records
 from taizhang.domain.orgs.models import PlacedQuerySet
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.assessments.review_meetings.lookups import find_visible_meetings, find_visible_reports
+from taizhang.web.assessments.scores.lookups import visible_assessments
 from taizhang.web.burden.lookups import find_readable_forms
 from taizhang.web.history.entries import subject_label
 from taizhang.web.history.sealed import ENTRY, seal
 from taizhang.web.history.subject_kinds import Register, SubjectKind
 from taizhang.web.inspections.lookups import find_visible_plans, find_visible_rounds, find_visible_visits
-from taizhang.web.people.lookups import permissions_over
+from taizhang.web.inspections.supervision.lookups import find_visible_versions
+from taizhang.web.orgs.people.lookups import permissions_over
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.reports.lookups import visible_reports
-from taizhang.web.review_meetings.lookups import find_visible_meetings, find_visible_reports
-from taizhang.web.scores.lookups import visible_assessments
-from taizhang.web.supervision.lookups import find_visible_versions
 from taizhang.web.ui.pages import PageRequest, within_or_past
 
 # The kinds of record whose history others have, where the column that leads there is not called like it.

@@ -24,8 +24,8 @@ from taizhang.web.history.subjects import (
     find_subject,
 )
 from taizhang.web.orgs.context import has_permission_over, organization_heading
-from taizhang.web.people.lookups import find_person
-from taizhang.web.people.views.people import person_heading
+from taizhang.web.orgs.people.lookups import find_person
+from taizhang.web.orgs.people.views.people import person_heading
 from taizhang.web.registers.lookups import note_look
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 

@@ -17,10 +17,10 @@ from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import describe_state
+from taizhang.web.duties.ledger.grid.cells import MEANINGS, SIGNS
+from taizhang.web.duties.ledger.grid.grid import name_month
+from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.duties.lists import LATER
-from taizhang.web.ledger.grid.cells import MEANINGS, SIGNS
-from taizhang.web.ledger.grid.grid import name_month
-from taizhang.web.ledger.grid.marks import Mark
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

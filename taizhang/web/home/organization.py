@@ -21,7 +21,7 @@ from taizhang.web.duties.labels import DutyDetail, LightDetail
 from taizhang.web.home.desk import Desk
 from taizhang.web.home.duty_lines import list_duties
 from taizhang.web.home.months import build_year
-from taizhang.web.people.calls import list_contacts
+from taizhang.web.orgs.people.calls import list_contacts
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.ui.pages import PageRequest
 

@@ -3,8 +3,8 @@
 from django.urls import path
 
 from taizhang.web.inspections import lists
+from taizhang.web.inspections.rounds.views import draws
 from taizhang.web.inspections.views import checklists, inspectors, plans, visits
-from taizhang.web.rounds.views import draws
 
 app_name = "inspections"
 urlpatterns = [

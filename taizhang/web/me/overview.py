@@ -13,11 +13,11 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.points.balances import person_balance
-from taizhang.web.calendar.next_gatherings import NextGathering, select_gathering_columns
 from taizhang.web.me.cards import Line, list_lines
 from taizhang.web.me.column import Column, choose_lines
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.points.member_scores import find_score
+from taizhang.web.records.calendar.next_gatherings import NextGathering, select_gathering_columns
 from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.pages import PageRequest
 

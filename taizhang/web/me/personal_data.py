@@ -16,8 +16,8 @@ from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.registers.actions.looks import LOOK
 from taizhang.kernel import trees
-from taizhang.web.people.endings import format_registration
-from taizhang.web.people.labels import SEX_LABELS
+from taizhang.web.orgs.people.endings import format_registration
+from taizhang.web.orgs.people.labels import SEX_LABELS
 from taizhang.web.registers.personal import find_entries_about, find_looks_at
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest

@@ -32,12 +32,12 @@ from taizhang.domain.records.entry import ABSENCE_REASONS
 from taizhang.domain.records.models import Mention
 from taizhang.kernel.files import sheet_name
 from taizhang.kernel.origins import Origin
+from taizhang.web.access.outside.sheets import list_link_sheets
 from taizhang.web.me.cards import list_module_sheets
 from taizhang.web.me.lists import describe_presence, find_attendances
 from taizhang.web.me.personal_data import find_looks, list_personal_items, name_look
-from taizhang.web.outside.sheets import list_link_sheets
-from taizhang.web.people.labels import ENDING_LABELS, SHORT_GROUND_LABELS
-from taizhang.web.people.views.absences import ABSENCE_LABELS
+from taizhang.web.orgs.people.labels import ENDING_LABELS, SHORT_GROUND_LABELS
+from taizhang.web.orgs.people.views.absences import ABSENCE_LABELS
 from taizhang.web.records import labels
 from taizhang.web.registers.personal import list_entries_about, list_participations
 from taizhang.web.ui.pages import PageRequest

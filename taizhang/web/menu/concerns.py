@@ -24,9 +24,9 @@ from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.reports.models import Report
 from taizhang.kernel import trees
+from taizhang.web.assessments.review_meetings.lookups import find_visible_meetings
+from taizhang.web.assessments.scores.lookups import visible_assessments
 from taizhang.web.inspections.lookups import find_visible_visits
-from taizhang.web.review_meetings.lookups import find_visible_meetings
-from taizhang.web.scores.lookups import visible_assessments
 from taizhang.web.ui.concerns import concern
 from taizhang.web.ui.pages import PageRequest, within
 

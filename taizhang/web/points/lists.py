@@ -29,7 +29,7 @@ from taizhang.kernel.points import Balance, Book
 from taizhang.web.duties.labels import short_names
 from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
-from taizhang.web.people.past_members import find_person_as_of
+from taizhang.web.orgs.people.past_members import find_person_as_of
 from taizhang.web.points import labels
 from taizhang.web.points.member_scores import ShownScore
 from taizhang.web.ui.formats import format_period as written

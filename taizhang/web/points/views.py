@@ -29,7 +29,7 @@ from taizhang.web.duties.labels import find_institution
 from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.context import may_act_on
-from taizhang.web.people.past_members import show_member_as_locked
+from taizhang.web.orgs.people.past_members import show_member_as_locked
 from taizhang.web.points import labels
 from taizhang.web.points.forms import ManualEntryForm
 from taizhang.web.points.lists import (

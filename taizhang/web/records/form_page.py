@@ -45,9 +45,9 @@ from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, find_usual_chair
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
-from taizhang.web.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records import labels
 from taizhang.web.records.attendance import AttendanceRows, NameList, find_guests, name_lists
+from taizhang.web.records.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records.forms import FormData, parse_identifiers
 from taizhang.web.ui.pages import PageRequest
 

@@ -16,7 +16,7 @@ from taizhang.domain.registers.imports.recognition import rank_registers
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.queries import find_version
-from taizhang.web.imports.lookups import import_rights
+from taizhang.web.orgs.imports.lookups import import_rights
 from taizhang.web.registers.lookups import IMPORT, PUBLISH, find_keepers, require_keepers
 from taizhang.web.ui.pages import PageRequest
 

@@ -24,7 +24,7 @@ from taizhang.domain.registers.queries import flatten
 from taizhang.domain.registers.units import find_own_size, find_typed_unit
 from taizhang.domain.registers.values import LONGEST_LONG_TEXT, LONGEST_TEXT, ValuesRefused
 from taizhang.kernel.tables.values import read_amount
-from taizhang.web.people.forms import DisclosureForm
+from taizhang.web.orgs.people.forms import DisclosureForm
 from taizhang.web.registers.revealing import MaskedItem
 from taizhang.web.ui.forms import DayField, DayInput, FilesField
 

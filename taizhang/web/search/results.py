@@ -31,15 +31,15 @@ from taizhang.domain.preferences.models import SavedFilter
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import find_sealed_versions
+from taizhang.web.assessments.review_meetings.lookups import find_visible_meetings
 from taizhang.web.cases.views.office import find_visible_cases
 from taizhang.web.cases.views.office import search_cases as saying_cases
-from taizhang.web.findings.lists import search_findings
-from taizhang.web.findings.lookups import find_visible_findings
+from taizhang.web.inspections.findings.lists import search_findings
+from taizhang.web.inspections.findings.lookups import find_visible_findings
 from taizhang.web.inspections.lookups import find_visible_rounds
 from taizhang.web.orgs.context import organization_url, url_on_day
-from taizhang.web.people.endings import find_ending_pages
+from taizhang.web.orgs.people.endings import find_ending_pages
 from taizhang.web.registers.lookups import find_readable_entries, note_look
-from taizhang.web.review_meetings.lookups import find_visible_meetings
 from taizhang.web.search.replies import Result
 from taizhang.web.search.subjects.entries import list_registers
 from taizhang.web.search.subjects.pages import describe_page, list_pages

@@ -22,8 +22,8 @@ from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
-from taizhang.web.ledger.forms import ALL, LedgerFilter
-from taizhang.web.ledger.ledger import APART, Ledger, sum_totals, without_decisions
+from taizhang.web.duties.ledger.forms import ALL, LedgerFilter
+from taizhang.web.duties.ledger.ledger import APART, Ledger, sum_totals, without_decisions
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.figures import OrganizationFigures
 from taizhang.web.records.lists import STANDING, find_records

@@ -26,7 +26,7 @@ def catch_refusal(form: BaseForm, field: str | None = None) -> Iterator[None]:
             with catch_refusal(form):
                 create_group(**form.cleaned_data, by=request.by)
                 return see_other(reverse("supervision:groups"))
-        return render_form(request, "supervision/group.html", form)
+        return render_form(request, "inspections/supervision/group.html", form)
 
     The block is not a transaction: a refusal does not undo an earlier action in the same block.
     """

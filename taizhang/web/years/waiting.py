@@ -12,11 +12,11 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.year_end import find_closing_year
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.assessments.scores.lookups import placed_objections
 from taizhang.web.duties.lists import DutyFilter, find_chosen_duties
 from taizhang.web.records.lists import find_records
 from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
-from taizhang.web.scores.lookups import placed_objections
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, within
 from taizhang.web.years.office_year import OfficeYear

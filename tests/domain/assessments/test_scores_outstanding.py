@@ -9,7 +9,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import FULL, POINT, ByCount, ByRate, Label, Weighted, evaluate
 from taizhang.kernel.scoring.changing import Gained, on_top
-from taizhang.web.scores.views.improvements import find_open_items, find_settled_leaves
+from taizhang.web.assessments.scores.views.improvements import find_open_items, find_settled_leaves
 from tests.factories.schemes import FOLDER
 
 YEAR, MAY = Period.of_year(2018), date(2018, 5, 31)

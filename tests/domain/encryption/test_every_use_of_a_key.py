@@ -65,7 +65,7 @@ USES = {
         "config/setup_code.py": "load_key",
         "web/access/lockout.py": "set_signed_cookie",
         "web/burden/forms.py": "django.core.signing",
-        "web/outside/providers/oidc.py": "salted_hmac",
+        "web/access/outside/providers/oidc.py": "salted_hmac",
         "web/records/views/drafts.py": "django.core.signing",
         "web/ui/editing.py": "django.core.signing salted_hmac",
     },

@@ -14,14 +14,14 @@ from taizhang.domain.assessments.models import ReviewReport
 from taizhang.domain.burden.models import Question
 from taizhang.domain.orgs.models import Membership
 from taizhang.kernel.ids import uuid7
-from taizhang.web.schemes.content import order_bands
+from taizhang.web.assessments.schemes.content import order_bands
 from tests.authorization.matrix import ROWS
 from tests.authorization.routes import enter
 from tests.authorization.world import World
 from tests.factories import burden, elections, inspections, notices, registers, reports, schemes
 from tests.people import Cast
+from tests.web.assessments.schemes.drafting import LEDGER, VISIT
 from tests.web.district import MOMENT, actor, browser_of, gathering
-from tests.web.schemes.drafting import LEDGER, VISIT
 
 enter()
 WORDS = ("甲方案", "乙方案", "丙方案")

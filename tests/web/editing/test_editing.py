@@ -13,13 +13,13 @@ from taizhang.domain.inspections.models import Observation
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.models import Entry, LogRow
-from taizhang.web.schemes.content import value_at
+from taizhang.web.assessments.schemes.content import value_at
 from tests.factories import inspections, registers
 from tests.factories.orgs import SEED
+from tests.web.assessments.schemes.drafting import LEDGER, VISIT
 from tests.web.district import browser_of, district
 from tests.web.editing.scenes import REASON, build_scene
 from tests.web.editing.tabs import Tab
-from tests.web.schemes.drafting import LEDGER, VISIT
 
 DESCRIPTION = "/organizations/HJ1/description/"
 

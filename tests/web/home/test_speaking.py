@@ -14,8 +14,8 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.kernel.periods import Period
+from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.home.months import Cell, lay_out
-from taizhang.web.ledger.grid.marks import Mark
 from taizhang.web.orgs.acts import build_phone_url
 from tests.factories import inspections
 from tests.web.district import actor, gathering

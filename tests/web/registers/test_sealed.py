@@ -23,7 +23,7 @@ from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.looks import LOOK
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.models import Entry
-from taizhang.web.keys.forms import KeyForm
+from taizhang.web.access.keys.forms import KeyForm
 from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.factories.registers import entry, register
 from tests.web.api.programs import new, program_of

@@ -23,7 +23,7 @@ from taizhang.modules.appraisal.lookups import KEEP, VIEW, find_kept_rounds, fin
 from taizhang.modules.appraisal.models import MemberScore, ScoreRound
 from taizhang.modules.appraisal.views.forms import handle_form
 from taizhang.modules.appraisal.views.own import describe_stored_score
-from taizhang.web.scores.labels import mark
+from taizhang.web.assessments.scores.labels import mark
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page, within

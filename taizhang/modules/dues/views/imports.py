@@ -12,7 +12,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.dues.import_kind import BRANCH, KIND
 from taizhang.modules.dues.lookups import COLLECT
 from taizhang.modules.dues.views.context import account_url, build_context
-from taizhang.web.imports.pages import ImportPages
+from taizhang.web.orgs.imports.pages import ImportPages
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 

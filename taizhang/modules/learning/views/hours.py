@@ -35,8 +35,8 @@ from taizhang.modules.learning.totals import Totals
 from taizhang.web.duties.labels import short_names
 from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.orgs.context import has_permission_over
-from taizhang.web.people.lookups import find_person
-from taizhang.web.people.past_members import find_person_as_of, show_member_as_locked
+from taizhang.web.orgs.people.lookups import find_person
+from taizhang.web.orgs.people.past_members import find_person_as_of, show_member_as_locked
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Table

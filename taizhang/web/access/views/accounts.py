@@ -25,7 +25,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.forms import AccountForm
 from taizhang.web.access.lists import AccountFilter, build_account_listing
 from taizhang.web.access.lookups import build_new_person, find_person_by_name
-from taizhang.web.outside.registry import name_service
+from taizhang.web.access.outside.registry import name_service
 from taizhang.web.ui import clock
 from taizhang.web.ui.http import show_message
 from taizhang.web.ui.lists.views import render_list

@@ -18,8 +18,8 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.demo_people import list_demo_people
 from taizhang.web.access.forms import PasswordForm
 from taizhang.web.access.networks import check_network, find_network_refusal, is_proxied
-from taizhang.web.outside.pending import find_identity
-from taizhang.web.outside.registry import name_service
+from taizhang.web.access.outside.pending import find_identity
+from taizhang.web.access.outside.registry import name_service
 from taizhang.web.ui import clock
 from taizhang.web.ui.http import refusal_sentence, show_message
 from taizhang.web.ui.language import restore_language

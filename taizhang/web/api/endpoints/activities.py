@@ -33,7 +33,7 @@ from taizhang.web.api.schemas import (
     organization_of,
     person_of,
 )
-from taizhang.web.findings.lookups import RECTIFY, find_rectifiable_finding
+from taizhang.web.inspections.findings.lookups import RECTIFY, find_rectifiable_finding
 from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.lists import RecordFilter, find_records, keep_red
 from taizhang.web.records.lookups import find_record, is_of_other_organization, record_not_found

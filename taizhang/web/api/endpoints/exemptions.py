@@ -12,7 +12,7 @@ from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import Dated, EndSent, add_dated, change_dated, dated_fields
 from taizhang.web.api.responses import Created, Items
 from taizhang.web.api.schemas import Day, Sent
-from taizhang.web.people.lookups import find_person
+from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.ui.pages import PageRequest
 
 VIEW, EDIT = Permission.PEOPLE_VIEW, Permission.PEOPLE_EDIT

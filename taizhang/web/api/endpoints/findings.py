@@ -52,8 +52,8 @@ from taizhang.web.api.schemas import (
     organization_of,
     person_of,
 )
-from taizhang.web.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
-from taizhang.web.findings.lookups import (
+from taizhang.web.inspections.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
+from taizhang.web.inspections.findings.lookups import (
     RAISE,
     RECTIFY,
     VIEW,
@@ -61,7 +61,11 @@ from taizhang.web.findings.lookups import (
     find_office_finding,
     find_rectifiable_finding,
 )
-from taizhang.web.findings.views.new_findings import find_raisable_visit, find_unraised_observations, raise_from_form
+from taizhang.web.inspections.findings.views.new_findings import (
+    find_raisable_visit,
+    find_unraised_observations,
+    raise_from_form,
+)
 from taizhang.web.ui.pages import PageRequest, find_organization
 
 Words = Annotated[Prose, Limit(MAX_TEXT_LENGTH)]

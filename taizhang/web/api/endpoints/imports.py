@@ -20,8 +20,8 @@ from taizhang.web.api.endpoint import TEXT, get, post
 from taizhang.web.api.idempotency import run_once
 from taizhang.web.api.responses import Created
 from taizhang.web.api.schemas import Sent
-from taizhang.web.imports.lookups import get_import, get_own_import, import_rights
-from taizhang.web.imports.shown import read_stored
+from taizhang.web.orgs.imports.lookups import get_import, get_own_import, import_rights
+from taizhang.web.orgs.imports.shown import read_stored
 from taizhang.web.registers.previews import note_preview, require_open_register
 from taizhang.web.ui.pages import PageRequest
 

@@ -23,7 +23,7 @@ from taizhang.web.api.endpoints.findings import require_matching_finding
 from taizhang.web.api.idempotency import refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, api_address, require_match
 from taizhang.web.api.schemas import Because, Count, Day, Limit, Prose, Sent, find_person
-from taizhang.web.findings.lookups import (
+from taizhang.web.inspections.findings.lookups import (
     RAISE,
     RECTIFY,
     VIEW,
@@ -32,7 +32,7 @@ from taizhang.web.findings.lookups import (
     find_office_finding,
     find_office_letter,
 )
-from taizhang.web.findings.views.letters import find_signers
+from taizhang.web.inspections.findings.views.letters import find_signers
 from taizhang.web.ui.pages import PageRequest
 
 AS_KEPT = (

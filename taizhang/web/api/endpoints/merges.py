@@ -14,7 +14,7 @@ from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import run_once
 from taizhang.web.api.responses import Created, Page, paginate
 from taizhang.web.api.schemas import BrieflyBecause, Name, Sent
-from taizhang.web.merges.lookups import (
+from taizhang.web.orgs.merges.lookups import (
     EDIT,
     describe,
     find_editable_alike,

@@ -54,8 +54,8 @@ from taizhang.web.history.subjects import filter_by_organization
 from taizhang.web.orgs.context import has_permission_over, organization_url, show_last_day, url_on_day
 from taizhang.web.orgs.figures import OrganizationFigures
 from taizhang.web.orgs.lists import OrganizationFilter, filter_placements, find_scope_paths
+from taizhang.web.orgs.people import lists as people
 from taizhang.web.orgs.views.changes import build_split_entry, refuse_own_placement
-from taizhang.web.people import lists as people
 from taizhang.web.ui.lists.filters import applied_by_view, condition
 from taizhang.web.ui.pages import PageRequest, find_organization, find_organization_or_past, within, within_then
 

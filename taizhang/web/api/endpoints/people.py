@@ -38,10 +38,10 @@ from taizhang.web.api.schemas import (
     build_body,
     organization_of,
 )
-from taizhang.web.merges.questions import refuse_duplicates
-from taizhang.web.people.lists import PersonFilter, find_filter_path, get_shown_phone, rows
-from taizhang.web.people.lookups import find_person, require_reach_of_ending
-from taizhang.web.people.views.changes import update_from_form
+from taizhang.web.orgs.merges.questions import refuse_duplicates
+from taizhang.web.orgs.people.lists import PersonFilter, find_filter_path, get_shown_phone, rows
+from taizhang.web.orgs.people.lookups import find_person, require_reach_of_ending
+from taizhang.web.orgs.people.views.changes import update_from_form
 from taizhang.web.ui.pages import PageRequest, find_organization
 from taizhang.web.ui.shortcuts import first_or_refuse
 

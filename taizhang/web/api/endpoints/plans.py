@@ -20,7 +20,7 @@ from taizhang.web.api.endpoint import TEXT, get, post
 from taizhang.web.api.idempotency import refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Page, api_address, paginate, require_match
 from taizhang.web.api.schemas import Code, OrganizationRef, Sent, build_body, organization_of, read_body
-from taizhang.web.calendar.plans import PlanSummary, find_plan
+from taizhang.web.records.calendar.plans import PlanSummary, find_plan
 from taizhang.web.ui.pages import PageRequest, find_organization
 
 VIEW, WRITE = Permission.RECORDS_VIEW, Permission.RECORDS_WRITE

@@ -25,7 +25,7 @@ from taizhang.web.api.responses import Created, Number, Page, api_address, day_p
 from taizhang.web.api.schemas import Because, Day, Name, OrganizationRef, Word, Wording, organization_ref
 from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
-from taizhang.web.people.past_members import show_member_as_locked
+from taizhang.web.orgs.people.past_members import show_member_as_locked
 from taizhang.web.points.lists import (
     BalanceCache,
     BelowFilter,

@@ -13,7 +13,7 @@ from taizhang.domain.inspections.models import Charge, SupervisionGroup
 from taizhang.web.api.endpoint import get, read_filter
 from taizhang.web.api.responses import Items, Number, Page, api_address, day_parameter, paginate
 from taizhang.web.api.schemas import OrganizationRef, organization_ref
-from taizhang.web.supervision.lists import SupervisionFilter, build_table, find_supervised
+from taizhang.web.inspections.supervision.lists import SupervisionFilter, build_table, find_supervised
 from taizhang.web.ui.pages import PageRequest
 
 VIEW = Permission.VISITS_VIEW

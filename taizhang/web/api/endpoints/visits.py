@@ -32,10 +32,10 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.endpoint import IDENTIFIER, MOMENT_GIVEN, TEXT, get, post, put, read_filter
 from taizhang.web.api.responses import ACCEPTED, DUPLICATE, REFUSED, Page, Receipt, Receipts, paginate, receipt
 from taizhang.web.api.schemas import Body, Moment, OrganizationRef, UuidV7, organization_of, parse_moment
+from taizhang.web.duties.packs.labels import method
 from taizhang.web.inspections.labels import state_of
 from taizhang.web.inspections.lists import VisitFilter, find_chosen_organization, find_visits_below
 from taizhang.web.inspections.lookups import find_assigned_visit
-from taizhang.web.packs.labels import method
 from taizhang.web.ui.http import StreamedUpload
 from taizhang.web.ui.pages import PageRequest
 

@@ -47,7 +47,7 @@ def waiting_forms(request: PageRequest) -> HttpResponse:
         "words": labels,
         "found": capped_rows,
     }
-    return render_page(request, "forms/filling.html", context)
+    return render_page(request, "burden/forms/filling.html", context)
 
 
 @page(FILL, methods=("GET", "POST"))
@@ -159,7 +159,7 @@ def _render_answer(
         "closed": not answer.sending.is_open(request.today),
         "words": labels,
     }
-    return render_page(request, "forms/answer.html", context, status=422 if wrong or edit.conflicts else 200)
+    return render_page(request, "burden/forms/answer.html", context, status=422 if wrong or edit.conflicts else 200)
 
 
 def _read_input(data: Any) -> dict[str, str]:
@@ -205,7 +205,7 @@ def answer_list(request: PageRequest, key: UUID) -> HttpResponseBase:
     listing = Listing(
         sending.form.title,
         _build_answer_table(questions),
-        "forms/answers.html",
+        "burden/forms/answers.html",
         chips=("state",),
         urgent=(Q(submitted_at=None),),
     )

@@ -125,7 +125,7 @@ def form_list(request: PageRequest) -> HttpResponseBase:
 
 def _build_form_listing(request: PageRequest) -> Listing:
     name, select = pgettext_lazy("form", "Forms"), partial(_keep_at_stage, request.on)
-    return Listing(name, _build_form_table(request), "forms/list.html", chips=("stage",), select=select)
+    return Listing(name, _build_form_table(request), "burden/forms/list.html", chips=("stage",), select=select)
 
 
 def _keep_at_stage(on: date, rows: QuerySet[Any], asked: FormFilter) -> QuerySet[Any]:
@@ -153,13 +153,13 @@ def form_page(request: PageRequest, key: UUID) -> HttpResponse:
         "sendings": sendings,
         "sendable": stage is Stage.LIVE and not _is_sent(form, sendings, request),
     }
-    return render_page(request, "forms/form.html", context)
+    return render_page(request, "burden/forms/form.html", context)
 
 
 @page(VIEW)
 def form_preview(request: PageRequest, key: UUID) -> HttpResponse:
     """Show the form as its recipients will see it; nothing can be sent from here."""
-    return render_page(request, "forms/preview.html", _describe_form(request, find_form(request, key)))
+    return render_page(request, "burden/forms/preview.html", _describe_form(request, find_form(request, key)))
 
 
 @page(ISSUE, methods=("POST",))
@@ -231,7 +231,9 @@ def _render_design(
     context: dict[str, Any] = {"builder": builder, "form": form, "owner": owner, "owners": owners, "sources": sources}
     context |= {"types": Question.Type.choices, "edit": edit}
     wrong = builder.checked and (bool(builder.heading.errors) or not builder.shaped)
-    return render_page(request, "forms/design.html", context, status=422 if wrong or (edit and edit.conflicts) else 200)
+    return render_page(
+        request, "burden/forms/design.html", context, status=422 if wrong or (edit and edit.conflicts) else 200
+    )
 
 
 def _redirect_to_form(request: PageRequest, saved_form: CollectionForm) -> HttpResponse:
@@ -299,7 +301,7 @@ def new_sending(request: PageRequest, key: UUID) -> HttpResponse:
     cost = estimate_cost(form, request.today)
     context = {"form": form, "cost": cost, "typed": sending_form, "words": labels, "over": cost.over[:MAX_OVER_SHOWN]}
     context["period"] = form.period(request.today)
-    return render_page(request, "forms/sending.html", context, status=422 if sending_form.errors else 200)
+    return render_page(request, "burden/forms/sending.html", context, status=422 if sending_form.errors else 200)
 
 
 @page(ISSUE, methods=("POST",))

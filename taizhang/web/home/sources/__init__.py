@@ -1,9 +1,9 @@
 """What the core puts on the to-do list and onto the homes; modules add theirs in the same way (web/additions.py)."""
 
 from taizhang.web.additions import FACTS, home_page
-from taizhang.web.calendar.lines import list_plans
 from taizhang.web.home.sources import cases, decisions, errands, findings, notices, records, reviews, shortcuts, visits
 from taizhang.web.inspections.additions import list_inspection_shortcuts
+from taizhang.web.records.calendar.lines import list_plans
 from taizhang.web.registers import inbox as registers
 from taizhang.web.reports.additions import list_reports
 from taizhang.web.years import additions as years

@@ -20,13 +20,13 @@ from taizhang.domain.inspections.visits.observations import (
     observations_differ,
 )
 from taizhang.kernel.ids import uuid7
+from taizhang.web.duties.packs import labels
 from taizhang.web.inspections.lookups import (
     VIEW,
     find_assigned_visit,
     find_reportable_visit,
     no_checklist,
 )
-from taizhang.web.packs import labels
 from taizhang.web.ui.editing import Edit, edits
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message

@@ -43,9 +43,9 @@ from taizhang.domain.orgs.queries import distinct_names
 from taizhang.domain.records.evidence import served
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
-from taizhang.web.findings.lookups import find_visit_findings
 from taizhang.web.inspections import labels as web_labels
 from taizhang.web.inspections.choices import find_office_people, offer_organizations
+from taizhang.web.inspections.findings.lookups import find_visit_findings
 from taizhang.web.inspections.forms import VisitForm
 from taizhang.web.inspections.labels import STATES, state_of
 from taizhang.web.inspections.lookups import (

@@ -18,7 +18,6 @@ from taizhang.domain.leaves.actions import ask_for_leave, withdraw_leave
 from taizhang.domain.orgs.models import Exemption, Post
 from taizhang.domain.records.models import Attendance, Presence
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.calendar.next_gatherings import choose_gathering, list_next_gatherings
 from taizhang.web.duties.labels import describe_duty, short_names
 from taizhang.web.feeds.views.reading import MEDIA_TYPE, find_site
 from taizhang.web.help.topics import MEMBER
@@ -29,6 +28,7 @@ from taizhang.web.me.forms import LEAVE_REASONS, LeaveForm
 from taizhang.web.me.lists import build_attendance_table, find_attendances
 from taizhang.web.me.overview import build_column, find_membership, split_gatherings
 from taizhang.web.me.personal_data import count_looks
+from taizhang.web.records.calendar.next_gatherings import choose_gathering, list_next_gatherings
 from taizhang.web.registers.about_people import list_personal_entries
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.lists.filters import Filter

@@ -20,9 +20,9 @@ from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import gathering_page, read_lines
-from taizhang.web.calendar.plans import choose_draft
 from taizhang.web.records import labels
 from taizhang.web.records.attendance import add_suggestions
+from taizhang.web.records.calendar.plans import choose_draft
 from taizhang.web.records.detail import RecordDetail, find_next_steps
 from taizhang.web.records.editing import merge_draft, merge_record
 from taizhang.web.records.effort import effort_marker, save_effort

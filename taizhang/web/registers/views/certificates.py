@@ -19,7 +19,7 @@ from taizhang.domain.registers.models import Certificate, Participation, Registe
 from taizhang.domain.registers.queries import find_register
 from taizhang.domain.registers.sealing import name_openly
 from taizhang.kernel import trees
-from taizhang.web.people.lookups import find_person, permissions_over
+from taizhang.web.orgs.people.lookups import find_person, permissions_over
 from taizhang.web.ui.formats import mask
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.pages import PageRequest, page, render_page, signed_in_account

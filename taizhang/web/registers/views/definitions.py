@@ -20,7 +20,7 @@ from taizhang.domain.registers.repetition import find_hints, find_repeated_field
 from taizhang.domain.registers.supplied import date_supplied, find_demo_document, find_supplied
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.files import decode_text
-from taizhang.web.imports.lookups import get_own_import, import_rights
+from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.destinations import find_ended_destination, recognize_registers
 from taizhang.web.registers.lookups import PUBLISH, VIEW, find_keepers, find_readable_entries, get_register, note_look
 from taizhang.web.registers.views.drafts import reread_workbook

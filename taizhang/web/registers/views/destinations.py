@@ -11,7 +11,7 @@ from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.registers.imports.rows import NEW
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.imports.lookups import get_own_import, import_rights
+from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
 from taizhang.web.registers.destinations import (
     direct_workbook,
     find_ended_destination,

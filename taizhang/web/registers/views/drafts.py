@@ -23,9 +23,9 @@ from taizhang.domain.registers.imports.rows import NEW
 from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.registers.repetition import find_hints
 from taizhang.kernel.tables.corrections import YES
-from taizhang.web.imports.lookups import get_own_import, import_rights
-from taizhang.web.imports.pages import ImportPages
-from taizhang.web.imports.shown import refuse_stale
+from taizhang.web.orgs.imports.lookups import get_own_import, import_rights
+from taizhang.web.orgs.imports.pages import ImportPages
+from taizhang.web.orgs.imports.shown import refuse_stale
 from taizhang.web.registers.draft_forms import BasisForm
 from taizhang.web.registers.lookups import PUBLISH, WRITE
 from taizhang.web.ui.http import see_other, show_message

@@ -11,7 +11,7 @@ from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet
 from taizhang.domain.registers.written import find_protected
-from taizhang.web.people.forms import DisclosureForm
+from taizhang.web.orgs.people.forms import DisclosureForm
 from taizhang.web.registers.forms import RevealForm
 from taizhang.web.registers.lookups import REVEAL, find_visible_entries, get_entry, get_register, note_look_at_all
 from taizhang.web.registers.revealing import list_masked_items

@@ -19,7 +19,7 @@ from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.locked_periods import find_shown_day
 from taizhang.web.orgs.context import organization_heading
-from taizhang.web.people.lookups import find_person
+from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.lookups import find_readable_record
 from taizhang.web.reports.labels import list_printouts

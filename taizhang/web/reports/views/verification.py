@@ -32,14 +32,14 @@ from taizhang.domain.reports.models import Citation
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
 from taizhang.domain.reports.typesetting.measurements import measure_docx, measure_pdf
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.assessments.scores import labels as scores
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.history.subjects import SUBJECT_KINDS
-from taizhang.web.people.labels import ENDING_LABELS
+from taizhang.web.orgs.people.labels import ENDING_LABELS
 from taizhang.web.registers.lookups import hide_sealed, note_look
 from taizhang.web.reports import labels
 from taizhang.web.reports.forms import CodeForm, FileForm
 from taizhang.web.reports.lookups import find_report
-from taizhang.web.scores import labels as scores
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import download_response, see_other
 from taizhang.web.ui.lists.filters import Filter, condition

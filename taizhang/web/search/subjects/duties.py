@@ -19,8 +19,8 @@ from taizhang.kernel.asking.vocabulary import Role, split_words
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.web.duties.labels import duty_name
-from taizhang.web.ledger.forms import ALL, STATES, LedgerFilter, describe_state
-from taizhang.web.ledger.ledger import Ledger
+from taizhang.web.duties.ledger.forms import ALL, STATES, LedgerFilter, describe_state
+from taizhang.web.duties.ledger.ledger import Ledger
 from taizhang.web.reviews.lists import QueueFilter, find_waiting
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary, load_words
 from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result

@@ -8,8 +8,8 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.inspections.models import FindingState
 from taizhang.kernel.asking.vocabulary import Role
-from taizhang.web.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
-from taizhang.web.findings.lookups import VIEW
+from taizhang.web.inspections.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
+from taizhang.web.inspections.findings.lookups import VIEW
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.ui.formats import format_number

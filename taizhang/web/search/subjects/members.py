@@ -14,8 +14,8 @@ from taizhang.domain.orgs.models.person import Sex, Standing
 from taizhang.kernel.asking.periods import Bounds
 from taizhang.kernel.asking.vocabulary import Role
 from taizhang.kernel.periods import add_years
-from taizhang.web.people import lists
-from taizhang.web.people.labels import SEX_LABELS, STANDING_LABELS
+from taizhang.web.orgs.people import lists
+from taizhang.web.orgs.people.labels import SEX_LABELS, STANDING_LABELS
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
 from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_number

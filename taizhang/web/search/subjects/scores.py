@@ -14,10 +14,10 @@ from taizhang.kernel.asking.periods import Bounds
 from taizhang.kernel.asking.vocabulary import Role
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, rounded
+from taizhang.web.assessments.scores.labels import mark
+from taizhang.web.assessments.scores.lookups import VIEW
+from taizhang.web.assessments.scores.navigation import PERIOD_KINDS, running_quarter, score_url
 from taizhang.web.duties.locked_periods import find_shown_day
-from taizhang.web.scores.labels import mark
-from taizhang.web.scores.lookups import VIEW
-from taizhang.web.scores.navigation import PERIOD_KINDS, running_quarter, score_url
 from taizhang.web.search.registry import Examples, Subject, load_vocabulary
 from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_number, format_period

@@ -14,7 +14,7 @@ from taizhang.kernel.scoring.changing import Rescoring, duty, most_gained
 from taizhang.kernel.scoring.comparing import since
 from taizhang.kernel.scoring.grading import alone
 from taizhang.kernel.scoring.telling import rule, sentence
-from taizhang.web.scores.statistics import largest_gaps
+from taizhang.web.assessments.scores.statistics import largest_gaps
 from tests.kernel.scoring.strategies import facts_of, tree_of, unbound
 
 YEAR = Period.of_year(2018)

@@ -1,0 +1,116 @@
+"""Decide what follows when a service has answered. No account is ever created, or found by name or e-mail."""
+
+import logging
+from typing import Any, NoReturn
+
+from allauth.core.exceptions import ImmediateHttpResponse
+from allauth.socialaccount.adapter import DefaultSocialAccountAdapter
+from allauth.socialaccount.models import SocialLogin
+from allauth.socialaccount.providers.base import AuthProcess
+from django.contrib import messages
+from django.contrib.auth.views import redirect_to_login
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.actions.accounts import ANONYMOUS, note_failed_sign_in
+from taizhang.domain.access.attempts import begin_attempt
+from taizhang.domain.access.models import Account
+from taizhang.domain.notices.actions.links import link_and_notify
+from taizhang.kernel.errors import Refused
+from taizhang.web.access.lockout import find_source
+from taizhang.web.access.outside.errors import EarlierSession, OtherCompany
+from taizhang.web.access.outside.pending import PendingIdentity, forget_identity, keep_identity
+from taizhang.web.access.outside.registry import load_provider, name_service
+from taizhang.web.access.receivers import actor_for
+from taizhang.web.ui import clock
+from taizhang.web.ui.http import refusal_sentence, show_message
+from taizhang.web.ui.pages import signed_in_account
+
+log = logging.getLogger("taizhang.web.outside.adapter")  # the name that operators' log filters know
+
+
+class OutsideAdapter(DefaultSocialAccountAdapter):  # type: ignore[misc]  # allauth ships no types
+    """Lets allauth sign in through existing links only; links are written by actions."""
+
+    def get_provider(self, request: HttpRequest, provider: str, client_id: str | None = None) -> Any:
+        """Return a provider that the environment configures."""
+        return load_provider(request, provider)
+
+    def is_open_for_signup(self, request: HttpRequest, sociallogin: SocialLogin) -> bool:
+        """Never: an administrator makes accounts."""
+        return False
+
+    def pre_social_login(self, request: HttpRequest, sociallogin: SocialLogin) -> None:
+        """Link the identity, keep it for a first sign-in, or leave it to allauth, which asks for a second factor."""
+        service, uid, account = sociallogin.account.provider, sociallogin.account.uid, signed_in_account(request)
+        next_url = sociallogin.state.get("next", "/")
+        if account is not None and sociallogin.state["process"] == AuthProcess.CONNECT:
+            raise ImmediateHttpResponse(link(request, account, PendingIdentity(service, uid, next_url)))
+        if account is not None:  # in another tab meanwhile
+            raise ImmediateHttpResponse(HttpResponseRedirect(next_url))
+        if not sociallogin.is_existing:
+            keep_identity(request, PendingIdentity(service, uid, next_url))
+            raise ImmediateHttpResponse(redirect_to_login(reverse("outside_first")))
+        forget_identity(request)
+        _check_account(request, sociallogin.user, next_url)
+
+    def on_authentication_error(
+        self, request: HttpRequest, provider: Any, error: Any = None, exception: Any = None, extra_context: Any = None
+    ) -> NoReturn:
+        """Say on the page where it began why it did not work; the operator finds the details in the log."""
+        state = extra_context.get("state")
+        if state is None:
+            sentence = gettext("This took too long, or was begun in another browser. Please try again.")
+        else:
+            sentence = _explain_failure(exception)
+        if exception is not None or "error" in request.GET:
+            log.warning("Sign-in through %s failed: %s", provider.id, exception or repr(request.GET["error"][:60]))
+        if exception is not None and signed_in_account(request) is None:
+            note_failed_sign_in(username="", by=Actor(ANONYMOUS, clock.now()))
+        _turn_back(request, sentence % {"service": name_service(provider.id)}, (state or {}).get("next", "/"))
+
+
+def link(request: HttpRequest, account: Account, identity: PendingIdentity) -> HttpResponse:
+    """Link an identity to the account that is signed in, and say what came of it."""
+    name = name_service(identity.service)
+    try:
+        link_and_notify(account=account, service=identity.service, name=name, uid=identity.uid, by=actor_for(account))
+    except Refused as refusal:
+        messages.error(request, refusal_sentence(refusal))
+        return HttpResponseRedirect(reverse("outside_links"))
+    show_message(request, gettext("From now on you can sign in with %(service)s.") % {"service": name})
+    return HttpResponseRedirect(identity.next_url)
+
+
+def _explain_failure(exception: Exception | None) -> str:
+    if exception is None:
+        return gettext("Nothing was confirmed in %(service)s. Try again, or use your password.")
+    if isinstance(exception, OtherCompany):
+        return gettext("This %(service)s account does not belong to our organisation.")
+    if isinstance(exception, EarlierSession):
+        return gettext(
+            "%(service)s did not ask who you are, because somebody is still signed in there. "
+            "Sign out there and try again, or use your password."
+        )
+    return gettext("%(service)s cannot confirm who you are at the moment. Your password still works.")
+
+
+def _check_account(request: HttpRequest, account: Account, next_url: str) -> None:
+    """Refuse a locked name as its password would be refused; note the attempt on a closed account."""
+    address = find_source(request, account.username)
+    try:
+        begin_attempt(username=account.username, address=address, now=timezone.now()).delete()
+    except Refused as refusal:
+        _turn_back(request, refusal_sentence(refusal), next_url)
+    if not account.is_active:
+        note_failed_sign_in(username=account.username, by=Actor(ANONYMOUS, clock.now()))
+
+
+def _turn_back(request: HttpRequest, sentence: str, next_url: str) -> NoReturn:
+    messages.error(request, sentence)
+    if signed_in_account(request) is None:
+        raise ImmediateHttpResponse(redirect_to_login(next_url))
+    raise ImmediateHttpResponse(HttpResponseRedirect(reverse("outside_links")))

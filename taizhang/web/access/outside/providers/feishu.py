@@ -1,0 +1,37 @@
+"""Feishu, through an app that the company has made for itself; with PKCE."""
+
+from taizhang.web.access.outside.errors import OtherCompany
+from taizhang.web.access.outside.providers.base import BaseProvider, call, read_text
+
+API = "https://open.feishu.cn/open-apis"
+TOKEN_URL_V3 = "https://accounts.feishu.cn/oauth/v3/token"  # noqa: S105  # an address
+
+
+class Provider(BaseProvider):
+    """Needs no scope: the identifiers come with every token."""
+
+    id = name = "feishu"
+    authorize_url = "https://accounts.feishu.cn/open-apis/authen/v1/authorize"
+    pkce_enabled_default = True
+
+    @property
+    def token_url(self) -> str:
+        """Where a code is redeemed. Version 2 is deprecated, but version 3 is reported to refuse valid PKCE."""
+        version = self.app.settings["token_version"]
+        return TOKEN_URL_V3 if version == "v3" else f"{API}/authen/v2/oauth/token"
+
+    def identify(self, code: str, verifier: str | None) -> str:
+        """Return the ID that the person has in all apps of the company."""
+        app = {"client_id": self.app.client_id, "client_secret": self.app.secret, "redirect_uri": self.callback_url}
+        body = {**app, "grant_type": "authorization_code", "code": code, "code_verifier": verifier}
+        token = read_text(call("POST", self.token_url, json=body), "access_token")
+        answer = call("GET", f"{API}/authen/v1/user_info", headers={"Authorization": f"Bearer {token}"})
+        user = answer.get("data") or answer  # a failure has no data, and its code is logged
+        if (tenant := read_text(user, "tenant_key")) != self.company:
+            raise OtherCompany(f"tenant_key is {tenant!r}")
+        return read_text(user, "union_id")
+
+    def check(self) -> None:
+        """Ask for the app's token."""
+        body = {"app_id": self.app.client_id, "app_secret": self.app.secret}
+        read_text(call("POST", f"{API}/auth/v3/tenant_access_token/internal", json=body), "tenant_access_token")

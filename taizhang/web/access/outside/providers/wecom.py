@@ -1,0 +1,80 @@
+"""WeCom, through an app that the company has made for itself. It offers neither PKCE nor a nonce.
+
+A government can run WeCom on a server of its own, which has its own app for phones and older forms of the endpoints.
+"""
+
+from functools import lru_cache
+from urllib.parse import urlencode
+
+from taizhang.web.access.outside.errors import OtherCompany
+from taizhang.web.access.outside.providers.base import Answer, BaseProvider, call, read_text
+
+API = "https://qyapi.weixin.qq.com/cgi-bin"
+IN_APP_URL = "https://open.weixin.qq.com/connect/oauth2/authorize"
+PUBLIC_APP, PRIVATE_APP = "wxwork", "wxworklocal"  # in User-Agent; the private app may send both
+STALE_TOKEN = (40014, 42001)  # invalid, expired
+
+
+class Provider(BaseProvider):
+    """A code to scan, or nothing at all to do inside the WeCom app."""
+
+    id = name = "wecom"
+    authorize_url = "https://login.work.weixin.qq.com/wwlogin/sso/login"
+
+    @property
+    def server(self) -> str:
+        """The address of a private installation; "" for the public WeCom."""
+        return str(self.app.settings["server"])
+
+    @property
+    def api(self) -> str:
+        """The address under which the endpoints are."""
+        return f"{self.server}/cgi-bin" if self.server else API
+
+    def build_address(self, parameters: dict[str, str]) -> str:
+        """Return the address; WeCom reads the parameters in this order only."""
+        company, agent = {"appid": self.company}, {"agentid": self.app.client_id}
+        back, state = {"redirect_uri": parameters["redirect_uri"]}, {"state": parameters["state"]}
+        if self._is_in_own_app():
+            address = f"{self.server}/connect/oauth2/authorize" if self.server else IN_APP_URL
+            silent = {"response_type": "code", "scope": "snsapi_base"}
+            return f"{address}?{urlencode(company | back | silent | state | agent)}#wechat_redirect"
+        if self.server:
+            return f"{self.server}/wwopen/sso/qrConnect?{urlencode(company | agent | back | state)}"
+        return f"{self.authorize_url}?{urlencode({'login_type': 'CorpApp'} | company | agent | back | state)}"
+
+    def identify(self, code: str, verifier: str | None) -> str:
+        """Return the user ID, in which case does not matter."""
+        answer = self._ask_who(code)
+        if answer.get("errcode") in STALE_TOKEN:
+            fetch_token.cache_clear()
+            answer = self._ask_who(code)
+        if answer.get("openid") and not answer.get("userid"):
+            raise OtherCompany("not a member of the company")
+        user_id = read_text(answer, "userid")
+        if "/" in user_id:
+            raise OtherCompany("a member of a connected company")
+        return user_id.lower()
+
+    def check(self) -> None:
+        """Ask for the app's token."""
+        fetch_token(self.api, self.company, self.app.secret)
+
+    def _is_in_own_app(self) -> bool:
+        """Check that the page is open in the app of this WeCom: the app of the other kind knows other users."""
+        browser = self.request.headers.get("User-Agent", "").lower()
+        if self.server:
+            return PRIVATE_APP in browser
+        return PUBLIC_APP in browser and PRIVATE_APP not in browser
+
+    def _ask_who(self, code: str) -> Answer:
+        query = {"access_token": fetch_token(self.api, self.company, self.app.secret), "code": code}
+        path = "user/getuserinfo" if self.server else "auth/getuserinfo"
+        answer = call("GET", f"{self.api}/{path}", params=query)
+        return {name.lower(): value for name, value in answer.items()}  # the older endpoint writes UserId and OpenId
+
+
+@lru_cache(maxsize=1)  # WeCom blocks apps that ask for it each time; it stays in memory only
+def fetch_token(api: str, company: str, secret: str) -> str:
+    """Return the token of the app."""
+    return read_text(call("GET", f"{api}/gettoken", params={"corpid": company, "corpsecret": secret}), "access_token")

@@ -1,0 +1,157 @@
+"""Change a secretary, add staff, and show an office what still waits for whom."""
+
+from collections.abc import Callable
+from datetime import date, datetime
+from functools import partial
+from typing import Any
+from urllib.parse import urlencode
+
+from django.db.models import Q, QuerySet
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils import timezone
+from django.utils.translation import gettext
+
+from taizhang.core.cache import cached_as
+from taizhang.domain.access import policy
+from taizhang.domain.access.actions.staffing import add_staff_member, change_secretary
+from taizhang.domain.access.models import Grant
+from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.staffing import (
+    Task,
+    count_each,
+    count_expired_codes,
+    find_branches_without_secretary,
+    find_unstaffed_offices,
+    find_waiting,
+)
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Placement, Post
+from taizhang.web.access.staffing.forms import SecretaryForm, StaffForm
+from taizhang.web.access.staffing.tasks import build_task_lists
+from taizhang.web.orgs.context import organization_url
+from taizhang.web.orgs.forms import FormPage, handle_form
+from taizhang.web.orgs.merges.questions import ask_about_duplicates, with_answer
+from taizhang.web.orgs.views.changes import build_breadcrumbs
+from taizhang.web.ui.lists.paging import cap_rows_at_once
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+
+EDIT = Permission.ORGS_EDIT
+MOST_LISTED = 30
+
+
+@page(EDIT, methods=("GET", "POST"))
+def secretary(request: PageRequest, code: str) -> HttpResponse:
+    """Replace the secretary, or appoint one where there is none."""
+    place = find_organization(request, code)
+
+    def act(data: dict[str, Any]) -> str:
+        post = change_secretary(
+            person=data["person"], organization=place.organization, starts_on=data["on"], by=request.by
+        )
+        return _announce(post)
+
+    posts = Post.objects.on(request.today).filter(organization=place.organization_id, kind=PostKind.SECRETARY)
+    if name := posts.values_list("person__name", flat=True).first():
+        title = gettext("Change the secretary")
+        lead = gettext(
+            "The post and role of %(name)s end the day before the date you choose. A successor who has no "
+            "account gets one, with the role of the post."
+        ) % {"name": name}
+    else:
+        title = gettext("Appoint a secretary")
+        lead = gettext("A secretary who has no account gets one, with the role of the post.")
+    return handle_form(request, SecretaryForm(request.POST or None, request), _build_page(place, title, lead, act))
+
+
+@page(EDIT, methods=("GET", "POST"))
+def staff(request: PageRequest, code: str) -> HttpResponse:
+    """Add someone who reviews records in an office."""
+    place = find_organization(request, code)
+    form = StaffForm(request.POST or None, request, place)
+    is_new = form.is_valid() and not form.cleaned_data["person"]
+    if is_new and (question := ask_about_duplicates(request, form.build_entry())):
+        return question
+
+    def act(data: dict[str, Any]) -> str:
+        person = data["person"] or with_answer(request, form.build_entry())
+        post = add_staff_member(person=person, organization=place.organization, by=request.by)
+        return _announce(post)
+
+    lead = gettext(
+        "Staff review records and check reports. A person who has no account gets one, with the office's role."
+    )
+    return handle_form(request, form, _build_page(place, gettext("Add a staff member"), lead, act))
+
+
+def _announce(post: Post) -> str:
+    return gettext("%(name)s has been appointed: %(post)s.") % {
+        "name": post.person.name,
+        "post": post.get_kind_display(),
+    }
+
+
+def _build_page(place: Placement, title: str, lead: str, act: Callable[[dict[str, Any]], str]) -> FormPage:
+    code = place.organization.code
+    waiting = f"{reverse('staffing')}?{urlencode({'organization': code})}"
+    back, trail = organization_url(code, "profile/"), build_breadcrumbs(place, title)
+    return FormPage(title, lead, title, back, act, trail=trail, then=lambda: waiting)
+
+
+@page(EDIT)
+def overview(request: PageRequest) -> HttpResponse:
+    """Show where nobody works yet, and who waits for which administrator."""
+    place, scope = _find_scope(request)
+    lists = build_task_lists(request, (scope,), partial(_find_tasks, scope, request.by.at), MOST_LISTED)
+    gaps = {
+        key: cap_rows_at_once(rows.select_related("organization").order_by("path"), MOST_LISTED)
+        for key, rows in _find_gaps(scope, request.today).items()
+    }
+    administrators = Grant.objects.on(request.today).filter(role__in=ADMINISTRATORS, person__account__is_active=True)
+    context = {
+        "place": place,
+        "trail": build_breadcrumbs(place, gettext("Staff and access")) if place else (),
+        "tasks": [task_list for task_list in lists if task_list.lines],
+        "administrators": list(administrators.order_by("pk").values("role", "person__name")),
+        "roles": ROLES,
+        **gaps,
+    }
+    return render_page(request, "access/staffing/overview.html", context)
+
+
+@page(EDIT)
+def summary(request: PageRequest) -> HttpResponse:
+    """Count the same in a line; the home page of an office fetches it."""
+    place, scope = _find_scope(request)
+    key, now = ("staffing", scope, request.today), request.by.at
+    counts = cached_as(key, partial(_count, scope, now), version=str(count_expired_codes(now)))
+    context = {"place": place, "counts": counts, "waiting": sum(counts[task] for task in Task)}
+    return render_page(request, "access/staffing/summary.html", context)
+
+
+def _count(scope: policy.Scope, now: datetime) -> dict[str, int]:
+    tasks = {task.value: rows for task, rows in _find_tasks(scope, now).items()}
+    return count_each({**_find_gaps(scope, timezone.localdate(now)), **tasks})
+
+
+def _find_scope(request: PageRequest) -> tuple[Placement | None, policy.Scope]:
+    """Return the organisation that the address names, and the part of the tree; by default all the user keeps."""
+    scope = policy.scope(request.account, EDIT, on=request.today)
+    if not (code := request.GET.get("organization")):
+        return None, scope
+    request.on = request.today
+    place = find_organization(request, code)
+    return place, scope.limit_to(place.path)
+
+
+def _find_tasks(scope: policy.Scope, now: datetime) -> dict[Task, QuerySet[Any]]:
+    in_scope = Q() if scope.boundless else scope.condition("org_path")
+    return {task: find_waiting(task, now).filter(in_scope) for task in Task}
+
+
+def _find_gaps(scope: policy.Scope, on: date) -> dict[str, QuerySet[Placement]]:
+    return {
+        "offices": find_unstaffed_offices(on).filter(scope.condition()),
+        "branches": find_branches_without_secretary(on).filter(scope.condition()),
+    }

@@ -1,0 +1,15 @@
+"""Addresses of changing secretaries, adding staff, and the work that this leaves to administrators."""
+
+from django.urls import path
+
+from taizhang.web.access.staffing import administrators, offices
+
+urlpatterns = [
+    path("organizations/<str:code>/secretary/", offices.secretary, name="organization_secretary"),
+    path("organizations/<str:code>/staff/", offices.staff, name="organization_staff"),
+    path("staffing/", offices.overview, name="staffing"),
+    path("staffing/summary/", offices.summary, name="staffing_summary"),
+    path("accounts-admin/waiting/<slug:name>/", administrators.waiting_accounts, name="access_accounts_waiting"),
+    path("grants/waiting/", administrators.waiting_roles, name="access_grants_waiting"),
+    path("grants/leaving/", administrators.roles_of_leavers, name="access_grants_leaving"),
+]

@@ -1,0 +1,1 @@
+"""Pages of assessments: schemes, scores and review meetings."""

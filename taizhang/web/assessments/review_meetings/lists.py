@@ -1,0 +1,203 @@
+"""List review meetings and their results."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from functools import cache
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Count, Q
+from django.http import HttpResponseBase
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+from django_stubs_ext import StrPromise
+
+from taizhang.domain.access import policy
+from taizhang.domain.assessments.models import ReviewGrade, ReviewMeeting, ReviewStage
+from taizhang.domain.assessments.review_meetings import VOTE_GRADES as VOTES
+from taizhang.domain.assessments.review_meetings import count_votes, find_printing, with_votes
+from taizhang.domain.inspections.offices import office_names
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.assessments.review_meetings.lookups import (
+    HOLD,
+    VIEW,
+    find_meeting,
+    find_own_reports,
+    find_visible_meetings,
+    find_visible_reports,
+    name_office,
+    select_day,
+)
+from taizhang.web.ui.lists.filters import Filter, condition
+from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
+from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.pages import PageRequest, page
+
+STAGE_LABELS: dict[str, tuple[StrPromise, str]] = {
+    ReviewStage.PREPARING: (pgettext_lazy("review meeting", "being prepared"), "note"),
+    ReviewStage.VOTING: (pgettext_lazy("review meeting", "voting"), "warn"),
+    ReviewStage.CLOSED: (pgettext_lazy("review meeting", "closed"), "good"),
+    ReviewStage.CALLED_OFF: (pgettext_lazy("review meeting", "cancelled"), "plain"),
+}
+GRADE_LABELS: dict[str, StrPromise] = {
+    ReviewGrade.GOOD: pgettext_lazy("review grade", "good"),
+    ReviewGrade.FAIRLY: pgettext_lazy("review grade", "fairly good"),
+    ReviewGrade.FAIR: pgettext_lazy("review grade", "fair"),
+    ReviewGrade.POOR: pgettext_lazy("review grade", "poor"),
+    ReviewGrade.ABSTAINED: pgettext_lazy("review grade", "abstain"),
+}
+
+
+@dataclass(frozen=True)
+class MeetingFilter(Filter):
+    """Which meetings: of whom, on which year, how far they have come."""
+
+    q: str = condition(
+        pgettext_lazy("review meeting", "Office"),
+        lambda rows, text: rows.filter(Q(org_name__contains=text) | Q(org_short__contains=text)),
+        default="",
+        type="search",
+    )
+    year: int = condition(_("Year"), "year", default=0)
+    stage: str = condition(
+        _("State"),
+        "stage",
+        default="",
+        options=lambda: [(code, word) for code, (word, _kind) in STAGE_LABELS.items()],
+    )
+
+
+class OfficeNames(dict[UUID, str]):
+    """How the offices of many meetings are called, looked up at once."""
+
+    def __init__(self, request: PageRequest) -> None:
+        super().__init__()
+        self._on = request.on
+
+    def load(self, rows: Sequence[ReviewMeeting]) -> None:
+        """Load the names for these rows."""
+        self.update(office_names({row.organization_id for row in rows}, self._on))
+
+    def of(self, row: ReviewMeeting) -> str:
+        """Return the name of the office of a meeting."""
+        return self[row.organization_id]
+
+
+@page(VIEW)
+def meetings(request: PageRequest) -> HttpResponseBase:
+    """List the review meetings in the user's scope, latest year first; above them the reports to submit."""
+    chosen, offices = MeetingFilter.from_query(request.GET), OfficeNames(request)
+    handed_in = Count("reports", filter=Q(reports__handed_in_at__isnull=False))
+    rows = find_visible_meetings(request).placed(select_day(request, "held_on"))
+    rows = rows.annotate(heard=Count("reports"), handed_in=handed_in)
+    due = find_own_reports(request).filter(meeting__stage=ReviewStage.PREPARING, handed_in_at__isnull=True)
+    years = find_visible_meetings(request).order_by("-year").values_list("year", flat=True).distinct()
+    context: dict[str, Any] = {"stages": STAGE_LABELS, "mine": list(due)}
+    context["may_call"] = request.on == request.today and policy.may(request.account, HOLD, on=request.today)
+    listing = Listing(
+        _("Review meetings"), _table(offices), "assessments/review_meetings/meetings.html", chips=("stage",)
+    )
+    options = {"year": [(str(year), str(year)) for year in years]}
+    return render_list(request, listing, chosen, rows, options=options, context=context)
+
+
+def _table(offices: OfficeNames) -> Table:
+    return Table(
+        (
+            Column(
+                "office",
+                pgettext_lazy("review meeting", "Office"),
+                offices.of,
+                by=("org_path",),
+                width="wide",
+                heading=pgettext_lazy("workbook", "Office"),
+            ),
+            Column("year", _("Year"), "year", by=("year",), align="end"),
+            Column("held_on", pgettext_lazy("review meeting", "Day of the meeting"), by=("held_on",)),
+            Column("handed_in", _("Reports handed in"), align="end"),
+            Column("heard", _("Reports"), align="end"),
+            Column("stage", _("State"), lambda row: str(STAGE_LABELS[row.stage][0]), by=("stage",)),
+            Column("ballots", _("Ballots"), align="end", shown=ASKED),
+            Column("because", _("Reason for cancelling"), shown=FILE),
+        ),
+        order=("-year", "-held_on", "-id"),
+        load=offices.load,
+        phone=("held_on", "handed_in"),
+        state="stage",
+    )
+
+
+@dataclass(frozen=True)
+class ResultFilter(Filter):
+    """Which organisations."""
+
+    q: str = condition(_("Organisation"), "org_name__contains", default="", type="search")
+
+
+def _count_grade(grade: str) -> Any:
+    """Build a counter of a grade; None where so few voted that it would tell who."""
+
+    def count(report: Any) -> int | None:
+        votes = count_votes(report.votes)
+        return votes.of(grade) if votes.enough else None
+
+    return count
+
+
+def _middle(report: Any) -> str:
+    grade = count_votes(report.votes).middle
+    return str(GRADE_LABELS[grade]) if grade else ""
+
+
+@cache
+def _build_count_columns() -> tuple[Column, ...]:
+    """Build a column for each grade."""
+    return tuple(Column(grade.value, GRADE_LABELS[grade], _count_grade(grade), align="end") for grade in VOTES)
+
+
+@cache
+def _build_result_table() -> Table:
+    """Build the table of the results of a meeting."""
+    return Table(
+        (
+            Column("organization", _("Organisation"), "org_name", by=("org_name",), width="wide"),
+            *_build_count_columns(),
+            Column(
+                "cast", pgettext_lazy("review", "Votes"), lambda report: count_votes(report.votes).cast, align="end"
+            ),
+            Column("abstained", pgettext_lazy("review", "Abstained"), align="end"),
+            Column("middle", pgettext_lazy("review", "Middle grade"), _middle),
+            Column("comment", pgettext_lazy("review", "Comment"), shown=FILE),
+        ),
+        order=("org_path", "id"),
+        phone=("cast", "abstained"),
+        state="middle",
+    )
+
+
+@page(VIEW)
+def results(request: PageRequest, key: UUID) -> HttpResponseBase:
+    """Show the votes on those in scope; refused before the close."""
+    meeting = find_meeting(request, key)
+    if meeting.stage != ReviewStage.CLOSED:
+        raise Refused(
+            N_("You can see the counts after voting has closed."),
+            N_("Until then, only the number of ballots received is shown."),
+            code="reviewing.not-closed",
+        )
+    office = name_office(request, meeting)
+    chosen = ResultFilter.from_query(request.GET)
+    rows = with_votes(find_visible_reports(request).filter(meeting=key))
+    tally = _describe_tally(meeting)
+    listing = Listing(
+        _("Results of the review"), _build_result_table(), "assessments/review_meetings/results.html", note=tally
+    )
+    return render_list(request, listing, chosen, rows, context={"meeting": meeting, "office": office, "tally": tally})
+
+
+def _describe_tally(meeting: ReviewMeeting) -> str:
+    """Say how many seats, codes and ballots there were, to be compared with the people in the hall."""
+    parts = [_("Seats: {n}").format(n=meeting.seats.count())]
+    if printing := find_printing(meeting):
+        parts.append(_("Codes printed by {name}: {n}").format(name=printing.name, n=printing.codes))
+    return " · ".join([*parts, _("{n} ballots cast").format(n=meeting.ballots)])

@@ -1,0 +1,221 @@
+"""Hold review meetings: panel, codes, opening and closing."""
+
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Count, Q
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.assessments.actions.review_meetings import (
+    ReviewMeetingEntry,
+    add_seats,
+    cancel_review_meeting,
+    close_voting,
+    create_review_meeting,
+    issue_panel_codes,
+    open_voting,
+    remove_seat,
+)
+from taizhang.domain.assessments.models import ReviewMeeting
+from taizhang.domain.assessments.review_meetings import (
+    find_printing,
+)
+from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import REVIEWING
+from taizhang.web.assessments.review_meetings.forms import AddingForm, MeetingForm, SeatsForm
+from taizhang.web.assessments.review_meetings.lists import GRADE_LABELS, STAGE_LABELS
+from taizhang.web.assessments.review_meetings.lookups import (
+    HOLD,
+    VIEW,
+    find_held_meeting,
+    find_held_seat,
+    find_meeting,
+    find_own_reports,
+    find_visible_reports,
+    may_hold,
+    name_office,
+)
+from taizhang.web.ballots.slips import draw_slip_code
+from taizhang.web.ballots.views import render_unstored
+from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.ui.http import is_htmx, see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.public_address import draw_qr_code, find_phone_address
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
+
+MOST_UNFOLDED = 20  # reports; more are grouped by how far they have come
+
+
+@page(HOLD, methods=("GET", "POST"))
+def new_meeting(request: PageRequest) -> HttpResponse:
+    """Call the meeting of an office; a second one is refused."""
+    form = MeetingForm(request.POST or None, _own_office(request), request.today.year)
+    if request.method == "POST" and form.is_valid():
+        form_data = form.cleaned_data
+        with catch_refusal(form):
+            office = find_organization_in_reach(request, form_data["office"], HOLD)
+            entry = ReviewMeetingEntry(
+                office, form_data["year"], form_data["held_on"], form_data["below"], form_data["id"]
+            )
+            created = create_review_meeting(entry=entry, by=request.by)
+            show_message(
+                request,
+                gettext(
+                    "The review meeting has been called. Reporting organisations can find the "
+                    "report they need to write on their own page."
+                ),
+            )
+            return see_other(reverse("reviewing:meeting", args=[created.pk]))
+    return render_form(request, "assessments/review_meetings/new_meeting.html", form)
+
+
+@page(VIEW)
+def meeting(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one meeting: reports, panel and stage; htmx requests only the number of ballots cast."""
+    review_meeting = find_meeting(request, key)
+    is_holder = may_hold(request, review_meeting)
+    context = {
+        "meeting": review_meeting,
+        "office": name_office(request, review_meeting),
+        "held": is_holder,
+        "most_unfolded": MOST_UNFOLDED,
+        **count_ballots(review_meeting),
+    }
+    context["stage"] = STAGE_LABELS[review_meeting.stage]
+    context["reports"] = list(find_visible_reports(request).filter(meeting=key).order_by("org_path"))
+    context["mine"] = set(find_own_reports(request).filter(meeting=key).values_list("pk", flat=True))
+    context["printing"] = None if is_htmx(request) else find_printing(review_meeting)
+    if is_holder:
+        context["seats"] = seats = list(review_meeting.seats.select_related("organization"))
+        context["seat_names"] = office_names(
+            {seat.organization_id for seat in seats if seat.organization_id}, min(review_meeting.held_on, request.today)
+        )
+        context |= {"seats_form": SeatsForm(None), "adding_form": AddingForm(None)}
+    return render_page(request, "assessments/review_meetings/meeting.html", context, block="cast")
+
+
+def count_ballots(meeting: ReviewMeeting) -> dict[str, int]:
+    """Count the seats, their codes and the ballots cast; never whose, never what they say."""
+    codes = "ballot__entitlements"
+    counts = ReviewMeeting.objects.filter(pk=meeting.pk).aggregate(
+        seated=Count("seats", distinct=True),
+        coded=Count(codes, distinct=True),
+        cast=Count(codes, distinct=True, filter=Q(ballot__entitlements__used=True)),
+    )
+    return counts if meeting.ballots is None else {**counts, "cast": meeting.ballots}
+
+
+@page(HOLD, methods=("POST",))
+def opening(request: PageRequest, key: UUID) -> HttpResponse:
+    """Open the voting."""
+    open_voting(meeting=find_held_meeting(request, key), by=request.by)
+    show_message(request, gettext("Voting has started."))
+    return see_other(reverse("reviewing:meeting", args=[key]))
+
+
+@page(HOLD, methods=("POST",))
+def closing(request: PageRequest, key: UUID) -> HttpResponse:
+    """Close the voting; from now on the counts can be read."""
+    close_voting(meeting=find_held_meeting(request, key), by=request.by)
+    show_message(request, gettext("Voting has closed and the votes have been counted."))
+    return see_other(reverse("reviewing:results", args=[key]))
+
+
+@page(HOLD, methods=("POST",))
+def calling_off(request: PageRequest, key: UUID) -> HttpResponse:
+    """Call the meeting off, with the reason."""
+    cancel_review_meeting(
+        meeting=find_held_meeting(request, key), because=request.POST.get("because", ""), by=request.by
+    )
+    show_message(request, gettext("The meeting has been cancelled."))
+    return see_other(reverse("reviewing:meeting", args=[key]))
+
+
+@page(HOLD)
+def screen(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the hall where to vote, and how many ballots are cast; htmx requests only the number."""
+    review_meeting = find_held_meeting(request, key)
+    office = name_office(request, review_meeting)
+    address = find_phone_address(request, reverse("reviewing:panel"))
+    context = {
+        "meeting": review_meeting,
+        "office": office,
+        "address": address,
+        "drawn": address and draw_qr_code(address, fluid=True),
+        **count_ballots(review_meeting),
+    }
+    return render_page(request, "assessments/review_meetings/screen.html", context, block="cast")
+
+
+@page(HOLD)
+def paper(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the ballot as a table to print, on which a panel marks its grades while it listens."""
+    review_meeting = find_held_meeting(request, key)
+    reports: Any = review_meeting.reports.select_related("organization").placed(review_meeting.held_on)
+    context = {
+        "meeting": review_meeting,
+        "office": name_office(request, review_meeting),
+        "reports": list(reports.order_by("org_path", "organization__code")),
+        "grades": list(GRADE_LABELS.values()),
+    }
+    return render_page(request, "assessments/review_meetings/paper.html", context)
+
+
+@page(HOLD, methods=("GET", "POST"))
+def seats(request: PageRequest, key: UUID) -> HttpResponse:
+    """Give the panel some seats alike."""
+    meeting, form = find_held_meeting(request, key), SeatsForm(request.POST or None)
+    if request.method == "POST" and form.is_valid():
+        form_data = form.cleaned_data
+        with catch_refusal(form):
+            organization = (
+                find_organization_in_reach(request, form_data["organization"], VIEW)
+                if form_data["organization"]
+                else None
+            )
+            add_seats(
+                meeting=meeting,
+                who=form_data["who"],
+                count=form_data["count"],
+                organization=organization,
+                by=request.by,
+            )
+            count = form_data["count"]
+            show_message(
+                request,
+                ngettext("%(num)s seat has been added.", "%(num)s seats have been added.", count) % {"num": count},
+            )
+            return see_other(reverse("reviewing:meeting", args=[key]))
+    return render_form(request, "assessments/review_meetings/seats.html", form, {"meeting": meeting})
+
+
+@page(HOLD, methods=("POST",))
+def seat_removal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take a seat away."""
+    seat = find_held_seat(request, key)
+    remove_seat(seat=seat, by=request.by)
+    show_message(request, gettext("The seat has been removed. Its voting code no longer works."))
+    return see_other(reverse("reviewing:meeting", args=[seat.meeting_id]))
+
+
+@page(HOLD, methods=("POST",))
+def codes(request: PageRequest, key: UUID) -> HttpResponse:
+    """Create new codes for all seats and show their slips; they cannot be shown again, only replaced."""
+    meeting = find_held_meeting(request, key)
+    issued = issue_panel_codes(meeting=meeting, by=request.by)
+    address = find_phone_address(request, reverse("reviewing:panel"))
+    slips = [(seat, code, draw_slip_code(address, code)) for seat, code in issued]
+    office = name_office(request, meeting)
+    context = {"meeting": meeting, "office": office, "slips": slips, "address": address}
+    return render_unstored(request, "assessments/review_meetings/codes.html", context)
+
+
+def _own_office(request: PageRequest) -> str:
+    """Return the short name of the user's own office that may hold a meeting; the highest of several."""
+    posts = [held.organization_id for held in policy.held(request.account, request.today)]
+    offices = within(request, Placement.objects.filter(kind__in=REVIEWING, organization__in=posts), HOLD)
+    return offices.order_by("path").values_list("short_name", flat=True).first() or ""

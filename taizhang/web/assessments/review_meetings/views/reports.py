@@ -1,0 +1,182 @@
+"""Add, write and comment on the reports of a review meeting."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.http import urlencode
+from django.utils.translation import gettext
+
+from taizhang.domain.assessments.actions.review_meetings import (
+    add_review_report,
+    remove_review_report,
+)
+from taizhang.domain.assessments.actions.review_reports import (
+    LONGEST_COMMENT,
+    comment_on_report,
+    reopen_self_report,
+    save_self_report,
+    submit_self_report,
+)
+from taizhang.domain.assessments.models import ReviewStage
+from taizhang.domain.assessments.review_meetings import (
+    ReportSentence,
+    count_votes,
+    draw_self_report,
+    read_self_report,
+)
+from taizhang.kernel.periods import Period
+from taizhang.web.assessments.review_meetings.forms import ReportForm
+from taizhang.web.assessments.review_meetings.lists import GRADE_LABELS, STAGE_LABELS
+from taizhang.web.assessments.review_meetings.lookups import (
+    HOLD,
+    VIEW,
+    WRITE,
+    find_held_meeting,
+    find_held_report,
+    find_own_report,
+    find_own_reports,
+    find_report,
+    may_hold,
+    name_office,
+)
+from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.ui.editing import Edit, edits, merge_form, render_conflicts
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.merging import Value, build_data
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
+
+STATES = {"duties": "owed", "waived": "waived", "left": "unfinished", "nothing_left": "unfinished"}
+LIVE = (ReviewStage.PREPARING, ReviewStage.VOTING)
+
+
+def source_url(sentence: ReportSentence, code: str, year: int, on: date) -> str:
+    """Link to the list behind a sentence about an organisation, as known on a day."""
+    period, until = Period.of_year(year), min(on, Period.of_year(year).last)
+    if sentence.code in STATES:
+        query = {"organization": code, "state": STATES[sentence.code], "since": period.first, "until": until}
+        return _with("ledger:ledger", {**query, "institution": sentence.institution, "on": on})
+    if sentence.code == "points":
+        return _with("points:points", {"organization": code, "year": year, "on": on})
+    return _with("records:list", {"organization": code, "state": "approved", "period": period, "on": on})
+
+
+@page(HOLD, methods=("POST",))
+def report_adding(request: PageRequest, key: UUID) -> HttpResponse:
+    """Let a further organisation report."""
+    meeting = find_held_meeting(request, key)
+    organization = find_organization_in_reach(request, request.POST.get("reporting", ""), HOLD)
+    added = add_review_report(meeting=meeting, organization=organization, by=request.by)
+    show_message(
+        request,
+        gettext("Added to the list of reporting organisations."),
+        undo=reverse("reviewing:removal", args=[added.pk]),
+    )
+    return see_other(reverse("reviewing:meeting", args=[key]))
+
+
+@page(HOLD, methods=("POST",))
+def report_removal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take an organisation off the list."""
+    report = find_held_report(request, key)
+    remove_review_report(report=report, by=request.by)
+    show_message(request, gettext("Removed from the list of reporting organisations."))
+    return see_other(reverse("reviewing:meeting", args=[report.meeting_id]))
+
+
+@page(VIEW)
+def report(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one report: its text, what the ledger said that day, the comment, and after the close the votes."""
+    found = find_report(request, key)
+    meeting, day = found.meeting, found.handed_in_at
+    lines = [
+        (sentence.words(), source_url(sentence, found.organization.code, meeting.year, day.date()))
+        for sentence in read_self_report(found.drawn)
+    ]
+    may_comment = meeting.stage in LIVE and bool(day) and may_hold(request, meeting)
+    context = {
+        "report": found,
+        "meeting": meeting,
+        "office": name_office(request, meeting),
+        "stage": STAGE_LABELS[meeting.stage],
+        "lines": lines,
+        "votes": count_votes(found.votes) if meeting.stage == ReviewStage.CLOSED else None,
+        "grades": GRADE_LABELS,
+        "may_comment": may_comment,
+        "mine": find_own_reports(request).filter(pk=key).exists(),
+        "next_id": _find_next_to_comment(found) if may_comment else None,
+        "longest": LONGEST_COMMENT,
+        "edit": _edit_comment(request, found),
+    }
+    return render_page(request, "assessments/review_meetings/report.html", context)
+
+
+@page(HOLD, methods=("POST",))
+@edits
+def commenting(request: PageRequest, key: UUID) -> HttpResponse:
+    """Comment on a report."""
+    review_report = find_held_report(request, key)
+    edit = _edit_comment(request, review_report)
+    if edit.conflicts:
+        return render_conflicts(request, edit)
+    comment_on_report(report=review_report, words=edit.data.get("words", ""), by=request.by)
+    show_message(request, gettext("The comment has been saved."))
+    return see_other(reverse("reviewing:report", args=[key]))
+
+
+@page(WRITE, methods=("GET", "POST"))
+@edits
+def writing(request: PageRequest, key: UUID) -> HttpResponse:
+    """Edit the report, with the ledger's sentences and their lists beside it."""
+    report = find_own_report(request, key)
+    self_report = draw_self_report(report.organization, report.meeting.year, request.today)
+    form = ReportForm(request.POST or None, initial={"text": report.text or self_report.text()})
+    merge_form(request, form, report)
+    if request.method == "POST" and form.is_valid():
+        with catch_refusal(form, "text"):
+            return _save_report(request, report, form.cleaned_data["text"])
+    office = name_office(request, report.meeting)
+    code, year = report.organization.code, report.meeting.year
+    lines = [(sentence.words(), source_url(sentence, code, year, request.today)) for sentence in self_report.sentences]
+    context = {"report": report, "meeting": report.meeting, "office": office, "lines": lines}
+    return render_form(request, "assessments/review_meetings/writing.html", form, context)
+
+
+@page(WRITE, methods=("POST",))
+def taking_back(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take the report back to change it."""
+    reopen_self_report(report=find_own_report(request, key), by=request.by)
+    show_message(request, gettext("The report has been withdrawn. Change it and submit it again."))
+    return see_other(reverse("reviewing:writing", args=[key]))
+
+
+def _find_next_to_comment(report: Any) -> UUID | None:
+    """Find the first other report of the meeting that waits for its comment."""
+    waiting = report.meeting.reports.filter(handed_in_at__isnull=False, comment="").exclude(pk=report.pk)
+    key: UUID | None = waiting.placed(report.meeting.held_on).order_by("org_path").values_list("pk", flat=True).first()
+    return key
+
+
+def _with(name: str, query: dict[str, object]) -> str:
+    return reverse(name) + "?" + urlencode({key: str(value) for key, value in query.items() if value != ""})
+
+
+def _edit_comment(request: PageRequest, report: Any) -> Edit:
+    inputs = [Value("words", gettext("Comment"))]
+    return Edit(request, inputs, build_data({"words": report.comment}), request.POST or None, report)
+
+
+def _save_report(request: PageRequest, report: Any, text: str) -> HttpResponse:
+    """Submit if that button was pressed; else save as a draft."""
+    if "hand_in" in request.POST:
+        submit_self_report(report=report, text=text, by=request.by)
+        show_message(
+            request, gettext("The report has been submitted."), undo=reverse("reviewing:taking_back", args=[report.pk])
+        )
+        return see_other(reverse("reviewing:report", args=[report.pk]))
+    save_self_report(report=report, text=text, by=request.by)
+    show_message(request, gettext("The draft has been saved."))
+    return see_other(reverse("reviewing:writing", args=[report.pk]))

@@ -1,0 +1,121 @@
+"""Merge the editor of a draft with what has been saved meanwhile, also where parts have come, gone or moved."""
+
+import json
+import re
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from django.http import QueryDict
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+
+from taizhang.domain.assessments.schemefile.leaves import NO_CAP
+from taizhang.web.assessments.schemes.content import Content, parse_value, refuse_unknown_path, replace_values, value_at
+from taizhang.web.assessments.schemes.new_parts import add_part
+from taizhang.web.assessments.schemes.sheet import Sheet, SheetInput
+from taizhang.web.ui.editing import Edit
+from taizhang.web.ui.merging import Value, build_data, clean_line
+from taizhang.web.ui.pages import PageRequest
+
+POSITION = re.compile(r"\[\d+\]")
+INPUT, NEW_INPUT = "at:", "new:"  # before a path, in the names of inputs
+
+Layout = Mapping[str, str]  # the path of each entry of a list, and what tells the entry from its neighbours
+
+
+class DraftEdit:
+    """The editor of a draft. Its inputs are named by position; they are compared by the codes of their parts."""
+
+    def __init__(self, request: PageRequest, content: Content, *, is_saved: bool = False) -> None:
+        self.stored, self._request = content, request
+        self._sheet = Sheet(content)
+        self._inputs = list(self._sheet.list_inputs())
+        self.layout = dict(
+            _list_entries(content, [sheet_input.path for _label, sheet_input in self._inputs] + [*self._sheet.grows()])
+        )
+        self._shown_layout = _read_layout(request.POST.get("layout", "")) or self.layout
+        self._sent = self._rename(request.POST) if request.method == "POST" and not is_saved else None
+        inputs = [self._describe(label, sheet_input) for label, sheet_input in self._inputs]
+        values = {self._name(sheet_input): sheet_input.text for _label, sheet_input in self._inputs}
+        self.edit = Edit(request, inputs, build_data(values), self._sent)
+
+    @property
+    def content(self) -> dict[str, Any]:
+        """The draft with what this user changed. A new name replaces its translation, unless that is on the page."""
+        typed, paths = {}, {sheet_input.path for _label, sheet_input in self._inputs}
+        for _label, sheet_input in self._inputs:
+            text = str(self.edit.data.get(self._name(sheet_input), sheet_input.text))
+            if text == sheet_input.text:
+                continue
+            typed[sheet_input.path] = NO_CAP if sheet_input.is_cap and text.strip() == gettext("no cap") else text
+            translation = sheet_input.path.removesuffix("zh") + "en"
+            if sheet_input.key.endswith(".zh") and translation not in paths:
+                typed[translation] = text
+        return replace_values(self.stored, typed)
+
+    @cached_property
+    def lost(self) -> list[str]:
+        """What was typed into parts that have been removed meanwhile."""
+        gone = [name for name in self._sent or () if name.startswith(INPUT) and name not in self.edit.stored]
+        edit = Edit(self._request, [Value(name, "", clean=_clean) for name in gone], QueryDict(), self._sent)
+        return [item.describe(item.read(self._sent or QueryDict())) for item in edit.typed]
+
+    @property
+    def is_settled(self) -> bool:
+        """Whether it can be saved without asking."""
+        return not (self.edit.conflicts or self.lost)
+
+    def locate(self, path: str) -> str:
+        """Return where a part or list of the page stands now; refuse one that has been removed."""
+        wanted = _identify(path, self._shown_layout)
+        for candidate in (*self.layout, *self._sheet.grows(), path):
+            if _identify(candidate, self.layout) == wanted:
+                return candidate
+        raise refuse_unknown_path(path)
+
+    def add_part(self, shown_path: str) -> tuple[dict[str, Any], str]:
+        """Return the draft with the part that was typed for a list of the page, and the HTML id of its row."""
+        path = self.locate(shown_path)
+        if path not in self._sheet.grows():
+            raise refuse_unknown_path(path)
+        name, measure = (self._request.POST.get(f"{NEW_INPUT}{shown_path}:{key}", "") for key in ("name", "measure"))
+        content = add_part(self.content, path, clean_line(name), measure)
+        return content, next(row.id for key, row in Sheet(content).rows.items() if key not in self._sheet.rows)
+
+    def _name(self, sheet_input: SheetInput) -> str:
+        return _identify(sheet_input.name, self.layout)
+
+    def _describe(self, label: str, sheet_input: SheetInput) -> Value:
+        return Value(self._name(sheet_input), label, dict(sheet_input.options), _clean)
+
+    def _rename(self, data: QueryDict) -> QueryDict:
+        names = {name: _identify(name, self._shown_layout) if name.startswith(INPUT) else name for name in data}
+        return build_data({new: data.getlist(name) for name, new in names.items()})
+
+
+def _clean(text: str) -> str:
+    return str(parse_value(clean_line(text)))
+
+
+def _identify(path: str, layout: Layout) -> str:
+    """Return a path with the code of each entry in place of its position."""
+    return POSITION.sub(lambda match: layout.get(path[: match.end()].removeprefix(INPUT), match[0]), path)
+
+
+def _list_entries(content: Content, paths: Iterable[str]) -> Iterable[tuple[str, str]]:
+    """Yield the entries that the paths lead through, each with its code if no neighbour has the same."""
+    for above, position in {(path[: m.start()], m[0]) for path in paths for m in POSITION.finditer(path)}:
+        codes = [_find_code(entry) for entry in value_at(content, above) or ()]
+        code = _find_code(value_at(content, above + position))
+        yield above + position, f"<{code}>" if code and codes.count(code) == 1 else position
+
+
+def _find_code(entry: Any) -> str:
+    return str(entry.get("code") or entry.get("use") or "") if isinstance(entry, Mapping) else ""
+
+
+def _read_layout(text: str) -> Layout:
+    try:
+        return {path: str(code) for path, code in json.loads(text).items()}
+    except (ValueError, AttributeError, RecursionError):
+        return {}

@@ -1,0 +1,206 @@
+"""Name the parts, parameters and periods of schemes on pages."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from datetime import date
+from typing import Any
+
+from django.utils.translation import get_language, gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrPromise
+
+from taizhang.core.language import in_words, localized
+from taizhang.domain.assessments.facts.measures import MEASURE_FORMS, RECOUNT_MEASURES, REVIEW_GRADES, SHARED_MARKS
+from taizhang.domain.assessments.members import MEMBER_CLASSES, list_member_measures
+from taizhang.domain.assessments.schemefile.leaves import MEMBERS, NO_CAP
+from taizhang.domain.assessments.succession import Start
+from taizhang.domain.duties.packfile.definitions import CATEGORIES
+from taizhang.domain.duties.packfile.sections import LAST_DAY
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.scoring import Label
+from taizhang.kernel.tables.values import read_exact_day
+from taizhang.web.assessments.schemes.content import (
+    Content,
+    SchemeLine,
+    entries,
+    list_institutions,
+    list_own_marks,
+    named,
+)
+from taizhang.web.ui.formats import format_day
+
+Choices = Sequence[tuple[str, str]]
+OFFERED_YEARS = 3  # with which a scheme may end
+PART_KINDS: Mapping[str, StrPromise] = {
+    "weighted": _("by weight"),
+    "sum": _("sum of its parts"),
+    "mean": _("average of the periods"),
+    "least": _("the lowest of its parts"),
+    "adjusted": _("with bonuses and deductions"),
+    "institutions": _("requirements by weight"),
+    "institution": pgettext_lazy("scheme", "institution"),
+    "use": _("shared part"),
+    "rate": _("by rate"),
+    "on_time": _("by on-time rate"),
+    "mark": _("scored by a person"),
+    "count": _("full score, less a deduction for each one missing"),
+    "events": _("points for each one"),
+    "points": _("organisation's points"),
+    "votes": _("graded votes"),
+    "bands": _("grade"),
+    "vetoes": _("veto"),
+}
+KEY_LABELS: Mapping[str, StrPromise] = {
+    "weight": _("Weight"),
+    "measure": _("Measure"),
+    "full_at": _("Rate for full score (%)"),
+    "per_miss": _("Deduction for each one missing"),
+    "target": _("Target"),
+    "of": _("Sum of the weights"),
+    "out_of": _("Out of"),
+    "floor": _("At least"),
+    "most": _("At most"),
+    "each": _("For each"),
+    "base": _("Base score"),
+    "by": _("Mean over"),
+    "most_bonus": _("Maximum total bonus"),
+    "most_deducted": _("Maximum total deduction"),
+    "worth.good": _("Value of a “good” vote"),
+    "worth.fairly": _("“Fairly good”"),
+    "worth.fair": _("“Fair”"),
+    "worth.poor": _("“Poor”"),
+    "worth.excellent": _("“Excellent”"),
+    "worth.qualified": _("“Qualified”"),
+    "worth.basically": _("“Basically qualified”"),
+    "worth.unqualified": _("“Unqualified”"),
+    "name.zh": _("Name in Chinese"),
+    "name.en": _("Name in English"),
+    "title.zh": _("Title in Chinese"),
+    "title.en": _("Title in English"),
+    "note.zh": _("Description"),
+    "note.en": _("Description in English"),
+    "clause": _("Clause"),
+    "from": _("Minimum points"),
+    "share": _("Maximum share of a group"),
+    "grade": _("Highest possible grade"),
+    "fewest": _("Smallest group for ranks and shares"),
+    "objection_days": _("Working days for objections"),
+    "valid_to": _("Valid until"),
+}
+PERIODS: Mapping[str, StrPromise] = {
+    Kind.YEAR: pgettext_lazy("scheme", "year"),
+    Kind.HALF: pgettext_lazy("scheme", "half-year"),
+    Kind.QUARTER: pgettext_lazy("scheme", "quarter"),
+    Kind.MONTH: pgettext_lazy("scheme", "month"),
+}
+LISTS: Mapping[str, StrPromise] = {
+    "bonuses": _("bonus"),
+    "deductions": _("deduction"),
+}
+
+
+def kind(line: SchemeLine) -> str:
+    """Return how a part gets its mark."""
+    label = str(PART_KINDS["mark" if _is_mark(line) else line.kind] if line.kind in PART_KINDS else line.kind)
+    if line.under in LISTS:
+        return f"{LISTS[line.under]} · {label}"
+    if line.kind == "mean":
+        return gettext("average of the %(periods)s") % {
+            "periods": {"month": gettext("months"), "quarter": gettext("quarters")}.get(
+                str(line.node.get("by")), period(Kind.HALF)
+            )
+        }
+    return label
+
+
+def _is_mark(line: SchemeLine) -> bool:
+    """Check whether points are those of a mark that a person gives, not of the ledger."""
+    return line.kind == "points" and str(line.node.get("measure", "")).startswith("mark:")
+
+
+def key_label(name: str) -> str:
+    """Return the label of a key."""
+    if name in ("name.zh", "title.zh") and get_language() != "en":  # no other language is offered beside it
+        return gettext("Name")
+    return str(KEY_LABELS.get(name, name))
+
+
+def period(code: str) -> str:
+    """Return the kind of period a scheme judges."""
+    return str(PERIODS.get(code, code))
+
+
+def parameters(line: SchemeLine, measures: Mapping[str, str]) -> list[tuple[str, Any]]:
+    """List the settings of a line besides its weight, with labels; measures by their names."""
+    found = []
+    for name in line.keys:
+        is_own_mark = name == "measure" and str(line.node.get(name, "")) not in measures  # a mark named like its line
+        if name in ("weight", "by") or line.kind == "institution" or is_own_mark:  # of which periods, its kind says
+            continue
+        value: Any = line.node
+        for step in name.split("."):
+            value = value.get(step) if isinstance(value, Mapping) else None
+        if value not in (None, ""):
+            found.append((key_label(name), gettext("no cap") if value == NO_CAP else measures.get(str(value), value)))
+    return found
+
+
+def categories(codes: tuple[str, ...]) -> str:
+    """Return the categories that a tree judges."""
+    if set(codes) == set(CATEGORIES):
+        return gettext("all four categories")
+    if set(codes) <= set(MEMBER_CLASSES):
+        return gettext(", ").join(in_words(MEMBER_CLASSES[code]) for code in codes)
+    names: Iterable[tuple[object, str]] = (CATEGORIES.get(code, (code, code)) for code in codes)
+    return gettext(", ").join(localized(zh=str(zh), en=en) for zh, en in names)
+
+
+def describe_start(start: Start, today: date) -> str:
+    """Name a first period, and say what follows from choosing it."""
+    values = {"period": in_words(start.period)}
+    if start.replaced:
+        values["versions"] = gettext(", ").join(version.number_label() for version in start.replaced)
+        return gettext("%(period)s (replaces %(versions)s)") % values
+    if start.period.last < today:
+        return gettext("%(period)s (has ended)") % values
+    return gettext("%(period)s (has begun)") % values if start.period.contains(today) else values["period"]
+
+
+def list_options(content: Content, key: str, chosen: str) -> Choices:
+    """List what can be chosen for a key, always with the present value; nothing for a key that is typed."""
+    other = "—"
+    match key:
+        case "by":
+            options = {code: period(code) for code in ("month", "quarter", "half_year")}
+        case "grade":
+            options = {str(band.get("code")): named(band) for band in entries(content, "bands")}
+        case "measure":
+            options, other = dict(list_measures(content)), gettext("a mark given by a person")
+        case "valid_to":
+            first = read_exact_day(str(content["valid_from"]), LAST_DAY).year
+            days = [date(year, 12, 31) for year in range(first, first + OFFERED_YEARS)]
+            options, other = {"": gettext("until a new version")} | {str(day): format_day(day) for day in days}, chosen
+        case _:
+            return ()
+    return list(({chosen: other} | options if chosen not in options else options).items())
+
+
+def list_measures(content: Content) -> list[tuple[str, str]]:
+    """List what a part may read, with its name: the institutions, what is counted, marks, votes."""
+    if content.get("judges") == MEMBERS:
+        return _list_member_measures(content)
+    duty, on_time = in_words(MEASURE_FORMS["duty"].name), in_words(MEASURE_FORMS["duty_on_time"].name)
+    institutions = [("*", gettext("All requirements")), *list_institutions(content)]
+    found = [(f"duty:{code}", f"{name} · {duty}") for code, name in institutions]
+    found += [(f"duty:{code}:on_time", f"{name} · {on_time}") for code, name in institutions]
+    found += [(code, in_words(MEASURE_FORMS[code].name)) for code in ("attendance", "points")]
+    found += [(f"recount:{code}", in_words(label)) for code, label in RECOUNT_MEASURES.items()]
+    found += [(code, in_words(label)) for code, label in SHARED_MARKS.items()]
+    found += [(f"mark:{code}", name) for code, name in list_own_marks(content)]
+    votes = in_words(MEASURE_FORMS["review"].name)
+    return found + [(f"review:{code}", f"{votes} · {in_words(label)}") for code, label in REVIEW_GRADES.items()]
+
+
+def _list_member_measures(content: Content) -> list[tuple[str, str]]:
+    institutions = {code: Label(name, name) for code, name in list_institutions(content)}
+    measured = [(code, in_words(label)) for code, label in list_member_measures(institutions).items()]
+    return measured + [(f"mark:{code}", name) for code, name in list_own_marks(content)]

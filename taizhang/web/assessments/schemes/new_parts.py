@@ -1,0 +1,39 @@
+"""Add an indicator, a bonus, a deduction, a grade or a veto to a draft."""
+
+from secrets import token_hex
+from typing import Any
+
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.assessments.schemes.content import WEIGHED_KEYS, Content, append_entry, entries
+
+FIRST_WEIGHT, FIRST_MOST = 10, 5
+OWN_MARKS = {"bonuses": "bonus", "deductions": "deduction", "vetoes": "veto"}  # marks that need no declaration
+
+
+def add_part(content: Content, path: str, name: str, measure: str) -> dict[str, Any]:
+    """Return the content with a new part at the end of a list; without a measure, a person gives its mark."""
+    if not name:
+        raise Refused(
+            N_("Enter a name for the new part."), N_("Enter a name and add it again."), code="schemes.part-name"
+        )
+    under, names = path.rpartition(".")[2], {"zh": name, "en": name}
+    code = f"part-{token_hex(4)}"  # marks are stored by it, so no other scheme or version may have the same
+    if not measure and under in OWN_MARKS:
+        measure = f"mark:{OWN_MARKS[under]}:{code}"
+    elif not measure and under != "bands":
+        measure, content = f"mark:{code}", {**content, "marks": {**(content.get("marks") or {}), code: names}}
+    return append_entry(content, path, {"code": code, "name": names, **_build_settings(content, under, measure)})
+
+
+def _build_settings(content: Content, under: str, measure: str) -> dict[str, Any]:
+    if under == "bands":
+        return {}  # its threshold is asked for in the table
+    if under == "vetoes":
+        grades = [band.get("code") for band in entries(content, "bands")]
+        return {"measure": measure, "grade": grades[-1] if grades else ""}
+    if under in OWN_MARKS:
+        return {"read": "events", "measure": measure, "each": 1, "most": FIRST_MOST}
+    weight = {"weight": FIRST_WEIGHT} if under in WEIGHED_KEYS else {}
+    if measure == "points":
+        return {**weight, "read": "points", "out_of": 100, "most": 100}
+    return {**weight, "read": "mark" if measure.startswith("mark:") else "rate", "measure": measure}

@@ -1,0 +1,162 @@
+"""Explain why an organisation's mark or grade differs between two schemes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from typing import TypeAlias
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.kernel.scoring import (
+    POINT,
+    Adjusted,
+    Mean,
+    Score,
+    Weighted,
+    divided,
+    evaluate,
+    shown,
+)
+from taizhang.kernel.scoring.grading import natural, vetoed
+from taizhang.web.assessments.schemes.what_if import NO_GRADE, ScoreChange, WhatIf
+
+MOST_REASONS = 3  # parts named, the greatest first
+Contribution: TypeAlias = tuple[str, str, int]  # code and name of a part, what it brings into the mark
+
+
+@dataclass(frozen=True, slots=True)
+class PartChange:
+    """What one part contributes to the mark before and after, in units; None where it does not count."""
+
+    code: str
+    name: str
+    before: int | None
+    after: int | None
+
+    @property
+    def change(self) -> int:
+        """By how much it moves the mark."""
+        return (self.after or 0) - (self.before or 0)
+
+
+@dataclass(frozen=True, slots=True)
+class ExplainedChange:
+    """One organisation's two scores, what each part contributes, and the sentence that says why."""
+
+    before: Score | None
+    after: Score | None
+    parts: tuple[PartChange, ...]
+    sentence: str
+
+
+def explain_change(found: WhatIf, one: ScoreChange) -> ExplainedChange:
+    """Explain both scores of an organisation, in the plain evaluator's words."""
+    category = found.facts.categories[one.place]
+    sides = ((scheme.trees.get(category), facts.facts(one.place)) for scheme, facts in found.sides)
+    before, after = (evaluate(tree, facts, found.period) if tree else None for tree, facts in sides)
+    parts = tuple(_part_changes(before, after))
+    reasons = [*_largest_moves(parts), *_grade_reasons(found, one)]
+    return ExplainedChange(before, after, parts, gettext("; ").join(reasons))
+
+
+def list_contributions(score: Score | None) -> Iterator[Contribution]:
+    """List what each part adds to a mark, in units: together they are the mark, but for roundings and bounds."""
+    if score is None or score.units is None:
+        return
+    match score.node:
+        case Adjusted():
+            yield from list_contributions(score.parts[0])
+            yield from _adjustments(score.node, score.parts[1:])
+        case Weighted():
+            scored = [part for part in score.parts if part.units is not None]
+            yield from ((part.node.code, in_words(part.node.name), score.added_by(part)) for part in scored)
+        case Mean() if isinstance(score.node.part, Weighted):
+            yield from _averaged(score)
+        case _:
+            yield score.node.code, in_words(score.node.name), score.units
+
+
+def _adjustments(node: Adjusted, parts: tuple[Score, ...]) -> Iterator[Contribution]:
+    """All bonuses together, and all deductions, each within its bound."""
+    first = len(node.bonuses)
+    added, deducted = (sum(part.units or 0 for part in some) for some in (parts[:first], parts[first:]))
+    added = min(node.most_bonus, added)
+    deducted = deducted if node.most_deducted is None else min(node.most_deducted, deducted)
+    if added:
+        yield "+", gettext("bonuses"), added
+    if deducted:
+        yield "-", gettext("deductions"), -deducted
+
+
+def _averaged(score: Score) -> Iterator[Contribution]:
+    """List the parts of a mean of weighted sums, each with its mean contribution over the periods that count."""
+    scored = [part for part in score.parts if part.units is not None]
+    totals: dict[str, tuple[str, int]] = {}
+    for part in scored:
+        for code, name, units in list_contributions(part):
+            totals[code] = (name, totals.get(code, (name, 0))[1] + units)
+    yield from ((code, name, divided(total, len(scored))) for code, (name, total) in totals.items())
+
+
+def _part_changes(before: Score | None, after: Score | None) -> Iterator[PartChange]:
+    old, new = ({code: (name, units) for code, name, units in list_contributions(score)} for score in (before, after))
+    for code in dict.fromkeys((*new, *old)):
+        name = (new.get(code) or old[code])[0]
+        yield PartChange(code, name, old[code][1] if code in old else None, new[code][1] if code in new else None)
+
+
+def _largest_moves(parts: tuple[PartChange, ...]) -> list[str]:
+    """List the parts that move the mark by a hundredth of a point or more, greatest first."""
+    moved = sorted((part for part in parts if abs(part.change) >= POINT // 100), key=lambda part: -abs(part.change))
+    return [f"{part.name} {'+' if part.change > 0 else ''}{shown(part.change)}" for part in moved[:MOST_REASONS]]
+
+
+def _grade_reasons(what_if: WhatIf, change: ScoreChange) -> Iterator[str]:
+    """List what besides the mark decides the grade: a line that moved, a share that is full, a veto."""
+    if not change.differs:
+        return
+    yield from _moved_line(what_if, change)
+    for side, (scheme, _facts) in enumerate(what_if.sides):
+        units, grade = change.units[side], change.grades[side]
+        if units is None or grade == NO_GRADE:
+            continue
+        by_mark = scheme.bands[natural(scheme.bands, units)]
+        if by_mark.code != grade:
+            yield _held_down(what_if, change, side) % {"grade": by_mark.name.zh if _chinese() else by_mark.name.en}
+
+
+def _moved_line(what_if: WhatIf, change: ScoreChange) -> Iterator[str]:
+    lines = {band.code: band.least for band in what_if.before.bands}
+    for band in what_if.after.bands:
+        was = lines.get(band.code)
+        if was is not None and was != band.least and band.code in change.grades:
+            name = band.name.zh if _chinese() else band.name.en
+            yield gettext("the threshold for “%(grade)s” changes from %(was)s to %(then)s") % {
+                "grade": name,
+                "then": shown(band.least),
+                "was": shown(was),
+            }
+
+
+def _held_down(what_if: WhatIf, change: ScoreChange, side: int) -> str:
+    """Explain why a grade is below what the mark alone gives; with other texts for today and for the draft."""
+    scheme, facts = what_if.sides[side]
+    if vetoed(scheme, facts.facts(change.place), what_if.period):
+        return (
+            gettext("the score gives “%(grade)s”, but a veto limits it")
+            if side
+            else gettext("under the current scheme, a veto limits “%(grade)s”")
+        )
+    return (
+        gettext("the quota for “%(grade)s” is full")
+        if side
+        else gettext("under the current scheme, the quota for “%(grade)s” is full")
+    )
+
+
+def _chinese() -> bool:
+    from django.utils.translation import get_language
+
+    return (get_language() or "zh").startswith("zh")

@@ -1,0 +1,169 @@
+"""Create, download, delete and restore drafts of schemes."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.core.files.uploadedfile import UploadedFile
+from django.http import HttpResponse
+from django.utils.dateparse import parse_datetime
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.schemes import (
+    create_draft,
+    delete_draft,
+    find_drafts,
+    save_draft,
+)
+from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
+from taizhang.domain.assessments.schemefile.file import SchemeFile, SchemeRefused
+from taizhang.domain.assessments.schemefile.leaves import MEMBERS
+from taizhang.domain.assessments.schemes import find_main_version, find_member_version, load_scheme_file
+from taizhang.domain.assessments.succession import begin_successor, list_starts, propose_start
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.files import decode_text
+from taizhang.web.assessments.schemes.content import (
+    parse_upload,
+)
+from taizhang.web.assessments.schemes.views.versions import find_version, read_shipped_scheme, scheme_file_response
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+PUBLISH = Permission.SCHEMES_PUBLISH
+LARGEST_FILE = 1_000_000  # bytes of a scheme file
+SESSION_KEY = "scheme_draft_before"  # what a draft was before its last part was taken out, or before it was thrown away
+
+
+@page(PUBLISH, methods=("POST",))
+def draft_create(request: PageRequest) -> HttpResponse:
+    """Create a draft: from the content of a version beside it, or from an uploaded file."""
+    upload, name = request.FILES.get("file"), request.POST.get("shipped", "")
+    if upload is not None:
+        return _draft_from_upload(request, upload)
+    if name:
+        supplied = parse_upload(read_shipped_scheme(name), name)
+        return _draft_from_file(request, replace(supplied, valid_from=request.today))  # its own date is an example
+    base = find_version(request.POST.get("code", ""), _parse_number(request.POST.get("version", "")))
+    draft = find_drafts(request.account.person).filter(base=base).first()
+    if draft is None:
+        return _begin_draft(request, load_scheme_file(base), base)
+    show_message(request, gettext("This is the draft that you began earlier. Delete it to begin again."))
+    return see_other(f"/schemes/drafts/{draft.pk}/")
+
+
+@page(PUBLISH)
+def draft_file(request: PageRequest, key: UUID) -> HttpResponse:
+    """Return the draft as a file."""
+    draft = find_own_draft(request, key)
+    return scheme_file_response(draft.content, f"{draft}-draft")
+
+
+@page(PUBLISH, methods=("POST",))
+def draft_removal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Throw a draft away; undo brings it back as it was."""
+    draft = find_own_draft(request, key)
+    remember_draft(request, draft)
+    delete_draft(draft=draft, person=request.account.person)
+    show_message(request, gettext("The draft has been deleted."), undo=f"/schemes/drafts/{key}/restoration/")
+    return see_other("/schemes/")
+
+
+@page(PUBLISH, methods=("POST",))
+def draft_restoration(request: PageRequest, key: UUID) -> HttpResponse:
+    """Bring a draft back to what it was before the last removal."""
+    stored = request.session.get(SESSION_KEY) or {}
+    if stored.get("id") != str(key):
+        raise _unknown_draft()
+    person, draft = request.account.person, find_drafts(request.account.person).filter(pk=key).first()
+    if draft is not None:
+        save_draft(draft=draft, content=stored["content"], person=person, at=request.by.at)
+    else:
+        base = SchemeVersion.objects.filter(pk=stored["base"]).first() if stored["base"] else None
+        at = parse_datetime(stored["at"]) or request.by.at
+        create_draft(content=stored["content"], base=base, person=person, at=at, id=key)
+    del request.session[SESSION_KEY]
+    show_message(request, gettext("The draft has been restored to its previous state."))
+    return see_other(f"/schemes/drafts/{key}/")
+
+
+def remember_draft(request: PageRequest, draft: SchemeDraft) -> None:
+    """Keep what a draft is now, so that the next step can be undone."""
+    base = str(draft.base_id) if draft.base_id else ""
+    state: dict[str, Any] = {"id": str(draft.pk), "base": base, "content": draft.content}
+    request.session[SESSION_KEY] = {**state, "at": draft.updated_at.isoformat()}
+
+
+def find_own_draft(request: PageRequest, key: UUID) -> SchemeDraft:
+    """Find the user's draft; else 404."""
+    return first_or_refuse(find_drafts(request.account.person).filter(pk=key), _unknown_draft())
+
+
+def find_base_version(draft: SchemeDraft, today: date) -> SchemeVersion | None:
+    """Find the version beside which a draft is shown: that of its kind in force, else the one it came from."""
+    content, ruling = draft.content, None
+    if content.get("judges") == MEMBERS:
+        ruling = find_member_version(today)
+    elif not content.get("overlay"):
+        ruling = find_main_version(str(content.get("period", "")), today)
+    return ruling or draft.base
+
+
+def _draft_from_upload(request: PageRequest, upload: UploadedFile[Any]) -> HttpResponse:
+    """Create a draft from an uploaded file; its problems are listed line by line."""
+    if upload.size is None or upload.size > LARGEST_FILE:
+        raise Refused(
+            N_("The file is {size} kB. A scheme file can be up to {limit} kB."),
+            N_("Check that the file is a scheme file."),
+            code="schemes.size",
+            size=(upload.size or 0) // 1000,
+            limit=LARGEST_FILE // 1000,
+        )
+    name = upload.name or ""
+    try:
+        read = parse_upload(_decode(upload.read()), name)
+    except SchemeRefused as refused:
+        problems = [
+            {"line": problem.line or "", "path": problem.path, "sentence": problem.refused.sentence(gettext)}
+            for problem in refused.problems
+        ]
+        return render_page(request, "assessments/schemes/check.html", {"name": name, "problems": problems}, status=422)
+    show_message(request, gettext("The file is valid and has been saved as your draft."))
+    return _draft_from_file(request, read)
+
+
+def _draft_from_file(request: PageRequest, read: SchemeFile) -> HttpResponse:
+    """Create a draft from a parsed file, beside the last version of its code."""
+    base = SchemeVersion.objects.standing().filter(code=read.code).order_by("-version").first()
+    return _begin_draft(request, read, base)
+
+
+def _begin_draft(request: PageRequest, scheme: SchemeFile, base: SchemeVersion | None) -> HttpResponse:
+    """Create a draft that begins with the proposed period, unless the scheme names a day that is still to come."""
+    proposed = propose_start(list_starts(scheme.content, request.today), request.today).first
+    content = begin_successor(scheme.content, scheme.valid_from if scheme.valid_from > request.today else proposed)
+    draft = create_draft(content=content, base=base, person=request.account.person, at=request.by.at)
+    return see_other(f"/schemes/drafts/{draft.pk}/")
+
+
+def _decode(raw: bytes) -> str:
+    text = decode_text(raw)
+    if text is None:
+        raise Refused(N_("This is not a text file."), N_("Check that it is the right file."), code="schemes.encoding")
+    return text
+
+
+def _parse_number(text: str) -> int:
+    return int(text) if text.isdecimal() and len(text) < 6 else 0
+
+
+def _unknown_draft() -> Refused:
+    return Refused(
+        N_("You do not have this scheme draft."),
+        N_("Start a new draft from the list of schemes. This one may have been published or deleted."),
+        code="schemes.draft.unknown",
+    )

@@ -1,0 +1,262 @@
+"""List published and shipped schemes, and show, compare and download versions."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from functools import cache
+from pathlib import Path
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Q
+from django.http import FileResponse, HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import localized
+from taizhang.core.yaml_files import load_yaml
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.schemes import find_drafts, withdraw_scheme
+from taizhang.domain.assessments.models import SchemeVersion
+from taizhang.domain.assessments.schemefile.file import write_scheme
+from taizhang.domain.assessments.schemes import find_latest_version, list_series, load_scheme_file
+from taizhang.domain.assessments.succession import list_unweighed, may_withdraw
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.origins import Origin
+from taizhang.packs import SCHEMES
+from taizhang.web.assessments.schemes import content as outline
+from taizhang.web.assessments.schemes import labels
+from taizhang.web.assessments.schemes.content import Content, SchemeLine, shared, sourced, trees
+from taizhang.web.assessments.schemes.sheet import Sheet
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.export_names import ExportNames, find_export_names
+from taizhang.web.ui.lists.exports import workbook_response
+from taizhang.web.ui.lists.filters import Filter, condition
+from taizhang.web.ui.lists.paging import cap_rows
+from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+VIEW, PUBLISH = Permission.SCORES_VIEW, Permission.SCHEMES_PUBLISH
+MOST_SHOWN = 50
+DEFAULT_PREFIX = "default-"  # a scheme of each kind of period, which come first
+
+
+def version_states(versions: Iterable[SchemeVersion], on: date) -> Mapping[UUID, tuple[str, str]]:
+    """Return the state of each version as a label and its kind of badge."""
+    states = {version.pk: _state(version, series, on) for series in list_series() for version in series}
+    return {version.pk: states.get(version.pk, (pgettext("scheme", "withdrawn"), "plain")) for version in versions}
+
+
+def _state(version: SchemeVersion, series: Sequence[SchemeVersion], on: date) -> tuple[str, str]:
+    if version.valid_from > on:
+        return gettext("to come"), "note"
+    return (gettext("in force"), "good") if find_latest_version(series, on) == version else (gettext("past"), "plain")
+
+
+def scheme_workbook(content: Content, origin: Origin, names: ExportNames) -> FileResponse:
+    """Return every part of every tree with its weight, how it is read, its clause and source."""
+    lines = [(labels.categories(codes), line) for codes, scheme_lines in trees(content) for line in scheme_lines]
+    lines += [("", line) for line in shared(content)]
+    return workbook_response(_workbook_table(content), lines, origin.name, origin, names)
+
+
+def _workbook_table(content: Content) -> Table:
+    measures = dict(labels.list_measures(content))
+
+    def of(row: tuple[str, SchemeLine]) -> str:
+        return "　" * row[1].depth + row[1].name()
+
+    def source(row: tuple[str, SchemeLine]) -> str:
+        return sourced(content, row[1].node)
+
+    def parameters(row: tuple[str, SchemeLine]) -> str:
+        return "；".join(f"{label} {value}" for label, value in labels.parameters(row[1], measures))
+
+    return Table(
+        (
+            Column("categories", _("Categories"), lambda row: row[0]),
+            Column("name", _("Indicator"), of, width="wide"),
+            Column("weight", _("Weight"), lambda row: row[1].node.get("weight"), align="end"),
+            Column("kind", _("Scoring method"), lambda row: labels.kind(row[1])),
+            Column("parameters", _("Parameters"), parameters, width="wide"),
+            Column("source", _("Clause and source"), source, width="wide"),
+        ),
+        order=("name",),
+    )
+
+
+@dataclass(frozen=True)
+class SchemeFilter(Filter):
+    """Which versions: by title or code, for which kind of period."""
+
+    q: str = condition(
+        pgettext_lazy("scheme", "Scheme"),
+        lambda rows, text: rows.filter(
+            Q(title_zh__icontains=text) | Q(title_en__icontains=text) | Q(code__icontains=text)
+        ),
+        default="",
+        type="search",
+    )
+    period: str = condition(_("Judges"), "period_kind", default="", options=list(labels.PERIODS.items()))
+
+
+@page(VIEW)
+def scheme_list(request: PageRequest) -> HttpResponseBase:
+    """List every version with who published it and from when it judges; and the user's drafts."""
+    may_publish = policy.may(request.account, PUBLISH, on=request.today)
+    drafts = cap_rows(find_drafts(request.account.person), MOST_SHOWN) if may_publish else None
+    listing = Listing(_("Schemes"), _scheme_table(request.on), "assessments/schemes/list.html")
+    return render_list(request, listing, SchemeFilter.from_query(request.GET), SchemeVersion.objects.defer("content"),
+                  context={"drafts": drafts, "may_publish": may_publish})  # fmt: skip
+
+
+def _scheme_table(on: date) -> Table:
+    def load(rows: Sequence[Any]) -> None:
+        states = version_states(rows, on)
+        for row in rows:
+            row.state = states[row.pk]
+
+    columns = (
+        Column("title", pgettext_lazy("scheme", "Scheme"), lambda row: row.title(), width="wide"),
+        Column("version", pgettext_lazy("scheme", "Version"), lambda row: row.number_label(), by=("code", "version")),
+        Column("period", _("Judges"), lambda row: labels.period(row.period_kind)),
+        Column("valid_from", _("In force from"), by=("valid_from",)),
+        Column("state", _("State"), lambda row: row.state[0]),
+        Column("published_by_name", _("Published by")),
+        Column("published_at", _("Published"), by=("published_at",)),
+    )
+    return Table(columns, ("-valid_from", "code", "-version"), load=load, phone=("version", "valid_from"))
+
+
+@page(VIEW)
+def version_detail(request: PageRequest, code: str, version: int) -> HttpResponseBase:
+    """Show one version: what it weighs, how it reads, its legal basis, its grades and their caps."""
+    scheme_version = find_version(code, version)
+    output_format = request.GET.get("format", "")
+    if output_format == "xlsx":
+        origin = Origin(f"{scheme_version.code} v{scheme_version.version}", request.path)
+        return scheme_workbook(scheme_version.content, origin, find_export_names(request))
+    if output_format == "yaml":
+        return scheme_file_response(scheme_version.content, f"{scheme_version.code}-v{scheme_version.version}")
+    others = SchemeVersion.objects.exclude(pk=scheme_version.pk).defer("content")
+    is_standing = any(scheme_version in series for series in list_series())
+    context: dict[str, Any] = {
+        "version": scheme_version,
+        "others": others[:MOST_SHOWN],
+        "file": load_scheme_file(scheme_version),
+        "sheet": Sheet(scheme_version.content),
+        "state": version_states([scheme_version], request.on)[scheme_version.pk],
+        "unweighed": list_unweighed(scheme_version.content, max(request.today, scheme_version.valid_from)),
+        "may_publish": policy.may(request.account, PUBLISH, on=request.today),
+        "may_withdraw": is_standing and may_withdraw(scheme_version, request.today),
+    }
+    return render_page(request, "assessments/schemes/version.html", {**context, "outline": outline, "words": labels})
+
+
+@page(PUBLISH, methods=("POST",))
+def version_withdrawal(request: PageRequest, code: str, version: int) -> HttpResponse:
+    """Withdraw a version that has judged no period."""
+    scheme_version = find_version(code, version)
+    withdraw_scheme(scheme=scheme_version, by=request.by)
+    message = gettext("%(scheme)s has been withdrawn. To use it after all, start a new version from it.")
+    show_message(request, message % {"scheme": scheme_version.label()})
+    return see_other(reverse("schemes:version", args=[code, version]))
+
+
+@page(VIEW)
+def version_comparison(request: PageRequest, code: str, version: int) -> HttpResponse:
+    """Show how another version differs."""
+    scheme_version = find_version(code, version)
+    name, _separator, number = request.GET.get("with", "").rpartition(".")
+    if not number.isdecimal() or len(number) > 6:
+        raise refuse_unknown_scheme(request.GET.get("with", ""))
+    other = find_version(name, int(number))
+    differences = Sheet(other.content, scheme_version.content).differences
+    return render_page(
+        request,
+        "assessments/schemes/comparison.html",
+        {"version": scheme_version, "other": other, "differences": differences, "words": labels},
+    )
+
+
+def find_version(code: str, version: int) -> SchemeVersion:
+    """Find a published version; else 404."""
+    refusal = refuse_unknown_scheme(code)
+    return first_or_refuse(SchemeVersion.objects.filter(code=code, version=version), refusal)
+
+
+def scheme_file_response(content: Content, name: str) -> HttpResponse:
+    """Return a scheme as a file that can be uploaded again."""
+    response = HttpResponse(write_scheme(content), content_type="application/yaml; charset=utf-8")
+    response["Content-Disposition"] = f'attachment; filename="{name}.yaml"'
+    return response
+
+
+def refuse_unknown_scheme(name: str) -> Refused:
+    """Refuse an unknown scheme: 404."""
+    return Refused(
+        N_("There is no scheme “{name}”."),
+        N_("Choose one from the list of schemes."),
+        code="schemes.unknown",
+        name=name[:60],
+    )
+
+
+@dataclass(frozen=True, slots=True)
+class ShippedScheme:
+    """A scheme that ships: the name of its file, and what it says of itself."""
+
+    name: str
+    content: dict[str, Any]
+
+    def title(self) -> str:
+        """Return its title."""
+        return localized(**self.content["title"])
+
+    def note(self) -> str:
+        """Return the note on sources and proposals."""
+        return localized(**self.content["note"])
+
+    @property
+    def period(self) -> str:
+        """The kind of period it judges."""
+        return labels.period(self.content["period"])
+
+
+@page(VIEW)
+def shipped_list(request: PageRequest) -> HttpResponse:
+    """List the shipped schemes; publishers may create a draft from one."""
+    context: dict[str, Any] = {"schemes": list_shipped_schemes()}
+    context["may_publish"] = policy.may(request.account, PUBLISH, on=request.today)
+    return render_page(request, "assessments/schemes/shipped.html", context)
+
+
+@page(VIEW)
+def shipped_file(request: PageRequest, name: str) -> HttpResponse:
+    """Return one of them, with its comments."""
+    response = HttpResponse(read_shipped_scheme(name), content_type="application/yaml; charset=utf-8")
+    response["Content-Disposition"] = f'attachment; filename="{name}.yaml"'
+    return response
+
+
+@cache
+def list_shipped_schemes() -> list[ShippedScheme]:
+    """List the supplied schemes, the defaults first."""
+    read = [ShippedScheme(path.stem, load_yaml(path)) for path in _shipped_files()]
+    return sorted(read, key=lambda scheme: (not scheme.name.startswith(DEFAULT_PREFIX), scheme.name))
+
+
+def read_shipped_scheme(name: str) -> str:
+    """Return the text of one; else 404."""
+    found = next((path for path in _shipped_files() if path.stem == name), None)
+    if found is None:
+        raise refuse_unknown_scheme(name)
+    return found.read_text("utf-8")
+
+
+def _shipped_files() -> list[Path]:
+    return [path for path in sorted(SCHEMES.glob("*.yaml")) if not path.stem.endswith(".example")]

@@ -1,0 +1,227 @@
+"""Compare everyone's marks and grades by two schemes."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Mapping
+from dataclasses import dataclass
+from dataclasses import replace as _replaced
+from datetime import date
+from typing import TYPE_CHECKING
+from uuid import UUID
+
+from django.utils.functional import cached_property
+
+from taizhang.core.language import in_words
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import SchemeVersion
+from taizhang.domain.assessments.schemes import load_scheme_file
+from taizhang.domain.duties.months import find_first_month
+from taizhang.kernel import trees
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import (
+    FULL,
+    POINT,
+    UNCAPPED,
+    Band,
+    Scheme,
+    Veto,
+)
+from taizhang.kernel.scoring.grading import vetoed
+from taizhang.web.assessments.schemes.content import load_all_facts, score_all
+from taizhang.web.ui.pages import PageRequest
+
+if TYPE_CHECKING:
+    from taizhang.domain.assessments.engine.batch import Scores
+    from taizhang.domain.assessments.facts.table import FactTable
+
+BIN_SIZE = 5 * POINT  # how wide a bar of the distribution of marks is, for each hundred points
+NO_GRADE = ""  # the grade of who has none
+PAST_PERIODS = {Kind.MONTH: 12, Kind.QUARTER: 8, Kind.HALF: 4, Kind.YEAR: 2}  # periods offered to test it on
+
+
+@dataclass(frozen=True, slots=True)
+class GradeCount:
+    """How many have a grade before and after."""
+
+    code: str
+    name: str
+    before: int
+    after: int
+
+
+@dataclass(frozen=True, slots=True)
+class MarkBin:
+    """How many have a mark from so many points on, before and after."""
+
+    least: int
+    before: int
+    after: int
+
+
+@dataclass(frozen=True, slots=True)
+class ScoreChange:
+    """One organisation before and after: marks in units, grades by their codes."""
+
+    place: int
+    key: UUID
+    units: tuple[int | None, int | None]
+    grades: tuple[str, str]
+
+    @property
+    def differs(self) -> bool:
+        """Whether its grade changes."""
+        return self.grades[0] != self.grades[1]
+
+
+@dataclass(frozen=True, eq=False)
+class WhatIf:
+    """One period of everyone in scope, by two schemes.
+
+    Both read the same facts, unless a rule pack is tried out: `then` are those that it would have created.
+    """
+
+    facts: FactTable
+    before: Scheme
+    after: Scheme
+    period: Period
+    reach: Callable[[str], bool] | None = None
+    then: FactTable | None = None
+
+    @property
+    def sides(self) -> tuple[tuple[Scheme, FactTable], tuple[Scheme, FactTable]]:
+        """The scheme and the facts before and after."""
+        return (self.before, self.facts), (self.after, self.then or self.facts)
+
+    @cached_property
+    def standings(self) -> list[ScoreChange]:
+        """Everyone in the user's scope whom a scheme judges, in tree order; the top office only judges others."""
+        old, new = (_marks_and_grades(scheme, score_all(scheme, facts, self.period)) for scheme, facts in self.sides)
+        judged = set(self.before.trees) | set(self.after.trees)
+        rows = zip(
+            self.facts.keys,
+            self.facts.paths,
+            self.facts.categories,
+            zip(*old, strict=True),
+            zip(*new, strict=True),
+            strict=True,
+        )
+        return [
+            ScoreChange(place, key, (was[0], then[0]), (was[1], then[1]))
+            for place, (key, path, category, was, then) in enumerate(rows)
+            if category in judged and trees.depth(path) > 1 and (self.reach is None or self.reach(path))
+        ]
+
+    @cached_property
+    def by_key(self) -> Mapping[UUID, ScoreChange]:
+        """Each organisation's two marks and grades."""
+        return {standing.key: standing for standing in self.standings}
+
+    @cached_property
+    def changed(self) -> list[ScoreChange]:
+        """Those whose grade changes."""
+        return [standing for standing in self.standings if standing.differs]
+
+    @cached_property
+    def struck(self) -> list[tuple[Veto, int]]:
+        """How many each veto of the new scheme hits."""
+        facts = self.then or self.facts
+        hit = Counter(
+            code for standing in self.standings for code in vetoed(self.after, facts.facts(standing.place), self.period)
+        )
+        return [(veto, hit[veto.code]) for veto in self.after.vetoes]
+
+    @cached_property
+    def ranks(self) -> Mapping[str, int]:
+        """The grades of both schemes from the best (0) to the worst; none is last."""
+        return {code: place for place, code in enumerate([band.code for band in self.bands] + [NO_GRADE])}
+
+    @cached_property
+    def bands(self) -> tuple[Band, ...]:
+        """The grades of the new scheme, and those of today's that it drops, ordered by their lines."""
+        known = {band.code for band in self.after.bands}
+        dropped = tuple(band for band in self.before.bands if band.code not in known)
+        return (
+            tuple(sorted((*self.after.bands, *dropped), key=lambda band: -band.least)) if dropped else self.after.bands
+        )
+
+    def direction(self, one: ScoreChange) -> int:
+        """1 where an organisation comes to a better grade, -1 to a worse, 0 to the same."""
+        before, after = (self.ranks[grade] for grade in one.grades)
+        return (before > after) - (before < after)
+
+    def grades(self, none: str) -> list[GradeCount]:
+        """Count how many have each grade before and after, and how many have none."""
+        before, after = (Counter(standing.grades[side] for standing in self.standings) for side in (0, 1))
+        names = [(band.code, in_words(band.name)) for band in self.bands]
+        rest = [(NO_GRADE, none)] if before[NO_GRADE] or after[NO_GRADE] else []
+        return [GradeCount(code, name, before[code], after[code]) for code, name in names + rest]
+
+    @cached_property
+    def marks(self) -> list[MarkBin]:
+        """How many have a mark in each step, from the lowest that anybody has to the ceiling, or the highest mark."""
+        marks = [
+            [units for standing in self.standings if (units := standing.units[side]) is not None] for side in (0, 1)
+        ]
+        if not any(marks):
+            return []
+        ceilings = [
+            scheme.ceiling for scheme in (self.before, self.after) if scheme.trees and scheme.ceiling < UNCAPPED
+        ]
+        top = max(*ceilings, *marks[0], *marks[1], 1)
+        size = BIN_SIZE * max(1, top // FULL)
+        before, after = (Counter(min(units, top - 1) // size for units in side) for side in marks)
+        steps = range(min([*before, *after]), (top - 1) // size + 1)
+        return [MarkBin(step * size // POINT, before[step], after[step]) for step in steps]
+
+
+def compare_schemes(request: PageRequest, scheme: Scheme, base: SchemeVersion | None, period: Period) -> WhatIf:
+    """Both schemes over the same facts."""
+    before = load_scheme_file(base).scheme if base else _replaced(scheme, trees={})
+    facts = load_known_facts(before.measures | scheme.measures, period, request.today)
+    before, after = (each.as_of(period, request.today) for each in (before, scheme))
+    return WhatIf(facts, before, after, period, visible_paths(request))
+
+
+def load_known_facts(measures: Iterable[str], period: Period, today: date) -> FactTable:
+    """Load the facts of a period as known today, as far as they are needed."""
+    return load_all_facts(period.year, today, period.contains(today), min(period.last, today), tuple(sorted(measures)))
+
+
+def visible_paths(request: PageRequest) -> Callable[[str], bool] | None:
+    """Return whose marks the user may see; None: everyone's."""
+    scope = policy.scope(request.account, Permission.SCORES_VIEW, on=request.today)
+    return None if scope.everything else scope.covers
+
+
+def running_period(kind: Kind, today: date) -> Period:
+    """Return the current period."""
+    return Period.containing(today, kind)
+
+
+def choose_trial_period(kind: Kind, today: date) -> Period:
+    """Return the current period, or during its first quarter the one before, which has more data."""
+    running, first_month = running_period(kind, today), find_first_month()
+    is_young = 4 * (today - running.first).days < running.span.days
+    return running.previous if is_young and first_month and first_month.first < running.first else running
+
+
+def list_trial_periods(
+    kind: Kind, today: date, chosen: Period | None, default: Period | None = None
+) -> list[tuple[str, str]]:
+    """List the periods to test it on: first the default, which is the current one unless given, then the others."""
+    periods = [running_period(kind, today)]
+    while len(periods) <= PAST_PERIODS[kind]:
+        periods.append(periods[-1].previous)
+    first = default or periods[0]
+    rest = [(str(period), in_words(period)) for period in periods if period != first or period == chosen]
+    return [("", in_words(first)), *rest]
+
+
+def _marks_and_grades(scheme: Scheme, scores: Scores) -> tuple[list[int | None], list[str]]:
+    """Marks and grades as plain values; -1 says that there is none."""
+    codes = [*(band.code for band in scheme.bands), NO_GRADE]  # a grade of -1 is the last
+    units = [None if each < 0 else each for each in scores.units.tolist()]
+    return units, [codes[each] for each in scores.grade.tolist()]

@@ -1,0 +1,228 @@
+"""Compare a score with earlier periods and its group, count grades and find the largest gaps."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from fractions import Fraction
+from math import ceil
+from typing import Any, NamedTuple
+
+from django.urls import reverse
+from django.utils.http import urlencode
+from django.utils.translation import gettext
+
+from taizhang.core.language import active_language, in_words
+from taizhang.domain.assessments.models import Result
+from taizhang.domain.assessments.scores import (
+    OrganizationScore,
+    find_closed_marks,
+    find_result_of_period,
+    find_scheme_version,
+    find_schemes_by_month,
+    open_result,
+)
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import UNCAPPED, Least, Outcome, Scheme, Score, ceiling, evaluate, rounded
+from taizhang.kernel.scoring.comparing import Difference, quartiles, since
+from taizhang.kernel.scoring.nodes import Adjusted
+from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.labels import unscored_label
+from taizhang.web.assessments.scores.navigation import overlay_code
+from taizhang.web.ui.formats import format_period as written
+
+MOST_PARTS = 3  # parts that moved the mark most
+Trend = Sequence[tuple[Period, int | None]]
+MOST_GAPS = 5
+
+
+@dataclass(frozen=True, slots=True)
+class GroupPosition:
+    """Where a mark lies in its group, and no more than that."""
+
+    quarter: str
+    median: str
+    size: int
+
+
+@dataclass(frozen=True, slots=True)
+class ScoreComparison:
+    """A mark compared with others: the period before with what moved it, and its group."""
+
+    before: str  # the period
+    mark: str  # what it came to then
+    moved: tuple[tuple[str, str], ...]  # a part, and by how much it moved the mark
+    group: GroupPosition | None
+    now: str  # the URL of its group while the mark is live
+
+    def __bool__(self) -> bool:
+        return bool(self.before or self.group or self.now)
+
+
+def compare_score(place: Placement, found: OrganizationScore, score: Score) -> ScoreComparison:
+    """Compare a score with the period before by the same scheme, and with a large group."""
+    mark, before = _previous_score(place, found, score)
+    return ScoreComparison(
+        before=written(found.period.previous) if mark is not None else "",
+        mark=labels.mark(mark),
+        moved=_largest_changes(score, before) if before else (),
+        group=_frozen_group_position(found),
+        now=_live_group_url(place, found, score),
+    )
+
+
+def find_group_position(units: int, marks: Iterable[int | None], fewest: int) -> GroupPosition | None:
+    """Return where a mark lies in its group; None if the group is so small that each mark would be known."""
+    lie = quartiles(marks, fewest)
+    return GroupPosition(lie.words(units, active_language()), labels.mark(lie.median), lie.size) if lie else None
+
+
+def _previous_score(place: Placement, found: OrganizationScore, score: Score) -> tuple[int | None, Score | None]:
+    """Return the mark and score of the period before: as closed, else by the loaded facts of the year.
+
+    The score is missing where the facts of a result were not kept.
+    """
+    period = found.period.previous
+    closed = find_result_of_period(place.organization_id, period, overlay_code(found.version))
+    if closed is not None:
+        try:
+            return closed.units, open_result(closed).score
+        except Refused:
+            return closed.units, None
+    same = found.live and period.year == found.period.year and find_scheme_version(period, overlay_code(found.version))
+    live = evaluate(score.node, found.facts, period) if same == found.version else None
+    return (live.units, live) if live else (None, None)
+
+
+def _largest_changes(score: Score, before: Score) -> tuple[tuple[str, str], ...]:
+    """List the parts that moved the mark most since an earlier score."""
+    largest = [difference for difference in since(score, before) if difference.moved][:MOST_PARTS]
+    return tuple((_part_label(difference), labels.format_difference(difference.moved)) for difference in largest)
+
+
+def _part_label(difference: Difference) -> str:
+    """Name a part, and say if it moves the mark only because it has none yet."""
+    name = in_words(difference.node.name)
+    unknown = difference.now is not None and difference.now.outcome is Outcome.UNKNOWN
+    return gettext("{name} (no data yet)").format(name=name) if unknown else name
+
+
+def _frozen_group_position(score: OrganizationScore) -> GroupPosition | None:
+    """Return where a frozen mark lies among those of its assessment."""
+    result = score.result
+    if result is None or result.units is None:
+        return None
+    rows = Result.objects.filter(assessment=result.assessment_id, revision=result.revision, kind=result.kind)
+    marks = rows.filter(category=result.category, units__isnull=False).order_by().values_list("units", flat=True)
+    return find_group_position(result.units, marks, score.scheme.fewest)
+
+
+def _live_group_url(place: Placement, found: OrganizationScore, score: Score) -> str:
+    """Return the URL of a live mark's group: it needs everyone's marks, so the page does not wait."""
+    if not found.live or score.units is None:
+        return ""
+    query = {"organization": place.organization.code, "period": str(found.period), "on": found.on.isoformat()}
+    chosen = overlay_code(found.version)
+    return reverse("scores:group") + "?" + urlencode({**query, "scheme": chosen} if chosen else query)
+
+
+def monthly_marks(place: Placement, found: OrganizationScore, on: date) -> Trend:
+    """Return an organisation's marks in the months of the year so far: as closed, else by the loaded facts."""
+    schemes = find_schemes_by_month(found.period.year, on)
+    closed = find_closed_marks(place.organization_id, list(schemes))
+    return [
+        (month, closed[month] if month in closed else _mark_of_month(place, found, scheme, month))
+        for month, scheme in schemes.items()
+    ]
+
+
+def measures_of_months(period: Period, on: date) -> frozenset[str]:
+    """Return the measures to load so that a score's facts cover the months too."""
+    return frozenset(
+        measure for scheme in find_schemes_by_month(period.year, on).values() if scheme for measure in scheme.measures
+    )
+
+
+def trend_chart(trend: Trend, name: str = "") -> dict[str, Any]:
+    """Chart the marks of the months as a line, with rows beside it; without a name it is the mean of many."""
+    marks = [None if units is None else round(units / 1_000_000, 2) for _month, units in trend]
+    option = {
+        "grid": {"left": 40, "right": 16, "top": 24, "bottom": 28},
+        "xAxis": {"type": "category", "data": [written(month) for month, _units in trend]},
+        "yAxis": {"type": "value", "min": 0, "max": max([100, *(10 * ceil(mark / 10) for mark in marks if mark)])},
+        "series": [{"type": "line", "data": marks, "name": name or gettext("Average score")}],
+        "tooltip": {"trigger": "axis"},
+    }
+    rows = [{"month": written(month), "mark": labels.mark(units)} for month, units in trend]
+    return {"option": option, "rows": rows}
+
+
+def _mark_of_month(place: Placement, score: OrganizationScore, scheme: Scheme | None, month: Period) -> int | None:
+    tree = scheme.trees.get(place.category) if scheme else None
+    return evaluate(tree, score.facts, month).units if tree else None
+
+
+class GradeCount(NamedTuple):
+    """A grade and how many have it."""
+
+    name: str
+    number: int
+    of: int
+
+
+def grade_distribution(scheme: Scheme, counted: Mapping[str, int]) -> list[GradeCount]:
+    """Count the grades from the best to the worst, then those without a mark."""
+    total = sum(counted.values())
+    grade_counts = [GradeCount(in_words(band.name), counted.get(band.code, 0), total) for band in scheme.bands]
+    return [*grade_counts, GradeCount(unscored_label(), counted[""], total)] if counted.get("") else grade_counts
+
+
+class GradeLine(NamedTuple):
+    """A grade with its line and the greatest share of a group that may have it."""
+
+    name: str
+    least: int
+    share: str
+    here: bool
+
+
+class PointGap(NamedTuple):
+    """A leaf at which points were left, and how many they are at the top of the tree."""
+
+    score: Score
+    lost: int
+
+
+def grade_lines(scheme: Scheme, grade: str) -> list[GradeLine]:
+    """List the grades from the best to the worst, one of them marked."""
+    return [
+        GradeLine(
+            in_words(band.name),
+            band.least,
+            f"{band.share[0]}/{band.share[1]}" if band.share else "",
+            band.code == grade,
+        )
+        for band in scheme.bands
+    ]
+
+
+def largest_gaps(score: Score) -> list[PointGap]:
+    """List the leaves that cost most, largest first."""
+    gaps = sorted(_point_gaps(score, Fraction(1)), key=lambda gap: -gap.lost)
+    return [gap for gap in gaps if gap.lost > 0][:MOST_GAPS]
+
+
+def _point_gaps(score: Score, share: Fraction) -> list[PointGap]:
+    """List every leaf with what it lacks, when so much of its mark reaches the top; one without a cap lacks nothing."""
+    if not score.parts:
+        most = ceiling(score.node)
+        return (
+            [] if score.units is None or most == UNCAPPED else [PointGap(score, rounded(share * (most - score.units)))]
+        )
+    parts = [part for part in score.parts if part.units is not None]
+    if isinstance(score.node, Adjusted):
+        parts = [score.parts[0]]
+    elif isinstance(score.node, Least):
+        parts = [part for part in parts if part.units == score.units][:1]
+    return [gap for part in parts for gap in _point_gaps(part, share * score.share_of(part))]

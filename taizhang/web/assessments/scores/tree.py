@@ -1,0 +1,208 @@
+"""Build the tree of a score with links to its records, and explain a missing mark."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, NamedTuple
+from urllib.parse import urlencode
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import active_language, in_words, localized
+from taizhang.domain.assessments.scores import OrganizationScore
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.measures import Measure
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import Adjusted, ByCount, ByRate, ByVotes, Outcome, Scheme, Score, Weighted, shown, walk
+from taizhang.web.assessments.scores.labels import mark
+from taizhang.web.ui.formats import format_day, format_number, format_period
+
+Leaves = ByRate | ByCount | ByVotes
+
+
+class EvidenceLink(NamedTuple):
+    """A link to the rows behind a leaf: its label and URL."""
+
+    words: str
+    url: str
+
+
+def evidence_links(
+    code: str, measure: str, read: Measure | None, period: Period, on: date | None = None
+) -> tuple[EvidenceLink, ...]:
+    """Link to the rows that an organisation's measure counts in a period, as of a day, by default today."""
+    kind, _colon, rest = measure.partition(":")
+    query, day = {"organization": code, "period": str(period)}, {"on": on} if on else {}
+    if kind == "duty":
+        return _duty_links(query, rest.partition(":")[0], read, day)
+    if kind == "attendance":
+        return (EvidenceLink(gettext("Records"), _link("/records/", **query, state="approved", **day)),)
+    if kind == "points":
+        return (EvidenceLink(gettext("Points"), _link("/points/", organization=code, year=period.year, **day)),)
+    if kind == "mark":
+        marks = EvidenceLink(
+            gettext("Marks given"), _link("/scores/marks/", organization=code, measure=measure, period=period)
+        )
+        visits = EvidenceLink(gettext("Visits"), _link("/visits/", **query, state="made"))
+        return (visits, marks) if measure == "mark:visit" else (marks,)
+    if kind == "review":
+        return (EvidenceLink(gettext("Review meetings"), "/review-meetings/"),)
+    if kind == "recount":
+        return (EvidenceLink(gettext("Recounts"), _link("/visits/recounts/", **query)),)
+    return ()
+
+
+def _duty_links(
+    query: dict[str, str], institution: str, read: Measure | None, day: dict[str, date]
+) -> tuple[EvidenceLink, ...]:
+    """Link to what is owed, recorded and waived of an institution, of all for "*"."""
+    conditions = query if institution == "*" else {**query, "institution": institution}
+    waived = EvidenceLink(gettext("Waived"), _link("/duties/", **conditions, state="waived", **day))
+    if read is not None and not read.denominator:
+        why = _link("/duties/not-applicable/", **query, **day)
+        return (waived, EvidenceLink(gettext("Why it does not apply"), why))
+    return (
+        EvidenceLink(gettext("Duties"), _link("/duties/", **conditions, **day)),
+        EvidenceLink(gettext("Records"), _link("/records/", **conditions, **day)),
+        waived,
+    )
+
+
+def _link(address: str, **asked: object) -> str:
+    return f"{address}?{urlencode(asked)}"
+
+
+@dataclass(frozen=True, slots=True)
+class ScoreRow:
+    """One part of a score: its name, what it came to, what of that reaches the part above, and what it is made of."""
+
+    code: str
+    name: str
+    period: str  # as a label, if other than that of the row above
+    share: str  # its weight among its siblings, "30%"
+    mark: str
+    adds: str  # what it adds to the mark above, "+26.40"
+    note: str  # not applicable, not known yet, or incomplete
+    state: str  # of kit/badge.html
+    told: str  # a leaf in one sentence
+    clause: str
+    openings: tuple[EvidenceLink, ...]
+    idle: bool  # a leaf that does not apply
+    ahead: bool  # a leaf that is not due yet
+    parts: "tuple[ScoreRow, ...]"
+
+    @property
+    def leaf(self) -> bool:
+        """Whether it has no parts."""
+        return not self.parts
+
+
+@dataclass(frozen=True, slots=True)
+class RowBuilder:
+    """The context of the rows: organisation, language, leaf sentence, clauses, and the day of their links."""
+
+    code: str
+    sentence: Any  # (Score, lang) -> str
+    clauses: Any  # code of a node -> the clause it rests on
+    on: date | None = None  # today without one
+    has_links: bool = True  # false for a reader who may no longer open the organisation's rows
+
+    def row(self, score: Score, above: Score | None = None) -> ScoreRow:
+        """Build the row of a score with those below it."""
+        bonus = above is not None and isinstance(above.node, Adjusted) and score is not above.parts[0]
+        note, state = ("", "") if bonus else _note(score)
+        other = above is not None and score.period != above.period
+        return ScoreRow(
+            code=score.node.code,
+            name=in_words(score.node.name),
+            period=in_words(score.period) if other else "",
+            share=_share(score, above),
+            mark=_amount(score, above) if bonus else mark(score.units),
+            adds="" if bonus else _contribution(score, above),
+            note=note,
+            state=state,
+            told=self.sentence(score, active_language()) if isinstance(score.node, Leaves) else "",
+            clause=self.clauses.get(score.node.code, ""),
+            openings=self._openings(score),
+            idle=isinstance(score.node, Leaves) and score.outcome is Outcome.NOT_APPLICABLE,
+            ahead=isinstance(score.node, Leaves) and score.outcome is Outcome.NOT_DUE,
+            parts=tuple(self.row(part, score) for part in score.parts),
+        )
+
+    def _openings(self, score: Score) -> tuple[EvidenceLink, ...]:
+        if not self.has_links or not isinstance(score.node, Leaves) or score.read[0] is None:
+            return ()
+        measure = score.node.measures[0]
+        read = None if score.outcome is Outcome.NOT_DUE else score.read[0]  # what is not due yet is among the duties
+        return evidence_links(self.code, measure, read, score.period, self.on)
+
+
+def list_leaves(score: Score) -> list[Score]:
+    """List every leaf at or below a score."""
+    return [leaf for part in score.parts for leaf in list_leaves(part)] if score.parts else [score]
+
+
+def _share(score: Score, above: Score | None) -> str:
+    """Return a part's percentage of the weights that count beside it; one that does not count has the planned one."""
+    if above is None or score.weight is None or (isinstance(above.node, Weighted) and above.node.summed):
+        return ""
+    scored = [part for part in above.parts if part.units is not None]
+    total_weight = sum(part.weight or 0 for part in (scored if score.units is not None else above.parts))
+    return f"{format_number(round(100 * score.weight / total_weight, 2))}%" if total_weight else ""
+
+
+def _contribution(score: Score, above: Score | None) -> str:
+    """Return what a weighted part adds to the mark above it."""
+    if above is None or score.units is None or score.weight is None:
+        return ""
+    return "" if above.units is None else "+" + shown(above.added_by(score))
+
+
+def _amount(score: Score, above: Score | None) -> str:
+    """Format a bonus or a deduction with its sign."""
+    if score.units is None or above is None or not isinstance(above.node, Adjusted):
+        return "—"
+    is_deduction = any(score.node is leaf for leaf in above.node.deductions)
+    return ("\u2212" if is_deduction else "+") + shown(score.units)
+
+
+def _note(score: Score) -> tuple[str, str]:
+    if score.outcome is Outcome.NOT_APPLICABLE:
+        return gettext("does not apply, not included in the denominator"), "plain"
+    if score.outcome is Outcome.NOT_DUE:
+        return gettext("not due yet"), "plain"
+    if score.outcome is Outcome.UNKNOWN:
+        return gettext("not known yet, not counted as zero"), "note"
+    return ("", "") if score.complete else (gettext("parts of it are not known yet"), "note")
+
+
+def explain_missing_mark(place: Placement, found: OrganizationScore) -> str:
+    """Explain in two sentences that there is no mark, which is not zero; and what falls due next, if anything."""
+    none = (
+        gettext("{name} has had no assessed items due in {period} so far, and no marks have been entered.")
+        if found.live
+        else gettext("{name} had no assessed items due in {period}, and no marks were entered.")
+    ).format(name=place.short_name, period=format_period(found.period))
+    sentences = [none, gettext("It therefore has no score and no grade. This does not count as zero.")]
+    following = _next_duty(place, found) if found.live else ""
+    return localized(zh="", en=" ").join([*sentences, following] if following else sentences)
+
+
+def _next_duty(place: Placement, score: OrganizationScore) -> str:
+    """Name the first duty counted by the scheme that falls due from the period on."""
+    names = _institutions(score.scheme, place.category)
+    owed = Duty.objects.filter(organization=place.organization_id, institution__in=names, standard__isnull=False).owed()
+    first = owed.filter(due_on__gte=score.period.first).order_by("due_on", "institution").first()
+    if first is None:
+        return ""
+    return gettext("Next due: {institution}, by {day}.").format(
+        institution=names[first.institution], day=format_day(first.due_on)
+    )
+
+
+def _institutions(scheme: Scheme, category: str) -> dict[str, str]:
+    """Return the institutions that a tree counts, by their codes."""
+    tree = scheme.trees.get(category)
+    nodes = (node for node in walk(tree) if isinstance(node, ByRate | ByCount)) if tree else ()
+    duty_nodes = (node for node in nodes if node.measure.startswith("duty:"))
+    return {node.measure.split(":")[1]: in_words(node.name) for node in duty_nodes}

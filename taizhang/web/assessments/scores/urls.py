@@ -1,0 +1,47 @@
+"""Addresses of scores."""
+
+from django.urls import path
+
+from taizhang.web.assessments.scores.views import (
+    assessments,
+    improvements,
+    mark_batches,
+    marks,
+    objections,
+    overrides,
+    results,
+    scores,
+)
+
+app_name = "scores"
+urlpatterns = [
+    path("scores/", scores.own_score, name="mine"),
+    path("scores/ways/", improvements.score_improvements, name="ways"),
+    path("scores/group/", scores.group_position, name="group"),
+    path("scores/below/", scores.subtree_scores, name="below"),
+    path("scores/assessments/", assessments.assessment_list, name="assessments"),
+    path("scores/assessments/new/", assessments.assessment_create, name="closing"),
+    path("scores/assessments/<uuid:key>/", assessments.assessment_detail, name="assessment"),
+    path("scores/assessments/<uuid:key>/second-preview/", assessments.assessment_second_preview, name="second_preview"),
+    path("scores/assessments/<uuid:key>/publication/", assessments.assessment_publication, name="publication"),
+    path("scores/assessments/<uuid:key>/locking/", assessments.assessment_locking, name="locking"),
+    path("scores/assessments/<uuid:key>/objection/", objections.objection_create, name="objecting"),
+    path("scores/assessments/<uuid:key>/deviation/", overrides.override_create, name="proposing"),
+    path("scores/deviations/<uuid:key>/confirmation/", overrides.override_confirmation, name="confirmation"),
+    path("scores/deviations/<uuid:key>/rejection/", overrides.override_rejection, name="rejection"),
+    path("scores/objections/", objections.objection_list, name="objections"),
+    path("scores/objections/<uuid:key>/", objections.objection_detail, name="objection"),
+    path("scores/objections/<uuid:key>/withdrawal/", objections.objection_withdrawal, name="withdrawal"),
+    path("scores/objections/<uuid:key>/answer/", objections.objection_answer, name="answering"),
+    path("scores/marks/", marks.mark_list, name="marks"),
+    path("scores/marks/new/", marks.mark_create, name="marking"),
+    path("scores/marks/batch/", mark_batches.mark_batch, name="batch"),
+    path("scores/marks/batch/<int:number>/withdrawal/", mark_batches.mark_batch_undo, name="batch_undo"),
+    path("scores/marks/<uuid:key>/", marks.mark_detail, name="mark"),
+    path("scores/marks/<uuid:key>/withdrawal/", marks.mark_withdrawal, name="mark_withdrawal"),
+    path("scores/results/", results.result_list, name="results"),
+    path("scores/results/<uuid:key>/", results.result_detail, name="result"),
+    path("scores/results/<uuid:key>/use/", results.use_create, name="use_new"),
+    path("scores/uses/<uuid:key>/withdrawal/", results.use_withdrawal, name="use_withdrawal"),
+    path("scores/<str:code>/<str:period>/", scores.score_detail, name="tree"),
+]

@@ -1,0 +1,311 @@
+"""Show what would improve the grade of an organisation within the period."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrPromise
+
+from taizhang.core.language import active_language, in_words, localized
+from taizhang.domain.assessments.scores import OrganizationScore, calculate_live_score, find_scheme_version
+from taizhang.domain.duties.forecast import forecast_duties
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import PackRules, find_pack
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.measures import Measure
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import UNCAPPED, ByCount, ByRate, ByVotes, Effect, Score, ceiling, evaluate
+from taizhang.kernel.scoring.changing import Gain, Gained, Lift, OpenItem, Way, duty, on_top, ways
+from taizhang.kernel.scoring.grading import Graded
+from taizhang.kernel.scoring.telling import way
+from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.lookups import VIEW
+from taizhang.web.assessments.scores.navigation import running_period
+from taizhang.web.assessments.scores.tree import evidence_links
+from taizhang.web.duties.labels import duty_name
+from taizhang.web.duties.lookups import find_chosen_organization
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+ATTENDANCE, KEY_TASKS = "attendance", "mark:key_tasks"
+GROWING = (ATTENDANCE, KEY_TASKS, "points")  # what these came to so far is not their end before the period is over
+# Who decides, by how a measure begins; the first that fits.
+DECIDED_BY_OTHERS: tuple[tuple[str, StrPromise], ...] = (
+    ("mark:key_tasks", _("to be done by your organisation, then marked by the office above")),
+    ("mark:survey:", _("decided by the people surveyed, your organisation cannot influence it")),
+    ("mark:bonus:", _("decided by the office above on the basis of a document")),
+    ("mark:", _("decided by the visitor or inspector")),
+    ("review:", _("decided by a vote at the review meeting")),
+    ("recount:", _("decided by the on-site check")),
+    ("attendance", _("if the same number are expected again and all attend")),
+    ("points", _("increases as more records are approved")),
+)
+
+
+def find_open_items(score: Score, on: date) -> list[tuple[Score, OpenItem]]:
+    """Find the leaves that can still gain in periods not over on a day, each with its maximum gain."""
+    running = ((leaf, _gains(leaf)) for leaf in _leaves(score) if leaf.period.last >= on)
+    return [(leaf, OpenItem(f"{leaf.node.code}@{leaf.period}", gains)) for leaf, gains in running if gains]
+
+
+def find_settled_leaves(score: Score) -> list[Score]:
+    """Find the leaves whose loss is final: marks and votes given, and what was deducted."""
+    return [leaf for leaf in _leaves(score) if leaf.units is not None and _costs(leaf, leaf.units)]
+
+
+def main_measure(leaf: Score) -> str:
+    """Return what a leaf reads; of votes the grade that is worth most."""
+    match leaf.node:
+        case ByVotes() as node:
+            return max(node.worth, key=lambda each: each[1])[0]
+        case ByRate() | ByCount() as node:
+            return node.measure
+    return ""
+
+
+def _leaves(score: Score) -> Iterator[Score]:
+    """Return the leaves at or below a score except duties, each of which is open by itself."""
+    for part in score.parts:
+        yield from _leaves(part)
+    if not score.parts and not main_measure(score).startswith("duty:"):
+        yield score
+
+
+def _costs(leaf: Score, units: int) -> bool:
+    if leaf.effect is Effect.MARK:
+        return units < ceiling(leaf.node) < UNCAPPED and main_measure(leaf) not in GROWING
+    return leaf.effect is Effect.DEDUCTION and units > 0
+
+
+def _gains(leaf: Score) -> tuple[Gain, ...]:
+    """Return what would bring a leaf to its best; empty if it is there, or if what was given is final."""
+    measure, read = main_measure(leaf), leaf.read[0]
+    if leaf.effect is Effect.DEDUCTION or (read and leaf.effect is Effect.MARK and measure not in GROWING):
+        return ()
+    match leaf.node:
+        case ByVotes() as node:
+            return tuple(Gain(each, leaf.period, int(each == measure), 1) for each in node.measures)
+        case ByCount() as node:
+            met = _missing(node, read)
+            owed = 0 if read and read.denominator else met
+        case _:
+            met, owed = _to_the_whole(measure, read)
+    return (Gain(measure, leaf.period, met, owed),) if met else ()
+
+
+def _missing(node: ByCount, read: Measure | None) -> int:
+    """Return how many more bring a count to its target or its cap; without a cap, one more is the next step."""
+    reached = read.numerator if read else 0
+    if node.target is not None:
+        return max(0, node.target - reached)
+    if node.most == UNCAPPED:
+        return 1
+    lacking = node.most - node.base - node.each * reached
+    return max(0, -(-lacking // node.each)) if node.each else int(read is None)
+
+
+def _to_the_whole(measure: str, read: Measure | None) -> tuple[int, int]:
+    """Return the maximum gain of a rate: all if it was not marked, as many again for attendance, else the rest."""
+    if read is None:
+        return 1, 1
+    remaining = max(0, read.denominator - read.numerator)
+    return (read.denominator if remaining else 0,) * 2 if measure == ATTENDANCE else (remaining, 0)
+
+
+@dataclass(frozen=True, slots=True)
+class ImprovementStep:
+    """What is to be done until when, or is decided by whom, and what it brings."""
+
+    words: str
+    note: str
+    url: str
+    gain: int
+
+
+@dataclass(frozen=True, slots=True)
+class StepBuilder:
+    """The context of the steps: organisation, language, period, and the leaves that others still decide."""
+
+    code: str
+    period: Period
+    judged: Sequence[tuple[Score, OpenItem]]
+
+    def steps(self, lifts: Sequence[Lift]) -> tuple[ImprovementStep, ...]:
+        """Build the steps that others decide, each with its maximum gain."""
+        leaves = {item.code: leaf for leaf, item in self.judged}
+        return tuple(self._step(leaves[lift.item.code], lift.units) for lift in lifts if lift.item.code in leaves)
+
+    def standing(self, score: Score) -> str:
+        """Describe in one sentence what cost points and is final; empty if there is nothing."""
+        leaves = [f"{self._named(leaf)} {_amount(leaf)}" for leaf in find_settled_leaves(score)]
+        marks = localized(zh="、", en=", ").join(leaves)
+        return (
+            gettext("Already given and cannot be changed by anything done now: %(marks)s.") % {"marks": marks}
+            if marks
+            else ""
+        )
+
+    def _step(self, leaf: Score, gain: int) -> ImprovementStep:
+        measure = main_measure(leaf)
+        who = next((str(who) for begins, who in DECIDED_BY_OTHERS if measure.startswith(begins)), "")
+        rows = evidence_links(self.code, measure, leaf.read[0], leaf.period)
+        return ImprovementStep(self._named(leaf), who, rows[0].url if rows else "", gain)
+
+    def _named(self, leaf: Score) -> str:
+        """Return the name of a leaf, with its period if the score is of a longer one."""
+        name, period = in_words(leaf.node.name), in_words(leaf.period)
+        return name if leaf.period == self.period else localized(zh=f"{name}（{period}）", en=f"{name} ({period})")
+
+
+def _amount(leaf: Score) -> str:
+    return labels.format_difference(-(leaf.units or 0)) if leaf.effect is Effect.DEDUCTION else labels.mark(leaf.units)
+
+
+@dataclass(frozen=True, slots=True)
+class ImprovementPlan:
+    """The expected result of the period, and the least that lifts or keeps the grade; the same for further grades.
+
+    `others` is what others still decide, each with the most that it adds; `stands` what can no longer change.
+    """
+
+    ends: str
+    lift: str
+    steps: tuple[ImprovementStep, ...]
+    further: tuple[str, ...]
+    others: tuple[ImprovementStep, ...]
+    stands: str
+
+
+@page(VIEW)
+def score_improvements(request: PageRequest) -> HttpResponse:
+    """Show what would change the grade of an organisation: a page, or part of one."""
+    place, period = find_chosen_organization(request, VIEW), running_period(request.on, request.GET.get("kind", ""))
+    version = find_scheme_version(period, request.GET.get("scheme", ""))
+    score = calculate_live_score(version, place, period, request.on) if version else None
+    up = find_improvements(request, place, score) if score and score.score else None
+    return render_page(
+        request,
+        "assessments/scores/ways.html",
+        {"place": place, "period": period, "ways": up, "words": labels},
+        block="ways",
+    )
+
+
+def find_improvements(request: PageRequest, place: Placement, found: OrganizationScore) -> ImprovementPlan | None:
+    """Find how open duties can lift or keep the grade of today; None when nothing open does so.
+
+    What counts is how the period will end, so the months to come are included.
+    """
+    score = evaluate(found.scheme.trees[place.category], found.facts, found.period)
+    open_, judged = _open_duties(request, place, found.period), find_open_items(score, request.on)
+    facts = Gained(found.facts, [gain for each in open_ if each.due_on > request.on for gain in _missed_gains(each)])
+    missed, judged_items = evaluate(score.node, facts, found.period), [item for _leaf, item in judged]
+    possible = _possible_ways(found, missed, facts, ([_open_item(each, request) for each in open_], judged_items))
+    if not possible:
+        return None
+    first, *further = _best_ways(possible, found.graded)
+    chosen_items = [lift.item for lift in first.lifts]
+    builder = StepBuilder(place.organization.code, found.period, judged)
+    return ImprovementPlan(
+        ends=gettext("If nothing more is done, the score at the end of the period will be %(mark)s.")
+        % {"mark": labels.mark(missed.units)},
+        lift=way(found.scheme, first, active_language()),
+        steps=(*_steps(request, first, {str(each.pk): each for each in open_}), *builder.steps(first.lifts)),
+        further=tuple(way(found.scheme, each, active_language()) for each in further),
+        others=builder.steps(on_top(missed, [item for item in judged_items if item not in chosen_items], chosen_items)),
+        stands=builder.standing(score),
+    )
+
+
+def _possible_ways(
+    score: OrganizationScore, missed: Score, facts: Gained, items: tuple[list[OpenItem], list[OpenItem]]
+) -> list[Way]:
+    """Return the ways by its own duties; if these lift no grade, also those that need others to decide."""
+    duty_items, judged_items = items
+    own_ways = ways(missed.node, facts, score.period, duty_items, score.scheme)
+    if own_ways and _better(own_ways[-1], score.graded):
+        return own_ways
+    both = ways(missed.node, facts, score.period, [*duty_items, *judged_items], score.scheme) if judged_items else []
+    return [*own_ways, *(each for each in both if not own_ways or each.index < own_ways[-1].index)]
+
+
+def _better(candidate: Way, now: Graded | None) -> bool:
+    return not now or not now.grade or candidate.index < now.index
+
+
+def _best_ways(possible: Sequence[Way], now: Graded | None) -> list[Way]:
+    """Return the way to the next better grade than today's, else to as good a one; then others that are no worse."""
+    better = [each for each in possible if _better(each, now)]
+    same = [each for each in possible if now and each.index == now.index]
+    return [*better[:1], *same, *better[1:]] or [possible[-1]]
+
+
+def _open_duties(request: PageRequest, place: Placement, period: Period) -> list[Duty]:
+    """List the duties of a period that may still be met: those issued, and those of the months to come."""
+    rows = Duty.objects.known(request.on).filter(organization=place.organization_id, standard__isnull=False)
+    issued: list[Any] = list(rows.in_period(period).order_by("due_on", "institution", "pk"))
+    later = forecast_duties([place.organization_id], period, request.on)
+    return [*(each for each in issued if not each.stood and each.closes_on >= request.on), *later]
+
+
+def _open_item(each: Duty, request: PageRequest) -> OpenItem:
+    month = Period.containing(each.due_on, Kind.MONTH)
+    return duty(str(each.pk), each.institution, month, on_time=each.grace_until >= request.on)
+
+
+def _missed_gains(each: Duty) -> list[Gain]:
+    """Return what a duty that is not due yet will count for when missed: owed, and not met."""
+    month = Period.containing(each.due_on, Kind.MONTH)
+    codes = (each.institution, "*")
+    return [Gain(f"duty:{code}{kind}", month, 0, 1) for code in codes for kind in ("", ":on_time")]
+
+
+def _steps(request: PageRequest, chosen_way: Way, duties: dict[str, Duty]) -> tuple[ImprovementStep, ...]:
+    """Build a step for each institution, however often it is to be done."""
+    rules, lifts = find_pack(request.on), dict[str, list[tuple[Duty, int]]]()
+    for lift in chosen_way.lifts:
+        row = duties.get(lift.item.code)
+        if row is not None:
+            lifts.setdefault(row.institution, []).append((row, lift.units))
+    return tuple(_duty_step(request, rules, pairs) for pairs in lifts.values())
+
+
+def _duty_step(request: PageRequest, rules: PackRules | None, pairs: Sequence[tuple[Duty, int]]) -> ImprovementStep:
+    rows = sorted((row for row, _units in pairs), key=lambda row: row.due_on)
+    first, several = rows[0], f" × {len(rows)}" if len(rows) > 1 else ""
+    rule = f"/packs/{rules.code}/{rules.version}/{first.institution}/" if rules else ""
+    return ImprovementStep(
+        duty_name(first, rules) + several,
+        deadline_text(rows, request.on),
+        reverse("duties:duty", args=[first.pk]) if first.issued_at else rule,
+        sum(units for _row, units in pairs),
+    )
+
+
+def deadline_text(rows: Sequence[Duty], on: date) -> str:
+    """Until when some duties of an institution, the soonest first, can be met: those that are late, then the others."""
+    late = [row for row in rows if row.grace_until < on]
+    ahead = [row for row in rows if row.grace_until >= on]
+    parts = []
+    if late:
+        values = {"n": len(late), "day": format_day(late[0].closes_on, "short")}
+        parts.append(
+            (
+                gettext("%(n)s overdue, late entry closes on %(day)s")
+                if ahead
+                else gettext("overdue, late entry closes on %(day)s")
+            )
+            % values
+        )
+    if ahead:
+        text = gettext("the first by %(day)s") if len(ahead) > 1 else gettext("until %(day)s")
+        parts.append(text % {"day": format_day(ahead[0].grace_until, "short")})
+    return gettext("; ").join(parts)

@@ -1,0 +1,93 @@
+"""Propose, confirm and reject a result in place of the calculated one."""
+
+from decimal import Decimal, InvalidOperation
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import Assessment, Override
+from taizhang.domain.assessments.schemes import load_scheme_file
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.scoring import POINT, plain
+from taizhang.web.assessments.scores import form_actions
+from taizhang.web.assessments.scores.lookups import find_own_assessment
+from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+DECIDE = Permission.SCORES_DECIDE
+
+
+@page(DECIDE, methods=("POST",))
+def override_create(request: PageRequest, key: UUID) -> HttpResponse:
+    """Propose another mark or grade, an unlocking, or a late correction."""
+    assessment, data = find_own_assessment(request, key, DECIDE), request.POST
+    organization = data.get("organization", "").strip()
+    proposal: dict[str, Any] = {
+        "kind": data.get("kind", ""),
+        "organization": find_organization_in_reach(request, organization, DECIDE) if organization else None,
+        "units": _parse_mark(data.get("mark", "").strip(), load_scheme_file(assessment.scheme).scheme.ceiling),
+        "grade": data.get("grade", ""),
+        "because": data.get("because", ""),
+    }
+    form_actions.propose(assessment, proposal, request.by)
+    show_message(request, gettext("Proposed. Another person with the same permission must confirm or reject it."))
+    return _to_assessment(assessment)
+
+
+@page(DECIDE, methods=("POST",))
+def override_confirmation(request: PageRequest, key: UUID) -> HttpResponse:
+    """Confirm what another proposed."""
+    override = _find_override(request, key)
+    form_actions.confirm(override, request.by)
+    show_message(request, gettext("Decided. Both names and the reason are shown next to the result."))
+    return _to_assessment(override.assessment)
+
+
+@page(DECIDE, methods=("POST",))
+def override_rejection(request: PageRequest, key: UUID) -> HttpResponse:
+    """Reject what was proposed."""
+    override = _find_override(request, key)
+    form_actions.reject(override, request.by)
+    show_message(request, gettext("The proposal has been rejected. The result does not change."))
+    return _to_assessment(override.assessment)
+
+
+def _find_override(request: PageRequest, key: UUID) -> Override:
+    reach = policy.within(Assessment.objects.all(), request.account, DECIDE, on=request.today)
+    rows = Override.objects.filter(pk=key, assessment__in=reach.values("pk")).select_related("assessment__scheme")
+    refusal = Refused(
+        N_("This proposal does not exist or you do not have access to it."),
+        N_("Open it from its assessment."),
+        code="scores.deviation.unknown",
+    )
+    return first_or_refuse(rows, refusal)
+
+
+def _parse_mark(text: str, most: int) -> int | None:
+    """Parse a mark such as "88.5" into units; None when only the grade is decided."""
+    if not text:
+        return None
+    try:
+        number = Decimal(text)
+    except InvalidOperation:
+        number = Decimal(-1)
+    if not (number.is_finite() and 0 <= number <= Decimal(most) / POINT):
+        raise Refused(
+            N_("“{text}” is not a score between 0 and {most}."),
+            N_("Enter a number such as 88.5."),
+            code="scores.mark.range",
+            text=text[:20],
+            most=plain(most),
+        )  # fmt: skip
+    return int(number * POINT)
+
+
+def _to_assessment(assessment: Assessment) -> HttpResponse:
+    return see_other(reverse("scores:assessment", args=[assessment.pk]))

@@ -1,0 +1,238 @@
+"""List published results and record what they were used for."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import Stage, Use
+from taizhang.domain.assessments.scores import list_closed_periods, list_used_schemes, load_scheme
+from taizhang.domain.orgs.kinds import Category, Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.search import matches_words
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.web.assessments.scores import form_actions, labels
+from taizhang.web.assessments.scores.lookups import (
+    VIEW,
+    add_names,
+    assessed_in_scope,
+    find_result,
+    name_chosen_organization,
+    readable_result,
+    standing_results,
+)
+from taizhang.web.assessments.scores.navigation import score_url
+from taizhang.web.assessments.scores.views.assessments import scheme_title
+from taizhang.web.orgs.lists import may_rank
+from taizhang.web.ui.formats import format_period as written
+from taizhang.web.ui.forms import parse_day
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Table
+from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.pages import PageRequest, page, render_page, within_or_past
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+CLOSE = Permission.SCORES_CLOSE
+PUBLISHED_STAGES = (Stage.PUBLISHED, Stage.LOCKED)
+GROUP_ORDER = ("-assessment__period", "assessment_id", "category", "kind")  # compared with each other
+
+
+def _named(rows: Any, words: str) -> Any:
+    """Keep the results of organisations that have these words in their name, or once had."""
+    return rows.filter(organization__in=Placement.objects.filter(matches_words(words)).values("organization"))
+
+
+def _used(rows: Any, purpose: str) -> Any:
+    uses = Use.objects.filter(taken_back_at__isnull=True)
+    return rows.filter(pk__in=(uses if purpose == "any" else uses.filter(purpose=purpose)).values("result"))
+
+
+@dataclass(frozen=True)
+class ResultFilter(Filter):
+    """Which results: of whom, of which period, used for what."""
+
+    q: str = condition(_("Organisation"), _named, default="", type="search")
+    organization: str = condition(_("Organisation"), "organization__code", default="", type="hidden")
+    period: str = condition(_("Period"), "assessment__period", default="")
+    scheme: str = condition(pgettext_lazy("assessment", "Scheme"), "assessment__scheme__code", default="")
+    category: Category | None = condition(_("Category"), "category", default=None, options=Category.choices)
+    grade: str = condition(_("Grade"), "grade", default="")
+    previews: bool = condition(_("Previews too"), applied_by_view, default=False, type="checkbox")
+    used: str = condition(
+        _("Used for"),
+        _used,
+        default="",
+        options=lambda: [("any", _("anything")), *labels.PURPOSES.items()],
+    )
+
+
+class UsesByResult(dict[UUID, list[Use]]):
+    """The uses of many results, fetched at once."""
+
+    def load(self, rows: Sequence[Any]) -> None:
+        """Fetch those of these rows."""
+        self.update({row.pk: [] for row in rows})
+        for use in Use.objects.filter(result__in=[row.pk for row in rows], taken_back_at__isnull=True):
+            self[use.result_id].append(use)
+
+    def words(self, row: Any) -> str:
+        """Describe what a result was used for, in one line."""
+        colon, semicolon = gettext(": "), gettext("; ")
+        return semicolon.join(f"{labels.PURPOSES[use.purpose]}{colon}{use.what}" for use in self.get(row.pk, ()))
+
+
+@page(VIEW)
+def result_list(request: PageRequest) -> HttpResponseBase:
+    """List the published results of organisations in scope, latest period first."""
+    chosen = ResultFilter.from_query(request.GET)
+    ranked = may_rank(request) and _standing_in_reach(request, chosen).filter(rank__isnull=False).exists()
+    columns = _result_table(UsesByResult(), ranked)
+    listing = Listing(_("Results and their use"), columns, "assessments/scores/results.html")
+    closed = list_used_schemes()
+    options = {
+        "period": [(each, written(each)) for each in list_closed_periods()],
+        "scheme": _unique_choices((version.code, version.title()) for version in closed),
+        "grade": _unique_choices(
+            (band.code, in_words(band.name)) for version in closed for band in load_scheme(version).bands
+        ),
+        "organization": name_chosen_organization(request, chosen.organization),
+    }
+    return render_list(request, listing, chosen, _shown_results(request, chosen), options=options)
+
+
+def _standing_in_reach(request: PageRequest, chosen: ResultFilter) -> Any:
+    """Return the current results of those assessed in the scope; of one chosen organisation also its earlier ones."""
+    return standing_results().filter(readable_result(request) if chosen.organization else assessed_in_scope(request))
+
+
+def _shown_results(request: PageRequest, chosen: ResultFilter) -> Any:
+    """Return the published ones, or all if previews are requested."""
+    rows = add_names(_standing_in_reach(request, chosen))
+    return rows if chosen.previews else rows.filter(assessment__stage__in=PUBLISHED_STAGES)
+
+
+def _unique_choices(pairs: Iterable[tuple[str, str]]) -> list[tuple[str, str]]:
+    """Choices, each code once, by the first name it has."""
+    found: dict[str, str] = {}
+    for code, name in pairs:
+        found.setdefault(code, name)
+    return list(found.items())
+
+
+@page(VIEW)
+def result_detail(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one result, its uses, and the form that adds another."""
+    result = find_result(request, key)
+    final = result.assessment.stage in PUBLISHED_STAGES and result.revision == result.assessment.revision
+    scheme = load_scheme(result.assessment.scheme)
+    context = {
+        "result": result,
+        "grade": labels.grade_name(scheme, result.grade),
+        "scheme": scheme_title(result.assessment.scheme),
+        "uses": list(Use.objects.filter(result=result)),
+        "may_use": final and policy.may(request.account, CLOSE, result.organization_id, on=request.today),
+        "purposes": list(labels.PURPOSES.items()),
+        "back": score_url(result.organization.code, result.assessment.period, result.assessment.scheme),
+        "ranked": may_rank(request),
+        "new_id": uuid7(),
+        "words": labels,
+    }
+    return render_page(request, "assessments/scores/result.html", context)
+
+
+def _result_table(uses: UsesByResult, ranked: bool) -> Table:
+    """Build the columns; members of a small group have no rank and keep the order of the tree within it."""
+
+    def grade(row: Any) -> str:
+        return labels.grade_name(load_scheme(row.assessment.scheme), row.grade)
+
+    def scheme(row: Any) -> str:
+        return scheme_title(row.assessment.scheme)
+
+    def stage(row: Any) -> str:
+        return str(labels.STAGES[row.assessment.stage][0])
+
+    group = ALWAYS if ranked else ASKED
+    places = (Column("rank", _("Rank"), by=("rank",), align="end", within=GROUP_ORDER),) if ranked else ()
+    return Table(
+        (
+            Column("organization", _("Organisation"), "org_name", by=("path",), width="wide"),
+            Column("category", _("Category"), lambda row: Category(row.category).label, shown=group),
+            Column("kind", _("Kind"), lambda row: Kind(row.kind).label, shown=group),
+            Column("period", _("Period"), lambda row: written(row.assessment.period), by=("assessment__period",),
+                   heading=pgettext_lazy("workbook", "Period")),
+            Column("mark", pgettext_lazy("score", "Mark"), lambda row: labels.mark_as_number(row.units),
+                   by=("-rank",) if ranked else (), align="end", within=GROUP_ORDER),
+            Column("grade", _("Grade"), grade),
+            *places,
+            Column("uses", _("Used for"), uses.words, width="wide"),
+            Column("scheme", pgettext_lazy("assessment", "Scheme"), scheme, shown=ASKED),
+            Column("stage", pgettext_lazy("assessment", "Stage"), stage, shown=ASKED),
+        ),
+        order=("-assessment__period", "path", "id"),
+        load=uses.load, phone=("period", "mark"), state="grade",
+    )  # fmt: skip
+
+
+@page(CLOSE, methods=("POST",))
+def use_create(request: PageRequest, key: UUID) -> HttpResponse:
+    """Enter what a published result was used for."""
+    result, data = find_result(request, key, CLOSE), request.POST
+    entry = (
+        data.get("purpose", ""),
+        data.get("what", ""),
+        _parse_day(data.get("on", "")),
+        _parse_key(data.get("id", "")),
+    )
+    created = form_actions.enter_use(result, entry, request.by)
+    show_message(
+        request,
+        gettext("The use of the result has been recorded."),
+        undo=reverse("scores:use_withdrawal", args=[created.pk]),
+    )
+    return see_other(reverse("scores:result", args=[key]))
+
+
+@page(CLOSE, methods=("POST",))
+def use_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take an entry of use back."""
+    refusal = Refused(
+        N_("This use of a result does not exist or you do not have access to it."),
+        N_("Open it from the result."),
+        code="scores.use.unknown",
+    )
+    use = first_or_refuse(within_or_past(request, Use.objects.all(), CLOSE).filter(pk=key), refusal)
+    form_actions.take_back_use(use, request.by)
+    show_message(request, gettext("The entry has been withdrawn. It is still shown in the history."))
+    return see_other(reverse("scores:result", args=[use.result_id]))
+
+
+def _parse_key(text: str) -> UUID:
+    """Parse the identifier of the form, so that it is saved once when sent twice."""
+    try:
+        return UUID(text)
+    except ValueError:
+        return uuid7()
+
+
+def _parse_day(text: str) -> date:
+    try:
+        return parse_day(text)
+    except Refused as wrong:
+        raise Refused(
+            N_("“{text}” is not a date."),
+            N_("Choose the day of the decision."),
+            code="scores.use.day",
+            text=text[:20],
+        ) from wrong

@@ -1,0 +1,129 @@
+"""Count the duties of each cell, and say with one mark where they stand."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.db.models import Case, Count, Min, TextField, Value, When
+from django.db.models.functions import Cast
+from django.utils.translation import gettext, pgettext_lazy
+
+from taizhang.domain.duties.explanations import explained, handed_in
+from taizhang.domain.duties.models import DutyQuerySet, met, waived
+from taizhang.web.duties.ledger.grid.marks import Mark
+
+SIGNS = {
+    Mark.DONE: "✓",
+    Mark.WAITING: pgettext_lazy("mark in a cell", "waits"),
+    Mark.OWED: pgettext_lazy("mark in a cell", "owed"),
+    Mark.OPEN: "○",
+    Mark.EXPLAINED: pgettext_lazy("mark in a cell", "told"),
+    Mark.WAIVED: pgettext_lazy("mark in a cell", "waived"),
+    Mark.NOT_APPLICABLE: "–",
+    Mark.NOT_YET: "·",
+}
+MEANINGS = {
+    Mark.DONE: pgettext_lazy("meaning of a mark", "done"),
+    Mark.WAITING: pgettext_lazy("meaning of a mark", "recorded, waits for review"),
+    Mark.OWED: pgettext_lazy("meaning of a mark", "overdue, no record"),
+    Mark.OPEN: pgettext_lazy("meaning of a mark", "to do, still in time"),
+    Mark.EXPLAINED: pgettext_lazy("meaning of a mark", "cannot be made up, reason given"),
+    Mark.WAIVED: pgettext_lazy("meaning of a mark", "waived"),
+    Mark.NOT_APPLICABLE: pgettext_lazy("meaning of a mark", "nothing due"),
+    Mark.NOT_YET: pgettext_lazy("meaning of a mark", "not yet"),
+}
+REASONS = {  # why some duties of a cell are not done
+    Mark.OWED: pgettext_lazy("reason in a cell", "%(count)s overdue"),
+    Mark.OPEN: pgettext_lazy("reason in a cell", "%(count)s to do"),
+    Mark.WAITING: pgettext_lazy("reason in a cell", "%(count)s waiting"),
+    Mark.EXPLAINED: pgettext_lazy("reason in a cell", "%(count)s explained"),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Counts:
+    """The duties of a cell by state; `due` leaves out the waived ones."""
+
+    due: int = 0
+    done: int = 0
+    waiting: int = 0
+    overdue: int = 0
+    explained: int = 0
+    waived: int = 0
+    not_begun: int = 0
+
+    def __add__(self, other: "Counts") -> "Counts":
+        return Counts(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
+
+    @property
+    def unfinished(self) -> dict[Mark, int]:
+        """Those that have begun and are not done, by their marks; first those that need a hand most."""
+        to_do = self.due - self.done - self.waiting - self.overdue - self.explained - self.not_begun
+        counts = {Mark.OWED: self.overdue, Mark.OPEN: to_do, Mark.WAITING: self.waiting, Mark.EXPLAINED: self.explained}
+        return {mark: count for mark, count in counts.items() if count}
+
+    def choose_mark(self, *, is_ahead: bool) -> Mark:
+        """Return the mark of the duty that needs a hand most; `is_ahead`: the cell's month has not begun."""
+        finished = (Mark.NOT_YET, self.not_begun), (Mark.DONE, self.done), (Mark.WAIVED, self.waived)
+        ranked = (*self.unfinished.items(), *finished)
+        empty = Mark.NOT_YET if is_ahead else Mark.NOT_APPLICABLE
+        return next((mark for mark, count in ranked if count), empty)
+
+
+@dataclass(frozen=True, slots=True)
+class Cell:
+    """A cell as it is shown; it opens its duty, or the list of its duties."""
+
+    counts: Counts
+    mark: Mark
+    url: str = ""
+
+    @property
+    def is_share(self) -> bool:
+        """Whether it stands for several duties, so that it says how many are done."""
+        return self.counts.due > 1 and self.mark is not Mark.NOT_YET
+
+    @property
+    def sign(self) -> str:
+        """What stands in it on a screen."""
+        return f"{self.counts.done}/{self.counts.due}" if self.is_share else str(SIGNS[self.mark])
+
+    @property
+    def reasons(self) -> list[str]:
+        """What stands below a share: why the rest is not done."""
+        unfinished = self.counts.unfinished if self.is_share else {}
+        return [REASONS[mark] % {"count": count} for mark, count in unfinished.items()]
+
+    @property
+    def meaning(self) -> str:
+        """The same in words."""
+        if not self.is_share:
+            return str(MEANINGS[self.mark])
+        share = gettext("%(done)s of %(due)s done") % {"done": self.counts.done, "due": self.counts.due}
+        return gettext(", ").join([share, *self.reasons])
+
+
+def count_cells(duties: DutyQuerySet, on: date, row: Any, column: Any) -> dict[tuple[Any, Any], tuple[Counts, str]]:
+    """Count duties by two expressions, each cell with the identifier of one of its duties; one query."""
+    state = Case(  # the first that holds, so that each subquery is written and run once
+        When(waived(on), then=Value("waived")),
+        When(met(on), then=Value("done")),
+        When(handed_in(on), then=Value("waiting")),
+        When(explained(on), then=Value("explained")),
+        When(grace_until__lt=on, then=Value("overdue")),
+        When(starts_on__gt=on, then=Value("not_begun")),
+        default=Value("due"),
+    )
+    lines = duties.order_by().annotate(row=row, column=column, state=state).values_list("row", "column", "state")
+    numbers, firsts = defaultdict[Any, dict[str, int]](dict), dict[Any, str]()
+    for row_key, column_key, name, count, first in lines.annotate(Count("pk"), first=Min(Cast("pk", TextField()))):
+        key = row_key, column_key
+        numbers[key][name], firsts[key] = count, min(first, firsts.get(key, first))
+    return {key: (_add_due(of_cell), firsts[key]) for key, of_cell in numbers.items()}
+
+
+def _add_due(numbers: Mapping[str, int]) -> Counts:
+    """Count as due all that are not waived, whatever their state."""
+    return Counts(**{**numbers, "due": sum(numbers.values()) - numbers.get("waived", 0)})

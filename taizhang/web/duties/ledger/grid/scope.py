@@ -1,0 +1,129 @@
+"""Choose whose duties the table counts, of which period and requirement."""
+
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import in_words
+from taizhang.domain.duties.models import Duty, DutyQuerySet
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packs import list_institutions_of_year
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.web.duties.ledger.forms import ALL
+from taizhang.web.duties.ledger.ledger import VIEW, find_standing
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.pages import (
+    PageRequest,
+    find_highest_organization,
+    find_organization_or_past,
+    within,
+    within_or_past,
+)
+
+MONTHS = range(1, 13)
+YEARS = range(1921, 2200)
+
+
+@dataclass(frozen=True)
+class GridFilter(Filter):
+    """Whose table, of which year: of one requirement or all by month, or of one month by requirement."""
+
+    organization: str = condition(_("Organisation"), applied_by_view, default="")
+    institution: str = condition(_("Institution"), applied_by_view, default="")
+    year: int = condition(_("Year"), applied_by_view, default=0)
+    month: int = condition(_("Month"), applied_by_view, default=0)
+    on: date | None = None
+
+
+@dataclass
+class GridScope:
+    """What one reader has asked for, with the defaults for what was left open."""
+
+    request: PageRequest
+    filter: GridFilter
+
+    def __post_init__(self) -> None:
+        if not 0 <= self.filter.month <= MONTHS[-1] or (self.filter.year and self.filter.year not in YEARS):
+            raise Refused(
+                N_("There is no such year or month."), N_("Choose one above the table."), code="ledger.period"
+            )
+        self.request.period_end = self.period.last
+        codes = {"", ALL, *(rule.code for rule in self.rules)}
+        if self.rules and self.filter.institution not in codes:
+            raise Refused(
+                N_("The rules of this year have no such requirement."),
+                N_("Choose one above the table."),
+                code="ledger.institution",
+            )
+
+    @property
+    def year(self) -> int:
+        """The year shown."""
+        return self.filter.year if self.filter.year in YEARS else self.request.on.year
+
+    @property
+    def period(self) -> Period:
+        """The month chosen, else the year."""
+        return self.month_period(self.filter.month) if self.filter.month else Period.of_year(self.year)
+
+    @cached_property
+    def rules(self) -> tuple[InstitutionRule, ...]:
+        """The requirements in force at the end of the period."""
+        return list_institutions_of_year(min(self.period.last, self.request.on))
+
+    @cached_property
+    def rule(self) -> InstitutionRule | None:
+        """The one requirement shown, None for all; without a choice the one with a fixed day, as the theme day."""
+        if self.filter.month or self.filter.institution == ALL:
+            return None
+        if chosen := self.filter.institution:
+            return next((rule for rule in self.rules if rule.code == chosen), None)
+        return next((rule for rule in self.rules if rule.is_active and rule.rhythm.on_day), None)
+
+    @cached_property
+    def place(self) -> Placement | None:
+        """The organisation chosen, or the highest one within reach."""
+        if self.filter.organization:
+            return find_organization_or_past(self.request, self.filter.organization, VIEW)
+        return find_highest_organization(self.request, VIEW)
+
+    @cached_property
+    def branches(self) -> int:
+        """The number of branches there on the day."""
+        return int(self.standing.filter(kind__in=BRANCHES).count())
+
+    @property
+    def title(self) -> str:
+        """What goes across."""
+        return in_words(self.rule.short) if self.rule else gettext("All requirements")
+
+    def month_period(self, number: int) -> Period:
+        """Return a month of the year shown."""
+        return Period.containing(date(self.year, number, 1), Kind.MONTH)
+
+    @property
+    def path(self) -> str:
+        """Where the tree of the table begins."""
+        return self.place.path if self.place else trees.ROOT
+
+    @property
+    def standing(self) -> Any:
+        """The organisations at the end of the period."""
+        return find_standing(self.request, self.place if self.filter.organization else None)
+
+    @property
+    def duties(self) -> DutyQuerySet:
+        """The duties counted."""
+        narrow = within_or_past if self.filter.organization else within
+        duties = narrow(self.request, Duty.objects.filter(standard__isnull=False).in_period(self.period), VIEW)
+        duties = duties.filter(institution=self.rule.code) if self.rule else duties
+        return duties.under(self.path) if self.filter.organization else duties

@@ -1,0 +1,156 @@
+"""Calculate with the planner what a draft costs organisations in a year, and when its changes take effect."""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+from uuid import UUID
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext, ngettext
+
+from taizhang.core.language import active_language, in_words
+from taizhang.domain.assessments.pack_trial import NO_STANDARD, load_obliged_organizations, requirements_of
+from taizhang.domain.duties.drafts import ONE_DAY, DraftedPack
+from taizhang.domain.duties.obligations import (
+    DutyPlanner,
+    ObligedOrganization,
+    PlannedDuty,
+    Ruling,
+    calendar_around,
+    find_rhythm,
+    list_rulings,
+)
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.workdays import Calendar
+from taizhang.web.duties.packs import labels
+from taizhang.web.ui.formats import format_day
+
+DRAFTED = UUID(int=1)  # stands for the standards of the draft
+ALWAYS = Span(date.min, date.max)
+
+
+@dataclass(frozen=True, slots=True)
+class Cost:
+    """How many more times a year each of some organisations of one kind has to do something; negative for fewer."""
+
+    kind: str
+    organizations: list[str]  # their names
+    change: int
+
+    @property
+    def sentence(self) -> str:
+        """The change for one of them: 每个党支部一年少8次."""
+        count = abs(self.change)
+        if self.change > 0:
+            text = ngettext("Each %(kind)s: %(n)s time more a year", "Each %(kind)s: %(n)s times more a year", count)
+        else:
+            text = ngettext("Each %(kind)s: %(n)s time less a year", "Each %(kind)s: %(n)s times less a year", count)
+        return text % {"kind": labels.kind(self.kind), "n": count}
+
+
+@dataclass
+class Forecast:
+    """A draft beside the rules before it. Only the requirements whose duties differ are planned."""
+
+    drafted: DraftedPack
+    pack: PackFile
+
+    def list_costs(self) -> list[Cost]:
+        """List the change in the first whole year by kind of organisation, the most common first."""
+        if not self._changed:
+            return []
+        year = Period.of_year(self._year)
+        planner, changes = DutyPlanner(year, date.min, self._calendar), Counter[UUID]()
+        for pack, sign in ((self.drafted.preceding, -1), (self.pack, 1)):
+            for duty in planner.plan([self._rule(pack, ALWAYS, NO_STANDARD)], self._owers).owed:
+                changes[duty.organization_id] += sign * duty.needed * (duty.occurrence.span.last in year.span)
+        kinds = {ower.organization_id: str(ower.facts["kind"]) for ower in self._owers}
+        groups: dict[tuple[str, int], list[str]] = defaultdict(list)
+        for key, name in Placement.objects.on(self._day).order_by("sort_key").values_list("organization_id", "name"):
+            if changes[key]:
+                groups[kinds[key], changes[key]].append(name)
+        costs = [Cost(kind, names, change) for (kind, change), names in groups.items()]
+        return sorted(costs, key=lambda cost: -len(cost.organizations))
+
+    def list_transitions(self) -> list[str]:
+        """Say for each changed requirement what stays and from when the change holds, if it begins within a year."""
+        if not self._changed or self.drafted.is_from_new_year:
+            return []
+        return list(dict.fromkeys(line for rule in self.pack.institutions for line in self._describe(rule)))
+
+    def _describe(self, rule: InstitutionRule) -> Iterator[str]:
+        """Plan a requirement for one organisation of each pair of an old and a new rhythm."""
+        if rule.code not in self._changed or rule.rhythm.every.kind is None:
+            return
+        old = next((entry for entry in self.drafted.preceding.institutions if entry.code == rule.code), None)
+        samples = {(find_rhythm(old, ower), find_rhythm(rule, ower)): ower for ower in self._owers}
+        days = Span(self.drafted.first_day, date(self._year, 12, 31))
+        for (before, after), ower in samples.items():
+            if before != after:
+                often = after.often(active_language()) if after else ""
+                sentences = _describe_duties(self._plan(rule.code, ower, days), often)
+                running = Period.containing(days.first, after.every.kind) if after and after.every.kind else None
+                if running and not self._plan(rule.code, ower, running.span):
+                    sentences.insert(0, gettext("nothing is owed for %(period)s") % {"period": in_words(running)})
+                if sentences:
+                    yield f"{in_words(rule.short)}{gettext(': ')}{gettext('; ').join(sentences)}"
+
+    def _plan(self, code: str, ower: ObligedOrganization, days: Span) -> list[PlannedDuty]:
+        """Plan what an organisation would owe by a requirement in some days, under the old rules or the new."""
+        owed = DutyPlanner(days, date.min, self._calendar).plan(self._rulings, [ower]).owed
+        return [duty for duty in owed if duty.institution == code]
+
+    @cached_property
+    def _changed(self) -> set[str]:
+        before, after = (
+            {rule.code: requirements_of(rule) for rule in pack.institutions}
+            for pack in (self.drafted.preceding, self.pack)
+        )
+        return {code for code in before.keys() | after.keys() if before.get(code) != after.get(code)}
+
+    @property
+    def _year(self) -> int:
+        return self.drafted.first_day.year + (not self.drafted.is_from_new_year)
+
+    @property
+    def _day(self) -> date:
+        return max(self.drafted.today, date(self._year, 1, 1))
+
+    @cached_property
+    def _owers(self) -> list[ObligedOrganization]:
+        """The organisations at the start of that year; a young one counts as if it had always existed."""
+        return [replace(ower, founded_on=date.min) for ower in load_obliged_organizations(self._day)]
+
+    @cached_property
+    def _calendar(self) -> Calendar:
+        return calendar_around(Period.of_year(self._year))
+
+    @cached_property
+    def _rulings(self) -> list[Ruling]:
+        """The versions as they would follow each other."""
+        first = self.drafted.first_day
+        rulings = []
+        for ruling in list_rulings(Span(date.min, first - ONE_DAY), defaultdict(dict)):
+            days = Span(ruling.span.first, min(ruling.span.last, first - ONE_DAY))
+            rulings.append(replace(self._rule(ruling.rules, days, NO_STANDARD), first_of_all=ruling.first_of_all))
+        return [*rulings, replace(self._rule(self.pack, Span(first, date.max), DRAFTED), first_of_all=not rulings)]
+
+    def _rule(self, pack: PackFile, days: Span, standard: UUID) -> Ruling:
+        changed = tuple(rule for rule in pack.institutions if rule.code in self._changed)
+        return Ruling(replace(pack, institutions=changed), dict.fromkeys(self._changed, standard), days)
+
+
+def _describe_duties(duties: Sequence[PlannedDuty], often: str) -> list[str]:
+    """Name the duty that is running under the old rules, and the first day of the first under the new."""
+    running = [duty.occurrence.due_on for duty in duties if duty.standard_id != DRAFTED]
+    coming = [duty.occurrence.span.first for duty in duties if duty.standard_id == DRAFTED]
+    sentences = []
+    if running:
+        sentences.append(gettext("the running duty, due on %(day)s, stays") % {"day": format_day(max(running))})
+    if coming:
+        sentences.append(gettext("%(often)s from %(day)s") % {"often": often, "day": format_day(min(coming))})
+    return sentences

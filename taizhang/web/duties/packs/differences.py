@@ -1,0 +1,166 @@
+"""Compare a pack with the one in force: what it says, and whom it reaches."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils.translation import gettext, pgettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.orgs.facts import get_organization_facts
+from taizhang.kernel.errors import Refused
+from taizhang.web.duties.packs import labels
+from taizhang.web.duties.packs.views.packs import compare_checklists
+
+
+@dataclass(frozen=True, slots=True)
+class Difference:
+    """One thing that changes: of what, which part of it, how it is and how it would be."""
+
+    of: str
+    part: str
+    today: str
+    then: str
+
+
+@dataclass(frozen=True, slots=True)
+class Reach:
+    """For how many organisations an institution holds today, and would hold by the new version."""
+
+    name: str
+    today: int
+    then: int
+
+
+def compare_packs(today: PackFile | None, new: PackFile) -> list[Difference]:
+    """List everything that a reader would notice; against None, every institution is new."""
+    if today is None:
+        return [
+            Difference(in_words(rule.name), gettext("institution"), "", gettext("new")) for rule in new.institutions
+        ]
+    looked_at = (Difference(*change) for change in compare_checklists(today, new))
+    return [*_heading(today, new), *_institutions(today, new), *_list_shared_points(today, new), *looked_at]
+
+
+def compare_reach(today: PackFile | None, new: PackFile, on: date) -> list[Reach]:
+    """List institutions owed by more or fewer organisations than before; four queries for any number of them."""
+    facts = [each.values() for each in get_organization_facts(None, on).values()]
+    before = {rule.code: _count(rule, facts) for rule in today.institutions} if today else {}
+    reaches = []
+    for rule in new.institutions:
+        count = _count(rule, facts)
+        if count != before.get(rule.code, 0):
+            reaches.append(Reach(in_words(rule.name), before.get(rule.code, 0), count))
+    new_codes = {rule.code for rule in new.institutions}
+    rest = [rule for rule in today.institutions if rule.code not in new_codes] if today else []
+    return reaches + [Reach(in_words(rule.name), before[rule.code], 0) for rule in rest if before[rule.code]]
+
+
+def _count(rule: InstitutionRule, facts: list[dict[str, object]]) -> int:
+    return sum(_holds(rule, values) for values in facts)
+
+
+def _holds(rule: InstitutionRule, values: dict[str, object]) -> bool:
+    """Check whether a rule applies to an organisation; a condition on unknown values does not hold."""
+    try:
+        return rule.applies.holds(values)
+    except Refused:
+        return False
+
+
+def _heading(today: PackFile, new: PackFile) -> Iterator[Difference]:
+    parts: list[tuple[str, Callable[[PackFile], str]]] = [
+        (gettext("title"), lambda pack: in_words(pack.title)),
+        (gettext("theme"), lambda pack: in_words(pack.theme.name) if pack.theme else ""),
+        (
+            gettext("mechanisms"),
+            lambda pack: gettext(", ").join(in_words(mechanism.name) for mechanism in pack.mechanisms),
+        ),
+        (gettext("projects"), lambda pack: gettext(", ").join(in_words(project.name) for project in pack.projects)),
+        (
+            gettext("themes of gatherings"),
+            lambda pack: gettext(", ").join(in_words(theme.name) for theme in pack.themes),
+        ),
+        (gettext("editions of regulations"), lambda pack: _name_editions(pack, today, new)),
+        (gettext("lights"), lambda pack: f"{pack.lights.green_up_to} / {pack.lights.yellow_up_to}"),
+        (
+            gettext("shown first in forms"),
+            lambda pack: gettext(", ").join(in_words(rule.short) for rule in _foremost(pack)),
+        ),
+    ]
+    for part, read in parts:
+        if read(today) != read(new):
+            yield Difference(gettext("the pack"), part, read(today), read(new))
+
+
+def _name_editions(pack: PackFile, today: PackFile, new: PackFile) -> str:
+    """Name the dated documents of a pack that only one of two versions has."""
+    ours, before, after = (
+        {(in_words(document.title), document.issued) for document in version.documents.values() if document.issued}
+        for version in (pack, today, new)
+    )
+    return gettext("; ").join(f"{title} {issued}" for title, issued in sorted(ours & (before ^ after)))
+
+
+def _foremost(pack: PackFile) -> list[InstitutionRule]:
+    return [rule for rule in pack.in_forms if rule.code in pack.foremost]
+
+
+def _institutions(today: PackFile, new: PackFile) -> Iterator[Difference]:
+    before = {rule.code: rule for rule in today.institutions}
+    for rule in new.institutions:
+        if rule.code not in before:
+            yield Difference(in_words(rule.name), gettext("institution"), "", gettext("new"))
+        else:
+            yield from _parts(before.pop(rule.code), rule)
+    for dropped in before.values():
+        yield Difference(in_words(dropped.name), gettext("institution"), gettext("in force"), gettext("dropped"))
+
+
+def _parts(today: InstitutionRule, new: InstitutionRule) -> Iterator[Difference]:
+    parts: list[tuple[str, Callable[[InstitutionRule], str]]] = [
+        (gettext("name"), lambda rule: in_words(rule.name)),
+        (gettext("rule"), lambda rule: in_words(rule.rule)),
+        (gettext("rhythm"), lambda rule: "; ".join(text for _when, text in labels.rhythms(rule))),
+        (gettext("who it applies to"), lambda rule: rule.applies.text),
+        (
+            gettext("State"),
+            lambda rule: gettext("in force") if rule.is_active else pgettext("requirement", "switched off"),
+        ),
+        (gettext("Levels"), lambda rule: labels.levels(sorted(rule.levels))),
+        (gettext("Short name"), lambda rule: in_words(rule.short)),
+        (gettext("categories"), lambda rule: labels.categories(rule.categories)),
+        (gettext("weight"), lambda rule: str(rule.weight)),
+        (gettext("people to record"), lambda rule: labels.asks(rule)),
+        (gettext("quorum and vote"), labels.quorum),
+        (gettext("organisation's points"), lambda rule: labels.points(rule.points.organization)),
+        (gettext("member points"), lambda rule: labels.points(rule.points.member)),
+        (gettext("evidence"), lambda rule: gettext(", ").join(in_words(evidence.name) for evidence in rule.evidence)),
+        (gettext("basis"), lambda rule: gettext("; ").join(in_words(basis) for basis in rule.basis)),
+        (gettext("checked"), lambda rule: gettext("yes") if rule.checked else gettext("no")),
+    ]
+    for part, read in parts:
+        if read(today) != read(new):
+            yield Difference(in_words(new.name), part, read(today), read(new))
+    for name, parameter in new.parameters.items():
+        old = today.parameters.get(name)
+        if old is not None and old.value != parameter.value:
+            yield Difference(in_words(new.name), in_words(parameter.meaning), str(old.value), str(parameter.value))
+
+
+def _list_shared_points(today: PackFile, new: PackFile) -> Iterator[Difference]:
+    """Compare the bonuses and deductions; the points that an institution brings are compared with it."""
+    for before, after in (
+        (today.organization_scheme, new.organization_scheme),
+        (today.member_scheme, new.member_scheme),
+    ):
+        brought = {points for rule in new.institutions for points in (rule.organization_points, rule.member_points)}
+        old = {rule.code: rule for rule in before.book.rules}
+        for rule in after.book.rules:
+            if rule not in brought and old.get(rule.code) != rule:
+                words = labels.points(old.get(rule.code)), labels.points(rule)
+                yield Difference(gettext("the pack"), gettext("points"), *words)

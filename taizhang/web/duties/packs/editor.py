@@ -1,0 +1,133 @@
+"""Lay out the editor of a draft, and what stands beside it."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import active_language, in_words, localized
+from taizhang.domain.duties.drafts import DraftedPack
+from taizhang.domain.duties.packfile.additions import list_offers
+from taizhang.domain.duties.packfile.cells import HEAD, list_rhythms
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packfile.institutions import HOLDERS
+from taizhang.domain.duties.packfile.pack import build_pack
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.recurrence import Rhythm
+from taizhang.web.duties.packs import labels
+from taizhang.web.duties.packs.cautions import list_cautions, list_problems
+from taizhang.web.duties.packs.costs import Forecast
+from taizhang.web.duties.packs.differences import compare_packs
+from taizhang.web.duties.packs.forms import DraftForm, ShownCell
+
+COLUMNS = ("active", "every", "on_day", "warn", "grace")  # The other cells of a requirement are folded away.
+
+
+@dataclass(frozen=True, slots=True)
+class RhythmLine:
+    """One rhythm of a requirement: for whom it holds if that is not everyone, its words, and its cells by kind."""
+
+    condition: str
+    words: str
+    cells: dict[str, ShownCell]
+
+
+@dataclass(frozen=True, slots=True)
+class Row:
+    """A requirement in the table. `summary` and `remarks` say what its cells do not show at first sight."""
+
+    key: str
+    name: str
+    is_added: bool
+    lines: list[RhythmLine]
+    points: ShownCell | None
+    summary: str
+    remarks: list[str]
+    folded: list[ShownCell]
+
+    @property
+    def is_open(self) -> bool:
+        """Whether one of its folded cells has been changed or refused."""
+        return any(cell.needs_attention for cell in self.folded)
+
+
+def build_editor(form: DraftForm) -> dict[str, Any]:
+    """Build the context of the editor's table and cards."""
+    drafted = form.drafted
+    rules = build_pack(drafted.base) if drafted.keys else drafted.original
+    offers = list_offers(drafted.base).items()
+    return {
+        "rows": [_build_row(form, rule) for rule in rules.institutions],
+        "head": list(form.list_row(HEAD).values()),
+        "shared_points": list(_list_shared_points(form)),
+        "offers": [(code, localized(**addition["institution"]["name"])) for code, addition in offers],
+    }
+
+
+def build_effect(drafted: DraftedPack) -> dict[str, Any]:
+    """Build the context of what a draft would change, or of its problems."""
+    try:
+        pack = drafted.build()
+    except Refused as refusal:
+        return {"drafted": drafted, "problems": list_problems(drafted, refusal)}
+    forecast = Forecast(drafted, pack)
+    return {
+        "drafted": drafted,
+        "costs": forecast.list_costs(),
+        "transitions": forecast.list_transitions(),
+        "cautions": list_cautions(drafted, pack),
+        "differences": compare_packs(drafted.preceding, pack),
+    }
+
+
+def _build_row(form: DraftForm, rule: InstitutionRule) -> Row:
+    key = form.drafted.keys.get(rule.code, rule.code)
+    lines = list(_list_lines(form, key, rule))
+    organization, member = (form.list_row(key, holder) for holder in HOLDERS)
+    points = organization.pop("per_event", None)
+    folded = [cell for kind, cell in lines[0].cells.items() if kind not in COLUMNS]
+    for line in lines[1:]:
+        folded += [
+            replace(cell, label=str(cell.bound.label)) for kind, cell in line.cells.items() if kind not in COLUMNS
+        ]
+    folded += [*organization.values(), *member.values()]
+    folded += [form.list_row(key, name)["parameter"] for name in rule.parameters]
+    summary = _summarize(lines[0].cells)
+    is_added = rule.code in form.drafted.keys
+    folded.sort(key=lambda cell: cell.bound.widget_type != "checkboxselectmultiple")
+    return Row(key, in_words(rule.everyday_name), is_added, lines, points, summary, _list_remarks(rule), folded)
+
+
+def _summarize(cells: dict[str, ShownCell]) -> str:
+    """Say to whom a requirement applies, and what limits its frequency."""
+    values = {kind: cell.bound.initial for kind, cell in cells.items()}
+    parts = [labels.levels(values["levels"]), labels.categories(values["categories"])]
+    if values.get("times", 1) > 1:
+        parts.append(gettext("%(n)s times in each period") % {"n": values["times"]})
+    if values.get("months"):
+        parts.append(gettext(", ").join(map(labels.month, values["months"])))
+    return " · ".join(parts)
+
+
+def _list_lines(form: DraftForm, key: str, rule: InstitutionRule) -> Iterator[RhythmLine]:
+    content: Any = rule.content
+    variants = content.get("variants") or ()
+    written = [("", content["rhythm"]), *((labels.condition(variant["if"]), variant["rhythm"]) for variant in variants)]
+    for part, (condition, rhythm) in zip(list_rhythms(content), written, strict=True):
+        yield RhythmLine(condition, Rhythm.parse(rhythm).often(active_language()), form.list_row(key, part))
+
+
+def _list_remarks(rule: InstitutionRule) -> list[str]:
+    """Say what only a file can change: a further condition, and the whole rhythm with its rarer parts."""
+    remarks = [gettext("So far: %(rhythm)s") % {"rhythm": in_words(rule.rhythm)}]
+    if text := rule.content.get("applies_if"):
+        remarks.append(gettext("Only where: %(condition)s") % {"condition": labels.condition(str(text))})
+    return remarks
+
+
+def _list_shared_points(form: DraftForm) -> Iterator[tuple[str, list[ShownCell]]]:
+    for holder, whose in zip(HOLDERS, (gettext("The organisation"), gettext("Each member present")), strict=True):
+        for code, item in (form.drafted.base["points"][holder].get("items") or {}).items():
+            if cells := form.list_row(f"points-{holder}", code):
+                yield f"{localized(**item['name'])} · {whose}", list(cells.values())

@@ -1,0 +1,189 @@
+"""Declare the forms of a pack's draft: its cells, and a requirement of the office's own."""
+
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django import forms
+from django.http import QueryDict
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import active_language, in_words, localized
+from taizhang.domain.duties.drafts import FIRST_DAY, DraftedPack
+from taizhang.domain.duties.packfile.cells import Cell, get_at
+from taizhang.domain.duties.packfile.definitions import ATTENDEES, CATEGORIES, LEVELS
+from taizhang.domain.duties.packfile.institutions import MOST_POINTS
+from taizhang.web.duties.packs import labels
+from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.merging import build_data, build_input, clean_text
+
+FREQUENCIES = (
+    ("week", pgettext_lazy("frequency", "Weekly")),
+    ("month", pgettext_lazy("frequency", "Monthly")),
+    ("quarter", pgettext_lazy("frequency", "Quarterly")),
+    ("half_year", pgettext_lazy("frequency", "Half-yearly")),
+    ("year", pgettext_lazy("frequency", "Yearly")),
+)
+GROUP_LEVEL = "X"  # A group is no organisation, so it cannot owe anything.
+NEW_ATTENDEES = ("members", "committee", "leaders", "persons")
+MOST_DAYS = 3660  # as in a file
+
+Number = partial(forms.IntegerField, min_value=0)
+Several = partial(forms.TypedMultipleChoiceField, widget=forms.CheckboxSelectMultiple)
+Prose = partial(forms.CharField, widget=forms.Textarea(attrs={"rows": 3}))
+FIELDS: Mapping[str, Callable[..., forms.Field]] = {
+    "title": partial(forms.CharField, label=_("Name"), max_length=120),
+    "valid_to": partial(DayField, label=_("Last day in force (empty: until the next version)"), required=False),
+    "theme": partial(forms.CharField, label=_("Theme of the year"), max_length=120, required=False),
+    "theme_text": partial(Prose, label=_("What the theme means"), max_length=600, required=False),
+    "red_themes": partial(Prose, label=_("Red themes of gatherings, one a line"), max_length=2000, required=False),
+    "other_themes": partial(Prose, label=_("Other themes of gatherings, one a line"), max_length=2000, required=False),
+    "green_up_to": partial(Number, label=_("Green up to so many unfinished duties"), max_value=100),
+    "yellow_up_to": partial(Number, label=_("Yellow up to so many unfinished duties"), max_value=100),
+    "active": partial(forms.BooleanField, label=pgettext_lazy("requirement", "Switched on"), required=False),
+    "name": partial(forms.CharField, label=_("Name"), max_length=60),
+    "short": partial(forms.CharField, label=_("Short name"), max_length=20),
+    "rule": partial(Prose, label=_("Wording of the rule"), max_length=600),
+    "levels": partial(Several, label=_("Levels")),
+    "categories": partial(Several, label=_("Categories")),
+    "combines_with": partial(Several, label=_("Can be combined with"), required=False),
+    "weight": partial(Number, label=_("Weight"), max_value=100),
+    "every": partial(forms.ChoiceField, label=pgettext_lazy("requirement", "Frequency"), choices=FREQUENCIES),
+    "times": partial(Number, label=_("Times in each period"), min_value=1, max_value=366),
+    "on_day": partial(Number, label=_("Fixed day"), min_value=1, max_value=31, required=False),
+    "months": partial(Several, label=_("Only in these months"), coerce=int, required=False),
+    "by": partial(DayField, label=pgettext_lazy("requirement", "Due by")),
+    "notice_months": partial(Number, label=_("Notice (months)"), max_value=120),
+    "warn": partial(Number, label=_("Reminder (days)"), max_value=MOST_DAYS),
+    "grace": partial(Number, label=_("Grace (days)"), max_value=MOST_DAYS),
+    "per_event": partial(Number, label=_("Points each time"), max_value=MOST_POINTS, required=False),
+    "amount": partial(Number, label=_("Points each time"), max_value=MOST_POINTS),
+    "cap": partial(Number, label=_("Most points in a year"), max_value=MOST_POINTS, required=False),
+    "floor": partial(Number, label=_("Lowest sum in a year"), min_value=-MOST_POINTS, max_value=0, required=False),
+    "parameter": partial(Number, max_value=100_000),
+}
+
+
+@dataclass(frozen=True, slots=True)
+class ShownCell:
+    """A field with its label within its row, and its value before the edits, as it is sent and in words."""
+
+    bound: forms.BoundField
+    kind: str
+    label: str
+    original: list[str]
+    original_words: str
+    is_changed: bool
+
+    @property
+    def needs_attention(self) -> bool:
+        """Whether it has been changed or refused, so that it must not be folded away."""
+        return self.is_changed or bool(self.bound.errors)
+
+
+class DraftForm(forms.Form):
+    """The first day of a draft, and a field for each of its cells; texts are edited in the user's language."""
+
+    use_required_attribute = False
+    valid_from = DayField(label=_("In force from"))
+
+    def __init__(self, drafted: DraftedPack, data: QueryDict | None = None) -> None:
+        super().__init__(data)
+        self.drafted, language = drafted, "en" if active_language() == "en" else "zh"
+        self.cells = {name: cell for name, cell in drafted.cells.items() if cell.language in ("", language)}
+        self.labels: dict[str, str] = {}
+        self.initial = {name: drafted.draft.edits.get(name, cell.value) for name, cell in self.cells.items()}
+        self.initial[FIRST_DAY] = drafted.first_day.isoformat()
+        for name, cell in self.cells.items():
+            self.fields[name] = field = FIELDS[cell.kind](**self._find_options(cell))
+            self.labels[name] = self._label_in_row(cell, str(field.label))
+            field.label = gettext(": ").join(filter(None, (*self._name_row(cell), self.labels[name])))
+
+    @property
+    def edits(self) -> dict[str, Any]:
+        """The valid values that differ from those on which the draft builds."""
+        values = {name: _simplify(value) for name, value in self.cleaned_data.items()}
+        edits = {name: values[name] for name, cell in self.cells.items() if values[name] != _simplify(cell.value)}
+        is_proposed = self.cleaned_data[FIRST_DAY] == self.drafted.proposed_day
+        return edits if is_proposed else edits | {FIRST_DAY: values[FIRST_DAY]}
+
+    def list_row(self, row: str, part: str = "") -> dict[str, ShownCell]:
+        """List the cells of one part of a row, by kind."""
+        return {cell.kind: self._show(cell) for cell in self.cells.values() if (cell.row, cell.part) == (row, part)}
+
+    def _show(self, cell: Cell) -> ShownCell:
+        bound = self[cell.name]
+        value = build_input(bound)
+        original = value.read(build_data({cell.name: cell.value}))
+        words = gettext(", ").join(value.describe(original).splitlines()) or gettext("(empty)")
+        is_changed = _simplify(bound.initial) != _simplify(cell.value)
+        return ShownCell(bound, cell.kind, self.labels[cell.name], original, words, is_changed)
+
+    def _find_options(self, cell: Cell) -> dict[str, Any]:
+        """Return the options of a field that depend on the pack."""
+        match cell.kind:
+            case "levels":
+                codes = [code for code in LEVELS if code != GROUP_LEVEL or code in cell.value]
+                return {"choices": [(code, labels.levels([code])) for code in codes]}
+            case "months":
+                return {"choices": [(number, labels.month(number)) for number in range(1, 13)]}
+            case "categories":
+                return {"choices": [(code, labels.categories([code])) for code in CATEGORIES]}
+            case "combines_with":
+                rules = self.drafted.original.institutions
+                return {"choices": [(rule.code, in_words(rule.short)) for rule in rules if rule.code != cell.row]}
+            case "parameter":
+                return {"label": localized(**get_at(self.drafted.base, cell.path[:-1])["meaning"])}
+            case "amount" if get_at(self.drafted.base, cell.path[:-1])["kind"] == "deduction":
+                return {"min_value": -MOST_POINTS, "max_value": 0}
+        return {}
+
+    def _label_in_row(self, cell: Cell, label: str) -> str:
+        if cell.path[0] != "institutions" or cell.part != "member":
+            return label
+        return gettext("Members' points each time") if cell.kind == "per_event" else gettext("Members' most in a year")
+
+    def _name_row(self, cell: Cell) -> list[str]:
+        """Name what a cell belongs to: a requirement, one of its variants, or shared points."""
+        base = self.drafted.base
+        if cell.path[0] == "points":
+            return [localized(**get_at(base, cell.path[:-1])["name"])]
+        if cell.path[0] != "institutions":
+            return []
+        name = localized(**get_at(base, cell.path[:2])["short"])
+        return [name, labels.condition(get_at(base, cell.path[:4])["if"])] if cell.path[2] == "variants" else [name]
+
+
+class RequirementForm(forms.Form):
+    """A requirement of the office's own."""
+
+    prefix = "new"
+    use_required_attribute = False
+    name = forms.CharField(label=_("Name of the requirement"), max_length=20)
+    every = forms.ChoiceField(label=_("How often"), choices=FREQUENCIES, initial="quarter")
+    levels = forms.MultipleChoiceField(
+        label=_("Levels"),
+        choices=lambda: [(code, labels.levels([code])) for code in LEVELS if code != GROUP_LEVEL],
+        initial=["S"],
+        widget=forms.CheckboxSelectMultiple,
+    )
+    attendees = forms.ChoiceField(
+        label=_("Who takes part"),
+        choices=lambda: [(code, localized(zh=ATTENDEES[code][0], en=ATTENDEES[code][1])) for code in NEW_ATTENDEES],
+    )
+    has_roll = forms.BooleanField(label=_("A record says who was there"), initial=True, required=False)
+    has_minutes = forms.BooleanField(label=_("A record needs minutes"), initial=True, required=False)
+    points = forms.IntegerField(label=_("Points each time"), min_value=0, max_value=MOST_POINTS, required=False)
+    basis = forms.CharField(label=_("Document on which it rests"), max_length=200)
+
+
+def _simplify(value: Any) -> Any:
+    """Return a value as an edit stores it, so that equal values compare as equal."""
+    if isinstance(value, date):
+        return value.isoformat()
+    if isinstance(value, list):
+        return sorted(value)
+    return clean_text(value) if isinstance(value, str) else value

@@ -1,0 +1,141 @@
+"""Begin, edit, publish and discard a draft of the rule pack."""
+
+from uuid import UUID
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.duties.actions.drafts import (
+    add_to_draft,
+    begin_draft,
+    publish_draft,
+    remove_from_draft,
+    save_edits,
+)
+from taizhang.domain.duties.drafts import DraftedPack
+from taizhang.domain.duties.models import PackDraft
+from taizhang.domain.duties.packfile.additions import NewRequirement, build_addition, list_offers
+from taizhang.domain.duties.packfile.pack import format_pack_file
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.duties.packs.cautions import list_problems
+from taizhang.web.duties.packs.editor import build_editor, build_effect
+from taizhang.web.duties.packs.forms import DraftForm, RequirementForm
+from taizhang.web.duties.packs.views.packs import PUBLISH, pack_not_found
+from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file, find_judging_schemes
+from taizhang.web.ui.editing import edits, merge_form
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.forms import parse_day
+from taizhang.web.ui.http import UNPROCESSABLE, is_htmx, see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
+
+SESSION_KEY = "discarded_pack_draft"
+RESTORED_FIELDS = ("shipped", "seen", "edits", "additions")
+
+
+@page(PUBLISH, methods=("POST",))
+def drafts(request: PageRequest) -> HttpResponse:
+    """Begin or reopen the user's draft of the latest version, or of a supplied pack."""
+    shipped = request.POST.get("shipped", "")
+    typed = (request.POST.get("from") or request.POST.get("starts_on", "")).strip()
+    first = parse_day(typed) if typed else None
+    draft = begin_draft(person=request.account.person, shipped=shipped, first=first, by=request.by)
+    return see_other(reverse("packs:draft", args=[draft.pk]))
+
+
+@page(PUBLISH, methods=("GET", "POST"))
+@edits
+def draft(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show the editor. A POST saves it, and then does what its button says, or returns what the draft changes."""
+    drafted = DraftedPack(_find_own_draft(request, key), request.today)
+    is_posted = request.method == "POST"
+    form = DraftForm(drafted, request.POST if is_posted else None)
+    merge_form(request, form)
+    if form.is_valid():
+        seen = drafted.latest_hash if request.POST.get("seen") == drafted.latest_hash else ""
+        save_edits(draft=drafted.draft, edits=form.edits, shown=form.fields, seen=seen, by=request.by)
+    if is_posted and is_htmx(request):
+        context = {"form": form} | ({} if form.errors else build_effect(drafted))
+        return render_page(request, "duties/packs/effect.html", context, status=UNPROCESSABLE if form.errors else 200)
+    is_adding = "add" in request.POST or bool(request.POST.get("new-name", "").strip())
+    new = RequirementForm(request.POST if is_adding else None)
+    if form.is_valid() and (response := _act(request, form, new)):
+        return response
+    context = {"form": form, "new": new, **build_editor(form), **build_effect(drafted)}
+    context["has_scheme"] = bool(find_judging_schemes(request.today))
+    return render_page(request, "duties/packs/editor.html", context, status=UNPROCESSABLE if is_posted else 200)
+
+
+@page(PUBLISH, methods=("POST",))
+def removal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Discard a draft; undo brings it back."""
+    own = _find_own_draft(request, key)
+    request.session[SESSION_KEY] = {name: getattr(own, name) for name in RESTORED_FIELDS}
+    own.delete()
+    show_message(request, gettext("The draft has been deleted."), undo=reverse("packs:draft_restoration"))
+    return see_other(reverse("packs:list"))
+
+
+@page(PUBLISH, methods=("POST",))
+def restoration(request: PageRequest) -> HttpResponse:
+    """Bring back the draft that was discarded last."""
+    stored = request.session.pop(SESSION_KEY, None)
+    if stored is None:
+        raise _unknown_draft()
+    defaults = stored | {"updated_at": request.by.at}
+    own, _is_new = PackDraft.objects.update_or_create(
+        defaults, person=request.account.person, shipped=stored["shipped"]
+    )
+    return see_other(reverse("packs:draft", args=[own.pk]))
+
+
+def _act(request: PageRequest, form: DraftForm, new: RequirementForm) -> HttpResponse | None:
+    """Do what the pressed button says; None if that was refused, which one of the forms then shows."""
+    drafted = form.drafted
+    here = reverse("packs:draft", args=[drafted.draft.pk])
+    if new.is_bound:
+        if new.is_valid():
+            with catch_refusal(new, "name"):
+                addition = build_addition(NewRequirement(**new.cleaned_data))
+                return see_other(f"{here}#row-{add_to_draft(draft=drafted.draft, addition=addition, by=request.by)}")
+        return None
+    try:
+        return see_other(_follow_button(request, drafted, here))
+    except Refused as refusal:
+        for problem in list_problems(drafted, refusal):
+            form.add_error(None, problem)
+        return None
+
+
+def _follow_button(request: PageRequest, drafted: DraftedPack, here: str) -> str:
+    """Add a supplied requirement, remove an added one, try the draft out or publish it; return where to go."""
+    if code := request.POST.get("offer"):
+        addition = list_offers(drafted.original.content).get(code)
+        if addition is None:
+            raise pack_not_found(code)
+        return f"{here}#row-{add_to_draft(draft=drafted.draft, addition=addition, by=request.by)}"
+    if "trial" in request.POST:
+        rules = drafted.build()
+        cache_checked_file(offer := CheckedFile(gettext("Draft"), format_pack_file(rules.content), rules))
+        return reverse("packs:trial", args=[offer.key])
+    if "publish" in request.POST:
+        pack = publish_draft(draft=drafted.draft, by=request.by)
+        message = gettext("Version %(version)s has been published. It is in force from %(day)s.")
+        show_message(request, message % {"version": pack.version, "day": format_day(pack.valid_from)})
+        return reverse("packs:pack", args=[pack.code, pack.version])
+    remove_from_draft(draft=drafted.draft, key=request.POST.get("remove", ""))
+    show_message(request, gettext("The draft is saved."))
+    return here
+
+
+def _find_own_draft(request: PageRequest, key: UUID) -> PackDraft:
+    return first_or_refuse(PackDraft.objects.filter(pk=key, person=request.account.person), _unknown_draft())
+
+
+def _unknown_draft() -> Refused:
+    return Refused(
+        N_("You do not have this draft. It may have been published or deleted."),
+        N_("Look at the list of rule packs."),
+        code="packs.draft.unknown",
+    )

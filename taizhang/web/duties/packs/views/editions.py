@@ -1,0 +1,26 @@
+"""Show the editions of the regulations that rules follow."""
+
+from django.http import HttpResponse
+
+from taizhang.core.editions import load_editions
+from taizhang.domain.access import policy
+from taizhang.web.duties.packs.editions import list_published, list_supplied
+from taizhang.web.duties.packs.views.packs import PUBLISH, VIEW
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+
+@page(VIEW)
+def editions(request: PageRequest) -> HttpResponse:
+    """List what the district has published, and every edition with the supplied rules that follow it."""
+    supplied = list_supplied()
+    context = {
+        "published": list_published(request.today),
+        "editions": load_editions(),
+        "followers": {
+            code: [rule.name for rule in supplied if edition in rule.editions]
+            for code, edition in load_editions().items()
+        },
+        "with_other_sources": [rule for rule in supplied if rule.other_sources],
+        "may_publish": policy.may(request.account, PUBLISH, on=request.today),
+    }
+    return render_page(request, "duties/packs/editions.html", context)

@@ -1,0 +1,292 @@
+"""Check a pack file, compare it with the pack in force, try it out, and publish it."""
+
+from __future__ import annotations
+
+import tempfile
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from hashlib import sha256
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from django.core.cache import cache
+from django.http import HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.cache import cached
+from taizhang.core.language import in_words
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import SchemeVersion
+from taizhang.domain.assessments.pack_trial import find_unrecorded_institutions
+from taizhang.domain.assessments.schemefile.file import SchemeRefused
+from taizhang.domain.assessments.schemefile.leaves import ORGANIZATIONS
+from taizhang.domain.assessments.schemes import find_main_version, load_scheme_file, reweigh_scheme
+from taizhang.domain.duties.actions.packs import publish_pack, restore_pack, withdraw_pack
+from taizhang.domain.duties.packfile.pack import PackFile, format_pack_file, load_pack_file
+from taizhang.domain.duties.packfile.sections import LAST_DAY
+from taizhang.domain.duties.packfile.syntax import PackRefused
+from taizhang.domain.duties.packs import find_pack, load_rules
+from taizhang.domain.policies.queries import is_on
+from taizhang.domain.policies.switches import Switch
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.files import decode_text
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.tables.values import read_exact_day
+from taizhang.web.assessments.schemes.effects import SchemeEffect, measure_effect
+from taizhang.web.assessments.schemes.views.what_if import WhatIfFilter, compare_trees, list_changes
+from taizhang.web.assessments.schemes.what_if import (
+    WhatIf,
+    list_trial_periods,
+    load_known_facts,
+    running_period,
+    visible_paths,
+)
+from taizhang.web.duties.packs.differences import compare_packs, compare_reach
+from taizhang.web.duties.packs.views.packs import find_published_pack, prepare_shipped_pack, suggest_first_day
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.filters import Options
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+
+if TYPE_CHECKING:
+    from taizhang.domain.assessments.facts.replanning import ReplannedDuties
+
+DAY = 24 * 3600  # seconds
+PUBLISH = Permission.PACKS_PUBLISH
+KINDS = (
+    Kind.QUARTER,
+    Kind.MONTH,
+    Kind.HALF,
+    Kind.YEAR,
+)  # of the first with a scheme where none is chosen
+MOST = 2_000_000  # bytes of a pack file; the default pack has fifty thousand
+
+
+@dataclass(frozen=True, slots=True)
+class CheckedFile:
+    """A checked file: its name, its text, and the pack that it would be."""
+
+    name: str
+    text: str
+    pack: PackFile
+
+    @property
+    def key(self) -> str:
+        """The digest of the text, by which its pages are found."""
+        return sha256(self.text.encode()).hexdigest()
+
+
+def cache_checked_file(offer: CheckedFile) -> None:
+    """Keep a file for those who try it out."""
+    cache.set(_named(offer.key), offer, DAY)
+
+
+def find_checked_file(key: str) -> CheckedFile:
+    """Return the file of a digest; else 404."""
+    checked_file = cache.get(_named(key)) if key.isalnum() else None
+    if not isinstance(checked_file, CheckedFile):
+        raise Refused(
+            N_("This pack file is no longer available; it is stored for one day."),
+            N_("Check the file again."),
+            code="packs.offer.unknown",
+        )
+    return checked_file
+
+
+@page(PUBLISH)
+def trial(request: PageRequest, key: str) -> HttpResponseBase:
+    """Compare the whole district by today's pack and by the file."""
+    filters = WhatIfFilter.from_query(request.GET)
+    effect, context = _load_effect(request, key, filters.period)
+    return list_changes(
+        request, "duties/packs/trial.html", effect, filters, _list_periods(request, filters.period), context
+    )
+
+
+@page(PUBLISH)
+def organization(request: PageRequest, key: str, code: str) -> HttpResponse:
+    """Compare one organisation by today's pack and by the file, part by part."""
+    place = find_organization(request, code)
+    effect, context = _load_effect(request, key, WhatIfFilter.from_query(request.GET).period)
+    return render_page(request, "duties/packs/two_trees.html", {**context, **compare_trees(effect, place)})
+
+
+def calculate_effect(request: PageRequest, offer: CheckedFile, period: Period | None = None) -> SchemeEffect | None:
+    """Compare everyone in the user's scope by the current scheme, today and by the file; None without a scheme."""
+    schemes = find_judging_schemes(request.today)
+    if not schemes:
+        return None
+    fits = period is not None and period.kind in schemes and period.first <= request.today
+    judged_period = period if fits and period else running_period(next(iter(schemes)), request.today)
+    return measure_effect(partial(_what_if, request, offer, schemes[judged_period.kind], judged_period))
+
+
+@page(PUBLISH, methods=("POST",))
+def checks(request: PageRequest) -> HttpResponse:
+    """Check a file: show every problem with its line and path, or what it would change in the version in force."""
+    name, text = _read_upload(request)
+    try:
+        new = _read(text, request.today)
+    except PackRefused as refused:
+        problems = [
+            {"line": problem.line, "path": problem.path, "sentence": problem.refused.sentence(gettext)}
+            for problem in refused.problems
+        ]
+        return render_page(request, "duties/packs/check.html", {"name": name, "problems": problems}, status=422)
+    offer, today = CheckedFile(name, text, new), find_pack(request.today)
+    cache_checked_file(offer)
+    context: dict[str, Any] = {"name": name, "text": text, "new": new, "today_pack": today}
+    context["differences"] = compare_packs(today, new)
+    context["reaches"] = compare_reach(today, new, request.today)
+    context |= {"offer": offer, **_try_effect(request, offer)}
+    return render_page(request, "duties/packs/check.html", context)
+
+
+@page(PUBLISH, methods=("POST",))
+def publications(request: PageRequest) -> HttpResponse:
+    """Publish a checked file; the same again changes nothing."""
+    pack = publish_pack(
+        pack_file=_read(request.POST.get("text", "").replace("\r\n", "\n"), request.today), by=request.by
+    )
+    show_message(request, gettext("%(pack)s has been published.") % {"pack": pack})
+    return see_other(f"/packs/{pack.code}/{pack.version}/")
+
+
+@page(PUBLISH, methods=("POST",))
+def withdrawal(request: PageRequest, code: str, version: int) -> HttpResponse:
+    """Withdraw a version that has not begun; undo publishes it again."""
+    pack, _days = find_published_pack(code, version)
+    rules = load_rules(pack)
+    withdraw_pack(pack=pack, by=request.by)
+    cache_checked_file(offer := CheckedFile(str(pack), format_pack_file(rules.content), rules))
+    message = gettext("Version %(version)s has been withdrawn and will not take effect.") % {"version": version}
+    show_message(request, message, undo=reverse("packs:restoration", args=[offer.key]))
+    return see_other(reverse("packs:list"))
+
+
+@page(PUBLISH, methods=("POST",))
+def restoration(request: PageRequest, key: str) -> HttpResponse:
+    """Publish again a version that has just been withdrawn."""
+    pack = restore_pack(pack_file=find_checked_file(key).pack, by=request.by)
+    show_message(request, gettext("%(pack)s has been published.") % {"pack": pack})
+    return see_other(reverse("packs:pack", args=[pack.code, pack.version]))
+
+
+def _named(key: str) -> str:
+    return f"pack-offer-{key}"
+
+
+def _what_if(request: PageRequest, offer: CheckedFile, version: SchemeVersion, period: Period) -> WhatIf:
+    """Compare the scheme on what was owed with the file's weights on what would have been owed."""
+    before, today = load_scheme_file(version), request.today
+    after = reweigh_scheme(before, offer.pack)
+    measures = tuple(sorted(before.scheme.measures | after.scheme.measures))
+    facts = load_known_facts(measures, period, today)
+    replanned = _replanned(offer.key, measures, str(period), today).over(facts, offer.pack)
+    old, new = (scheme_file.scheme.as_of(period, today) for scheme_file in (before, after))
+    return WhatIf(facts, old, new, period, visible_paths(request), replanned)
+
+
+@cached
+def _replanned(key: str, measures: tuple[str, ...], period: str, today: date) -> ReplannedDuties:
+    """Return the duties a file would have created; cached while its pages are read."""
+    parsed_period = Period.parse(period)
+    from taizhang.domain.assessments.facts.replanning import replan_duties  # numpy comes with it
+
+    return replan_duties(
+        find_checked_file(key).pack,
+        load_known_facts(measures, parsed_period, today),
+        today,
+        min(parsed_period.last, today),
+    )
+
+
+def find_judging_schemes(today: date) -> dict[Kind, SchemeVersion]:
+    """Return the schemes in force that judge organisations, by the kind of their periods."""
+    versions = {kind: find_main_version(kind, today) for kind in KINDS}
+    return {
+        kind: version
+        for kind, version in versions.items()
+        if version and load_scheme_file(version).judges == ORGANIZATIONS
+    }
+
+
+def _load_effect(request: PageRequest, key: str, period: Period | None) -> tuple[SchemeEffect, dict[str, Any]]:
+    """Return what a file would change, and the context of its pages."""
+    offer = find_checked_file(key)
+    effect = calculate_effect(request, offer, period)
+    if effect is None:
+        raise Refused(
+            N_("No scheme judges organisations yet, so a pack changes nobody's grade."),
+            N_("Publish a scheme first."),
+            code="packs.no-scheme",
+        )
+    untold = _describe_unknown(offer.pack, effect.found.period.year)
+    return effect, {"offer": offer, "scheme": effect.found.before, "untold": untold}
+
+
+def _list_periods(request: PageRequest, chosen: Period | None) -> Options:
+    """List the current period of each kind that is judged, and those before it."""
+    first, *others = find_judging_schemes(request.today)
+    rest = [(kind, list_trial_periods(kind, request.today, chosen)) for kind in others]
+    options = [
+        (value or str(running_period(kind, request.today)), words) for kind, some in rest for value, words in some
+    ]
+    return [*list_trial_periods(first, request.today, chosen), *options]
+
+
+def _describe_unknown(pack: PackFile, year: int) -> str:
+    """Explain what is unknown of a year: how institutions would have been kept that no pack had then."""
+    unknown = find_unrecorded_institutions(pack, year)
+    if len(unknown) == len(pack.institutions):
+        return gettext("No pack was in force in %(year)s, so a trial calculation is not possible.") % {"year": year}
+    names = gettext(", ").join(in_words(rule.name) for rule in unknown)
+    message = gettext(
+        "%(names)s: not in the %(year)s pack and not recorded at the time, so it is left out of the trial calculation."
+    )
+    return message % {"names": names, "year": year} if names else ""
+
+
+def _try_effect(request: PageRequest, offer: CheckedFile) -> dict[str, Any]:
+    """Return what it would change in the current period, or why that is unknown."""
+    try:
+        return {"effect": calculate_effect(request, offer)}
+    except SchemeRefused as refused:
+        return {"untried": refused.sentence(gettext)}
+
+
+def _read(text: str, on: date) -> PackFile:
+    """Load a pack from text, through a temporary file."""
+    with tempfile.TemporaryDirectory() as folder:
+        file = Path(folder) / "pack.yaml"
+        file.write_text(text, encoding="utf-8")
+        return load_pack_file(file, pictures=is_on(Switch.PHOTOS, on=on))
+
+
+def _read_upload(request: PageRequest) -> tuple[str, str]:
+    """Return the name and text of the uploaded file or a shipped pack; refuse what is not text."""
+    if code := request.POST.get("shipped", ""):
+        typed = request.POST.get("starts_on", "").strip()
+        starts_on = read_exact_day(typed, LAST_DAY) if typed else suggest_first_day(request.today)
+        return f"{code}.yaml", prepare_shipped_pack(code, starts_on)
+    upload = request.FILES.get("file")
+    if upload is None:
+        raise Refused(N_("No file was sent."), N_("Choose a pack file (.yaml)."), code="packs.file")
+    if upload.size is None or upload.size > MOST:
+        raise Refused(
+            N_("The file has {size} kB; a pack has at most {limit} kB."),
+            N_("Check that it is a pack file."),
+            code="packs.size",
+            size=(upload.size or 0) // 1000,
+            limit=MOST // 1000,
+        )
+    text = decode_text(upload.read())
+    if text is None:
+        raise Refused(
+            N_("This is not a text file."),
+            N_("Check that it is the right file."),
+            code="packs.encoding",
+        )
+    return upload.name or "", text

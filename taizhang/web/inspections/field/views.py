@@ -1,0 +1,97 @@
+"""The offline page for inspectors, with the files a phone keeps of it."""
+
+import hashlib
+import json
+from functools import lru_cache
+from pathlib import Path
+
+from django.contrib.staticfiles import finders
+from django.http import HttpResponse, JsonResponse
+from django.template.loader import render_to_string
+from django.templatetags.static import static
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.inspections.models import Seen
+from taizhang.web.ui.browsers import Browser, identify_browser
+from taizhang.web.ui.pages import PageRequest, page
+
+STYLE_SHEETS = tuple(
+    f"css/{name}.css"
+    for name in (
+        "tabler",
+        "tokens",
+        "base",
+        "frame",
+        "button",
+        "card",
+        "control",
+        "form",
+        "note",
+        "badge",
+        "phone",
+        "visits",
+        "checklist",
+        "field",
+    )
+)
+OTHER_FILES = ("icon.svg", "js/theme-first.js", "vendor/tabler.min.css", "vendor/icons.svg", "vendor/idb.js")
+FOLDER = Path(__file__).resolve().parents[2] / "static" / "js" / "field"
+WORKER = "js/field/worker.js"
+SCRIPTS = tuple(sorted(f"js/field/{path.name}" for path in FOLDER.glob("*.js") if path.name != "worker.js"))
+VIEW = Permission.VISITS_VIEW
+
+
+def list_file_addresses() -> list[str]:
+    """List the addresses of the files: as the page names them, and as scripts and style sheets name each other."""
+    from django.conf import settings
+
+    page_urls = [static(path) for path in (*STYLE_SHEETS, *OTHER_FILES, *SCRIPTS)]
+    each_other = [f"{settings.STATIC_URL}{path}" for path in (*SCRIPTS, "vendor/idb.js")]
+    return list(dict.fromkeys([*page_urls, *each_other]))
+
+
+def calculate_version(page: str) -> str:
+    """Hash the page in one language and all its files: another digest makes the phone fetch all again."""
+    return hashlib.sha256((page + _hash_files()).encode()).hexdigest()[:16]
+
+
+@lru_cache(1)
+def _hash_files() -> str:
+    """Hash all files; what is served does not change while it is served."""
+    found = [finders.find(path) for path in (*STYLE_SHEETS, *OTHER_FILES, *SCRIPTS, WORKER)]
+    return " ".join(hashlib.sha256(Path(str(path)).read_bytes()).hexdigest() for path in found)
+
+
+@page(VIEW)
+def field_page(request: PageRequest) -> HttpResponse:
+    """Return the page, without personal data: the visits come from the phone, and from the API when it is online."""
+    return HttpResponse(_render_page(identify_browser(request)))
+
+
+@page(VIEW)
+def service_worker(request: PageRequest) -> HttpResponse:
+    """Return the service worker; any change to the page or its files changes the script."""
+    config = {
+        "page": reverse("field:page"),
+        "files": list_file_addresses(),
+        "version": calculate_version(_render_page(identify_browser(request))),
+    }
+    script = f"const FIELD = {json.dumps(config)};\nimportScripts({json.dumps(static(WORKER))});\n"
+    return HttpResponse(script, content_type="text/javascript")
+
+
+@page(VIEW)
+def manifest(request: PageRequest) -> JsonResponse:
+    """Return the name and icon for adding the page to a phone's home screen, which is optional."""
+    icon = {"src": static("icon.svg"), "sizes": "any", "type": "image/svg+xml"}
+    fields = {"name": gettext("Visits"), "start_url": reverse("field:page"), "scope": reverse("field:page")}
+    return JsonResponse(fields | {"display": "standalone", "icons": [icon]}, content_type="application/manifest+json")
+
+
+def _render_page(browser: Browser) -> str:
+    """Render the page in the reader's language; without a request, so that no name and no token can get into it."""
+    return render_to_string(
+        "inspections/field/field.html", {"sheets": STYLE_SHEETS, "answers": Seen, "browser": browser}
+    )

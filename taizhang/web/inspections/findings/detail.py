@@ -1,0 +1,195 @@
+"""Build the page of a finding: its history, and the forms a reader may use."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from itertools import chain
+from typing import Any
+
+from django.urls import reverse
+from django.utils.html import format_html
+from django.utils.translation import gettext, pgettext, pgettext_lazy
+from django_stubs_ext import StrPromise
+
+from taizhang.core.language import active_language
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.inspections.findings.actions.escalation import DEDUCTION_KINDS
+from taizhang.domain.inspections.findings.escalation import find_next_letter, may_deduct, needs_help_first
+from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.inspections.models import Finding, FindingState, Progress
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.points.rules import Holder, find_manual_rules
+from taizhang.domain.reports.documents import letter_heading
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.workflow import Move
+from taizhang.web.inspections.findings.forms import UndertakingForm
+from taizhang.web.inspections.findings.lookups import is_responsible_office, may_rectify
+from taizhang.web.ui.editing import merge_form
+from taizhang.web.ui.formats import format_day, format_number
+from taizhang.web.ui.http import refusal_sentence
+from taizhang.web.ui.pages import PageRequest
+
+DEFAULT_DAYS, DEFAULT_RECHECK_DAYS = 30, 90  # where a pack says nothing
+MOVE_LABELS: dict[Move, tuple[StrPromise, str]] = {
+    Move.SUBMIT: (pgettext_lazy("finding", "submitted for acceptance"), "plain"),
+    Move.APPROVE: (pgettext_lazy("finding", "accepted as corrected"), "good"),
+    Move.RETURN: (pgettext_lazy("finding", "sent back"), "warn"),
+    Move.WITHDRAW: (pgettext_lazy("finding", "withdrawn before it was accepted"), "plain"),
+    Move.REOPEN: (pgettext_lazy("finding", "acceptance revoked"), "warn"),
+    Move.RECALL: (pgettext_lazy("finding", "return revoked"), "plain"),
+}
+
+
+def build_forms(request: PageRequest, finding: Finding) -> dict[str, Any]:
+    """Context of inspections/findings/acts.html: who the reader is here, and what each form needs."""
+    dealing = is_responsible_office(request, finding)
+    answering = not dealing and may_rectify(request, finding)
+    in_hand = finding.state in OPEN_STATES
+    acts: dict[str, Any] = {"dealing": dealing, "answering": answering, "in_hand": in_hand}
+    if answering and in_hand:
+        acts["undertaking"] = UndertakingForm(finding, request.today)
+        merge_form(request, acts["undertaking"])
+    if dealing:
+        acts |= _build_office_forms(request, finding)
+    return acts
+
+
+def suggest_due_date(on: date) -> date:
+    """Return the last day that the pack proposes for something found on a day."""
+    return on + timedelta(days=_find_periods(on)[0])
+
+
+def suggest_recheck_date(on: date) -> date:
+    """Return the day that the pack proposes to recheck what was accepted on a day."""
+    return on + timedelta(days=_find_periods(on)[1])
+
+
+def _find_periods(on: date) -> tuple[int, int]:
+    pack = find_pack(on)
+    rule = pack.rectification if pack else None
+    return (rule.days, rule.recheck_days) if rule else (DEFAULT_DAYS, DEFAULT_RECHECK_DAYS)
+
+
+def _build_office_forms(request: PageRequest, finding: Finding) -> dict[str, Any]:
+    rechecked = hasattr(finding.rectification, "recheck")
+    help_first = finding.state in OPEN_STATES and needs_help_first(finding, request.today)
+    return {
+        "usual_day": suggest_due_date(request.today),
+        "recheck_day": suggest_recheck_date(request.today),
+        "may_recheck": finding.state is FindingState.CLOSED and not rechecked,
+        "help_first": help_first,
+        "rules": [] if help_first else _list_deductions(request, finding),
+        **({} if help_first else _build_letter_form(request, finding)),
+    }
+
+
+def _list_deductions(request: PageRequest, finding: Finding) -> list[tuple[str, str]]:
+    """List the clauses under which points may be deducted now: code, and name with the points."""
+    if not may_deduct(finding, request.by) or PointEntry.objects.standing().filter(source_id=finding.pk).exists():
+        return []
+    rules = find_manual_rules(finding.seen_on, Holder.ORGANIZATION, DEDUCTION_KINDS)
+    return [(rule.code, f"{rule.name(active_language())} {format_number(rule.amount, sign=True)}") for rule in rules]
+
+
+def _build_letter_form(request: PageRequest, finding: Finding) -> dict[str, Any]:
+    """Build the letter that may be sent now, or say why none may."""
+    if not finding.is_overdue(request.today):
+        return {}
+    try:
+        rung = find_next_letter(finding, request.today)
+    except Refused as refusal:
+        return {"no_letter": refusal_sentence(refusal)}
+    return {"rung": rung}
+
+
+@dataclass(frozen=True, slots=True)
+class Event:
+    """Something that happened, as kit/history.html draws it."""
+
+    at: datetime
+    by: str
+    what: str
+    note: str = ""
+    kind: str = "plain"
+
+
+def build_history(finding: Finding) -> list[Event]:
+    """List everything that happened with a finding, the oldest first; about six queries."""
+    parts = (
+        _list_raised,
+        _list_planned,
+        _list_progress,
+        _list_moves,
+        _list_letters,
+        _list_points,
+        _list_rechecks,
+        _list_withdrawal,
+    )
+    return sorted(chain.from_iterable(part(finding) for part in parts), key=lambda event: event.at)
+
+
+def _list_raised(finding: Finding) -> Iterator[Event]:
+    yield Event(finding.raised_at, finding.raised_by_name, pgettext("finding", "raised"))
+
+
+def _list_planned(finding: Finding) -> Iterator[Event]:
+    what = finding.rectification
+    if what.planned_at:
+        yield Event(what.planned_at, what.planned_by_name, gettext("entered the corrective action"), what.measures)
+
+
+def _list_progress(finding: Finding) -> Iterator[Event]:
+    for entry in finding.rectification.progress.select_related("evidence"):
+        yield Event(entry.at, entry.by_name, gettext("entered progress"), _add_file_link(finding, entry))
+
+
+def _add_file_link(finding: Finding, entry: Progress) -> str:
+    """Return the text of an entry, with its file as a link."""
+    if entry.evidence is None:
+        return entry.words
+    address = reverse("findings:file", args=[finding.pk, entry.evidence_id])
+    return format_html('{} <a href="{}" data-download>{}</a>', entry.words, address, entry.evidence.name)
+
+
+def _list_moves(finding: Finding) -> Iterator[Event]:
+    sent = finding.rectification.submission
+    for step in sent.steps.all() if sent else ():
+        what, kind = MOVE_LABELS[Move(step.move)]
+        text = finding.rectification.accepted_words if step.move == Move.APPROVE else step.because
+        yield Event(step.at, step.by_name, str(what), text, kind)
+
+
+def _list_letters(finding: Finding) -> Iterator[Event]:
+    for letter in finding.letters.all():
+        address = reverse("findings:letter", args=[letter.pk])
+        name = letter_heading(letter)
+        link = format_html('<a href="{}">{}</a>', address, name)
+        yield Event(letter.issued_at, letter.issued_by_name, gettext("sent a letter"), link, "warn")
+        if letter.recalled_at:
+            what = gettext("recalled “%(title)s”") % {"title": name}
+            yield Event(letter.recalled_at, letter.recalled_by_name, what, letter.recalled_because)
+
+
+def _list_points(finding: Finding) -> Iterator[Event]:
+    for entry in PointEntry.objects.filter(source_id=finding.pk, reverses__isnull=True):
+        what = gettext("%(amount)s points deducted") % {"amount": -entry.amount}
+        link = format_html('<a href="{}">{}</a>', reverse("points:entry", args=[entry.pk]), gettext("the entry"))
+        yield Event(entry.posted_at, entry.posted_by_name, what, link, "wrong")
+
+
+def _list_rechecks(finding: Finding) -> Iterator[Event]:
+    found = getattr(finding.rectification, "recheck", None)
+    if found is not None:
+        what = (
+            gettext("re-checked on %(day)s: still in order")
+            if found.holds
+            else gettext("re-checked on %(day)s: the problem has come back")
+        )
+        kind = "good" if found.holds else "wrong"
+        yield Event(found.at, found.by_name, what % {"day": format_day(found.checked_on)}, found.words, kind)
+
+
+def _list_withdrawal(finding: Finding) -> Iterator[Event]:
+    if finding.withdrawn_at:
+        what = pgettext("finding", "withdrawn")
+        yield Event(finding.withdrawn_at, finding.withdrawn_by_name, what, finding.withdrawn_because)

@@ -1,0 +1,325 @@
+"""Pages of a finding, for the organisation that puts it right and the office that accepts it."""
+
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.cases.actions.support import offer_help
+from taizhang.domain.cases.queries import find_contact
+from taizhang.domain.inspections.findings.actions import rectification
+from taizhang.domain.inspections.findings.actions.escalation import deduct_points
+from taizhang.domain.inspections.findings.actions.findings import (
+    RecheckEntry,
+    accept_rectification,
+    extend_deadline,
+    return_rectification,
+    store_recheck,
+    undo_decision,
+    undo_recheck,
+    withdraw_finding,
+)
+from taizhang.domain.inspections.findings.actions.rectification import RectificationPlan
+from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.inspections.models import Finding, FindingState, Observation
+from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.records.evidence import served
+from taizhang.domain.records.models import Evidence
+from taizhang.domain.reports.documents import letter_heading
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.cases.forms import clean_form
+from taizhang.web.inspections.findings import labels
+from taizhang.web.inspections.findings.detail import build_forms, build_history
+from taizhang.web.inspections.findings.forms import (
+    AcceptanceForm,
+    DayForm,
+    ReasonForm,
+    RecheckForm,
+    UndertakingForm,
+    WordsForm,
+)
+from taizhang.web.inspections.findings.lookups import (
+    RAISE,
+    RECTIFY,
+    VIEW,
+    find_finding,
+    find_office_finding,
+    find_rectifiable_finding,
+    find_visible_findings,
+    find_visible_letters,
+)
+from taizhang.web.inspections.lookups import find_visible_visits
+from taizhang.web.ui.editing import edits, merge_form, render_conflicts
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.http import file_response, see_other, show_message
+from taizhang.web.ui.lists.paging import cap_rows
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+MAX_REQUESTED = 50
+UNDO_REASON = "taken-back"  # in the address of the undo button
+
+
+@dataclass(frozen=True, slots=True)
+class RequestedFinding:
+    """A finding as shown to those who rectify it."""
+
+    finding: Finding
+    badge: tuple[str, str]
+    left: str
+    office: str
+    contact: str
+
+
+@page(RECTIFY)
+def requested_findings(request: PageRequest) -> HttpResponse:
+    """List the findings at the organisations where the reader holds a post, what is due first at the top."""
+    organization_ids = find_own_organizations(request)
+    rows = find_visible_findings(request).filter(organization__in=organization_ids)
+    open_ = rows.in_state(*OPEN_STATES, FindingState.HANDED_IN)
+    found = cap_rows(open_.order_by("rectification__due_on", "id"), MAX_REQUESTED)
+    offices = {each.dealing for each in found}
+    names, contacts = office_names(offices, request.on), _find_contacts(request, offices)
+    requested = [
+        RequestedFinding(
+            finding,
+            labels.find_badge(finding, request.today),
+            labels.describe_time_left(finding.rectification.due_on, request.today),
+            names[finding.dealing],
+            contacts.get(finding.dealing, ""),
+        )
+        for finding in found
+    ]
+    letters: Any = (
+        find_visible_letters(request).standing().filter(organization__in=organization_ids, receipt_at__isnull=True)
+    )
+    context = {"asked": requested, "found": found, "letters": list(letters[:MAX_REQUESTED]), "heading": letter_heading}
+    return render_page(request, "inspections/findings/asked.html", context)
+
+
+def find_own_organizations(request: PageRequest) -> list[Any]:
+    """Find the organisations in which the reader holds a post that may rectify; not those below them."""
+    grants = policy.held(request.account, request.today)
+    return [each.organization_id for each in grants if RECTIFY in ROLES[each.role].permissions]
+
+
+def _find_contacts(request: PageRequest, offices: set[Any]) -> dict[Any, str]:
+    """Find the contact at each office, by name."""
+    people = {office: find_contact(office, request.on) for office in offices}
+    names = dict(Person.objects.filter(pk__in=[key for key in people.values() if key]).values_list("pk", "name"))
+    return {office: names[key] for office, key in people.items() if key}
+
+
+@page(VIEW)
+def finding(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one finding, from the first observation to the last recheck."""
+    found = find_finding(request, key)
+    names = office_names([found.office_id, found.organization_id], request.on)
+    context = {
+        "finding": found,
+        "office": names[found.office_id],
+        "place": names[found.organization_id],
+        "badge": labels.find_badge(found, request.today),
+        "left": labels.describe_time_left(found.rectification.due_on, request.today),
+        "clause": labels.describe_clause(found),
+        "seen": _find_observations(found),
+        "visit": find_visible_visits(request).filter(pk=found.visit_id).first() if found.visit_id else None,
+        "before": found.came_back_of,
+        "again": found.came_back.standing().first(),
+        "story": build_history(found),
+    }
+    return render_page(request, "inspections/findings/finding.html", context | build_forms(request, found))
+
+
+@page(VIEW)
+def progress_file(request: PageRequest, key: UUID, file: UUID) -> HttpResponseBase:
+    """Return a file from a progress report."""
+    parent_finding = find_finding(request, key)
+    files = Evidence.objects.filter(pk=file, progress__rectification__finding=parent_finding)
+    refusal = Refused(
+        N_("There is no such file with this finding."),
+        N_("Open it from the page of the finding."),
+        code="findings.file.unknown",
+    )
+    evidence = first_or_refuse(files, refusal)
+    return file_response(served(evidence), evidence.name, evidence.media_type)
+
+
+def _find_observations(finding: Finding) -> list[Any]:
+    """Find what inspectors wrote on the spot."""
+    rows = Observation.objects.filter(pk__in=finding.observations).select_related("person")
+    return list(rows) if finding.observations else []
+
+
+@page(RAISE, methods=("POST",))
+def acceptance(request: PageRequest, key: UUID) -> HttpResponse:
+    """Accept what was done: the finding is closed."""
+    finding, form_data = find_office_finding(request, key), clean_form(AcceptanceForm(request.POST))
+    accept_rectification(finding=finding, **form_data, by=request.by)
+    show_message(request, gettext("Accepted. Finding %(number)s has been closed.") % {"number": finding.number},
+        undo=_find_undo_address("findings:reconsideration", finding))  # fmt: skip
+    return _see(finding)
+
+
+@page(RAISE, methods=("POST",))
+def rejection(request: PageRequest, key: UUID) -> HttpResponse:
+    """Send back what does not put it right."""
+    finding, form_data = find_office_finding(request, key), clean_form(DayForm(request.POST))
+    due_on = return_rectification(finding=finding, **form_data, by=request.by).rectification.due_on
+    show_message(request, gettext("Sent back with your reason. The deadline is %(day)s.") % {"day": format_day(due_on)},
+        undo=_find_undo_address("findings:reconsideration", finding))  # fmt: skip
+    return _see(finding)
+
+
+@page(RAISE, methods=("POST",))
+def reconsideration(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take the decision back: what was handed in waits again."""
+    finding = find_office_finding(request, key)
+    undo_decision(finding=finding, because=_read_reason(request), by=request.by)
+    show_message(
+        request, gettext("The decision has been withdrawn. The correction is waiting for you to accept it again.")
+    )
+    return _see(finding)
+
+
+@page(RAISE, methods=("POST",))
+def deadline_extension(request: PageRequest, key: UUID) -> HttpResponse:
+    """Give the organisation more time."""
+    finding, form_data = find_office_finding(request, key), clean_form(DayForm(request.POST))
+    extend_deadline(finding=finding, **form_data, by=request.by)
+    show_message(
+        request, gettext("The deadline has been extended to %(day)s.") % {"day": format_day(form_data["due_on"])}
+    )
+    return _see(finding)
+
+
+@page(RAISE, methods=("POST",))
+def help_offer(request: PageRequest, key: UUID) -> HttpResponse:
+    """Offer help to an organisation whose light is red: that comes before letters and points."""
+    finding = find_office_finding(request, key)
+    case = offer_help(organization=finding.organization_id, by=request.by)
+    helper = case.contact.name if case.contact else office_names([case.office_id], request.today)[case.office_id]
+    show_message(
+        request,
+        gettext("Help has been offered (%(number)s). %(name)s is responsible for it.")
+        % {"number": case.number, "name": helper},
+    )
+    return _see(finding)
+
+
+@page(RAISE, methods=("POST",))
+def deduction(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take off the points of a clause."""
+    finding = find_office_finding(request, key)
+    entry = deduct_points(finding=finding, clause=request.POST.get("clause", ""), by=request.by)
+    show_message(
+        request,
+        gettext("%(amount)s points have been deducted. The organisation can see why.") % {"amount": -entry.amount},
+    )
+    return _see(finding)
+
+
+@page(RAISE, methods=("POST",))
+def finding_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take a finding back that was wrong."""
+    finding = find_office_finding(request, key)
+    withdraw_finding(finding=finding, because=_read_reason(request), by=request.by)
+    show_message(
+        request,
+        gettext("Finding %(number)s has been withdrawn and has no further effect.") % {"number": finding.number},
+    )
+    return _see(finding)
+
+
+def _read_reason(request: PageRequest) -> str:
+    """Return the reason entered; undoing one's own act at once needs none."""
+    if UNDO_REASON in request.GET:
+        return gettext("Withdrawn immediately by the person who did it.")
+    reason: str = clean_form(ReasonForm(request.POST))["because"]
+    return reason
+
+
+def _find_undo_address(name: str, finding: Finding) -> str:
+    return reverse(name, args=[finding.pk]) + f"?{UNDO_REASON}=1"
+
+
+def _see(finding: Finding) -> HttpResponse:
+    return see_other(reverse("findings:finding", args=[finding.pk]))
+
+
+@page(RECTIFY, methods=("POST",))
+@edits
+def rectification_plan(request: PageRequest, key: UUID) -> HttpResponse:
+    """Say what will be done, who answers for it, and who helps."""
+    finding = find_rectifiable_finding(request, key)
+    form = UndertakingForm(finding, request.today, request.POST)
+    if (edit := merge_form(request, form, finding)).conflicts:
+        return render_conflicts(request, edit)
+    form_data = clean_form(form)
+    rectification.plan_rectification(finding=finding, entry=RectificationPlan(**form_data), by=request.by)
+    show_message(
+        request, gettext("Saved. Submit it when the correction is complete. You do not need to report before then.")
+    )
+    return _see(finding)
+
+
+@page(RECTIFY, methods=("POST",))
+def new_progress(request: PageRequest, key: UUID) -> HttpResponse:
+    """Report the progress."""
+    finding = find_rectifiable_finding(request, key)
+    rectification.report_progress(finding=finding, **_read_progress(request), by=request.by)
+    show_message(request, gettext("Saved. The inspecting office can see it."))
+    return _see(finding)
+
+
+@page(RECTIFY, methods=("POST",))
+def rectification_submission(request: PageRequest, key: UUID) -> HttpResponse:
+    """Hand in what was done, to be accepted by another person."""
+    finding = find_rectifiable_finding(request, key)
+    rectification.submit_rectification(finding=finding, **_read_progress(request), by=request.by)
+    show_message(request, gettext("Submitted. The inspecting office will accept it or say what is missing."),
+        undo=reverse("findings:taking_back", args=[key]))  # fmt: skip
+    return _see(finding)
+
+
+@page(RECTIFY, methods=("POST",))
+def rectification_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Withdraw what was submitted, before there is a decision on it."""
+    finding = find_rectifiable_finding(request, key)
+    rectification.withdraw_rectification(finding=finding, by=request.by)
+    show_message(request, gettext("Withdrawn. You can continue the correction."))
+    return _see(finding)
+
+
+def _read_progress(request: PageRequest) -> dict[str, Any]:
+    form_data = clean_form(WordsForm(request.POST, request.FILES))
+    return {"words": form_data["words"], "upload": form_data["upload"]}
+
+
+@page(RAISE, methods=("POST",))
+def new_recheck(request: PageRequest, key: UUID) -> HttpResponse:
+    """Say whether it holds; what came back is a finding of its own."""
+    finding, form_data = find_office_finding(request, key), clean_form(RecheckForm(request.POST))
+    recheck = store_recheck(finding=finding, entry=RecheckEntry(**form_data), by=request.by)
+    message = (
+        gettext("It is still in order.")
+        if recheck.holds
+        else gettext("The problem came back. A new finding has been raised with a new deadline.")
+    )
+    show_message(request, message, undo=reverse("findings:recheck_undoing", args=[key]))
+    return see_other(reverse("findings:finding", args=[key]))
+
+
+@page(RAISE, methods=("POST",))
+def recheck_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Take a re-check back, and the finding that came of it."""
+    finding = find_office_finding(request, key)
+    undo_recheck(finding=finding, because=gettext("Withdrawn immediately by the person who did it."), by=request.by)
+    show_message(request, gettext("The re-check has been withdrawn."))
+    return see_other(reverse("findings:finding", args=[key]))

@@ -1,0 +1,137 @@
+"""Pages of the letters about a finding."""
+
+from datetime import timedelta
+from typing import Any
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.inspections.findings.actions.escalation import (
+    LetterEntry,
+    answer_letter,
+    confirm_receipt,
+    issue_letter,
+    recall_letter,
+)
+from taizhang.domain.inspections.findings.escalation import LetterStep, find_next_letter, require_help_offered
+from taizhang.domain.inspections.findings.responsible_office import find_responsible_office
+from taizhang.domain.inspections.models import Finding
+from taizhang.domain.orgs.models import Person, Post
+from taizhang.domain.reports.documents import letter_document, letter_heading
+from taizhang.kernel.ids import uuid7
+from taizhang.web.cases.forms import clean_form
+from taizhang.web.inspections.findings import labels
+from taizhang.web.inspections.findings.forms import LetterForm, ReasonForm, WordsForm
+from taizhang.web.inspections.findings.lookups import (
+    RAISE,
+    RECTIFY,
+    VIEW,
+    find_answerable_letter,
+    find_letter,
+    find_office_finding,
+    find_office_letter,
+    is_responsible_office,
+    may_rectify,
+)
+from taizhang.web.inspections.findings.views.findings import UNDO_REASON
+from taizhang.web.ui.documents import document_response
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, render_form
+
+
+@page(RAISE, methods=("GET", "POST"))
+def new_letter(request: PageRequest, key: UUID) -> HttpResponse:
+    """Send the next letter of the ladder; refuse it while there is time, and before help was offered."""
+    finding = find_office_finding(request, key)
+    sent = finding.letters.filter(pk__in=read_identifiers(request.POST.getlist("id"))).first()
+    if sent is not None:  # the form came twice
+        return see_other(reverse("findings:letter", args=[sent.pk]))
+    rung = find_next_letter(finding, request.today)
+    require_help_offered(finding, request.today)
+    form = _build_form(request, finding, rung)
+    if request.method == "POST" and form.is_valid():
+        with catch_refusal(form):
+            issued = issue_letter(finding=finding, entry=LetterEntry(**form.cleaned_data), by=request.by)
+            undo = reverse("findings:letter_recall", args=[issued.pk]) + f"?{UNDO_REASON}=1"
+            show_message(
+                request,
+                gettext("%(letter)s has been sent. The organisation can answer it.")
+                % {"letter": letter_heading(issued)},
+                undo=undo,
+            )
+            return see_other(reverse("findings:letter", args=[issued.pk]))
+    return render_form(request, "inspections/findings/new_letter.html", form, {"finding": finding, "rung": rung})
+
+
+@page(VIEW)
+def letter(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show a letter as it was sent, who read it, and the answer."""
+    found = find_letter(request, key)
+    context: dict[str, Any] = {"letter": found, "heading": letter_heading(found), "finding": found.finding}
+    context |= {"left": labels.describe_time_left(found.due_on, request.today)}
+    context |= {
+        "dealing": is_responsible_office(request, found.finding),
+        "answering": may_rectify(request, found.finding),
+    }
+    return render_page(request, "inspections/findings/letter.html", context)
+
+
+@page(VIEW)
+def letter_file(request: PageRequest, key: UUID) -> HttpResponse:
+    """Return the letter as a document by the national standard: ?format=pdf, else for a word processor."""
+    found = find_letter(request, key)
+    ending = "pdf" if request.GET.get("format") == "pdf" else "docx"
+    return document_response(request, letter_document(found), ending, letter_heading(found))
+
+
+@page(RECTIFY, methods=("POST",))
+def letter_receipt(request: PageRequest, key: UUID) -> HttpResponse:
+    """Say that it was read."""
+    confirm_receipt(letter=find_answerable_letter(request, key), by=request.by)
+    show_message(request, gettext("The office that sent the letter can see that it has been read."))
+    return see_other(reverse("findings:letter", args=[key]))
+
+
+@page(RECTIFY, methods=("POST",))
+def letter_answer(request: PageRequest, key: UUID) -> HttpResponse:
+    """Answer it."""
+    found = find_answerable_letter(request, key)
+    answer_letter(letter=found, words=clean_form(WordsForm(request.POST))["words"], by=request.by)
+    show_message(request, gettext("Answered. You can change your answer until the letter is withdrawn."))
+    return see_other(reverse("findings:letter", args=[key]))
+
+
+@page(RAISE, methods=("POST",))
+def letter_recall(request: PageRequest, key: UUID) -> HttpResponse:
+    """Let it hold no longer."""
+    found = find_office_letter(request, key)
+    at_once = UNDO_REASON in request.GET
+    because = (
+        gettext("Withdrawn immediately by the person who did it.")
+        if at_once
+        else clean_form(ReasonForm(request.POST))["because"]
+    )
+    recall_letter(letter=found, because=because, by=request.by)
+    show_message(request, gettext("The letter has been withdrawn. You can still read its text."))
+    return see_other(reverse("findings:letter", args=[key]))
+
+
+def find_signers(request: PageRequest, finding: Finding) -> QuerySet[Person]:
+    """Find who may sign a letter that the reader writes: the others who hold a post in the office."""
+    staff = (
+        Post.objects.on(request.today)
+        .filter(organization=find_responsible_office(finding, request.today))
+        .values("person")
+    )
+    people: QuerySet[Person] = Person.objects.filter(pk__in=staff).exclude(pk=request.account.person_id)
+    return people.order_by("sort_key", "id")
+
+
+def _build_form(request: PageRequest, finding: Finding, rung: LetterStep) -> LetterForm:
+    initial = {"id": uuid7(), "rung": rung.number, "due_on": request.today + timedelta(days=rung.rule.days)}
+    return LetterForm(request.POST or None, find_signers(request, finding), initial=initial)

@@ -1,0 +1,278 @@
+"""Pages that raise findings, from a visit or without one."""
+
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID, uuid5
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Reach
+from taizhang.domain.cases.models import Case
+from taizhang.domain.inspections.findings.actions.findings import (
+    FindingEntry,
+    FindingSource,
+    raise_reported_finding,
+    raise_visit_findings,
+)
+from taizhang.domain.inspections.models import CameToLight, Finding, Observation, Plan, Visit
+from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.inspections.visits.models import VisitQuerySet
+from taizhang.domain.inspections.visits.observations import find_unmet_observations
+from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.names import REVIEWING, placement, reviewer_of
+from taizhang.domain.records.models import Activity
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.web.cases.views.office import find_case
+from taizhang.web.duties.labels import institution_choices
+from taizhang.web.inspections.choices import offer_organizations
+from taizhang.web.inspections.findings import labels
+from taizhang.web.inspections.findings.detail import suggest_due_date
+from taizhang.web.inspections.findings.forms import AccountForm, FindingForm, SelfCheckForm
+from taizhang.web.inspections.findings.lookups import RAISE, RECTIFY
+from taizhang.web.inspections.findings.views.findings import find_own_organizations
+from taizhang.web.orgs.lookups import find_organization_in_reach
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.http import refusal_sentence, see_other, show_message
+from taizhang.web.ui.lists.filters import read_identifiers
+from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
+
+CHOSEN_PREFIX = "raise-"  # before the code of an item
+ENTRY_FIELDS = ("id", "words", "due_on", "institution", "shortfall", "severity")
+
+
+@dataclass(frozen=True, slots=True)
+class UnmetItem:
+    """An item that was not met, what inspectors wrote of it, and the form that makes it a finding."""
+
+    code: str
+    clause: str
+    rows: list[Observation]
+    form: FindingForm
+    chosen: bool
+
+
+@page(RAISE, methods=("GET", "POST"))
+def visit_findings(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show what was not met on a visit, each with what is asked of the organisation; raise several at once."""
+    visit = find_raisable_visit(request, key)
+    if existing := _find_known_findings(request, visit):
+        return _redirect_to_visit(request, visit, existing)
+    wrong, refused = _list_unmet_items(request, visit), ""
+    chosen = [item for item in wrong if item.chosen]
+    wrongly = [item for item in chosen if not item.form.is_valid()]  # each form is checked, so that all faults show
+    if request.method == "POST" and not wrongly:
+        try:
+            findings = raise_visit_findings(
+                visit=visit, entries=[_build_entry(request, item) for item in chosen], by=request.by
+            )
+        except Refused as refusal:
+            refused = refusal_sentence(refusal)
+        else:
+            return _redirect_to_visit(request, visit, findings)
+    context: dict[str, Any] = {"visit": visit, "wrong": wrong, "refused": refused}
+    context |= {"name": office_names([visit.organization_id], request.today)[visit.organization_id]}
+    context |= {"sent": request.POST.get("sent") or uuid7()}
+    status = 422 if request.method == "POST" else 200
+    return render_page(request, "inspections/findings/of_visit.html", context, status=status)
+
+
+def find_raisable_visits(request: PageRequest) -> VisitQuerySet:
+    """Find the visits of offices for which the reader raises findings."""
+    return Visit.objects.filter(plan__in=within(request, Plan.objects.all(), RAISE).values("pk"))
+
+
+def find_raisable_visit(request: PageRequest, key: UUID) -> Visit:
+    """Find a visit of an office for which the reader raises findings; else 404."""
+    visits = find_raisable_visits(request).filter(pk=key).select_related("plan__organization", "organization", "round")
+    refusal = Refused(
+        N_("This visit does not exist or you do not have access to it."),
+        N_("Find it in the list of visits."),
+        code="inspections.visit.unknown",
+    )
+    return first_or_refuse(visits, refusal)
+
+
+def find_unraised_observations(visit: Visit) -> dict[str, list[Observation]]:
+    """Find what was not met on a visit and has no finding yet, by item."""
+    known = {key for finding in visit.findings.standing() for key in finding.observations}
+    items: dict[str, list[Observation]] = {}
+    for row in find_unmet_observations(visit.pk):
+        if row.pk not in known:
+            items.setdefault(row.item, []).append(row)
+    return items
+
+
+def _list_unmet_items(request: PageRequest, visit: Visit) -> list[UnmetItem]:
+    """List the same with a form for each."""
+    return [
+        _build_unmet_item(request, visit, code, rows)
+        for code, rows in sorted(find_unraised_observations(visit).items())
+    ]
+
+
+def _build_unmet_item(request: PageRequest, visit: Visit, code: str, rows: list[Observation]) -> UnmetItem:
+    posted = request.method == "POST"
+    text = "；".join(row.words for row in rows if row.words)
+    initial = {"words": text, "due_on": suggest_due_date(request.today)}
+    form = FindingForm(request.POST if posted else None, prefix=code.replace(".", "-"), initial=initial)
+    clause = labels.describe_clause(Finding(item=code, seen_on=visit.visits_on))
+    chosen = f"{CHOSEN_PREFIX}{code}" in request.POST if posted else rows[0].seen == "unmet"
+    return UnmetItem(code, clause, rows, form, chosen)
+
+
+def _find_known_findings(request: PageRequest, visit: Visit) -> list[Finding]:
+    """Find the findings that the same form raised before."""
+    codes = [name.removeprefix(CHOSEN_PREFIX) for name in request.POST if name.startswith(CHOSEN_PREFIX)]
+    return list(
+        visit.findings.filter(pk__in=[uuid5(_read_form_key(request), code) for code in codes]).order_by("serial")
+    )
+
+
+def _read_form_key(request: PageRequest) -> UUID:
+    """Return the identifier of the form."""
+    return next(iter(read_identifiers(request.POST.getlist("sent"))), None) or uuid7()
+
+
+def _build_entry(request: PageRequest, wrong: UnmetItem) -> FindingEntry:
+    """Build an entry; the same form sent twice repeats the finding."""
+    observations = tuple(row.pk for row in wrong.rows)
+    return FindingEntry(
+        id=uuid5(_read_form_key(request), wrong.code), observations=observations, **wrong.form.cleaned_data
+    )
+
+
+def _redirect_to_visit(request: PageRequest, visit: Visit, findings: list[Finding]) -> HttpResponse:
+    if not findings:
+        show_message(request, gettext("You did not select anything, so no finding was raised."))
+        return see_other(reverse("inspections:visit", args=[visit.pk]))
+    numbers = gettext(", ").join(finding.number for finding in findings)
+    undo = reverse("findings:withdrawal", args=[findings[0].pk]) + "?taken-back=1" if len(findings) == 1 else ""
+    show_message(
+        request,
+        gettext("Findings raised: %(numbers)s. The organisation can see them and has time to correct them.")
+        % {"numbers": numbers},
+        undo=undo,
+    )
+    return see_other(reverse("findings:finding", args=[findings[0].pk]))
+
+
+@page(RAISE, methods=("GET", "POST"))
+def reported_finding(request: PageRequest) -> HttpResponse:
+    """Raise a finding that an office checked; ?organization=, ?record= or ?case= says where it was seen."""
+    case = _find_case(request)
+    about = case.organization.code if case and case.organization else request.GET.get("organization", "")
+    source = CameToLight.COMPLAINT if case else CameToLight.RECORDS
+    initial = _build_initial(request) | {"organization": about, "came_to_light": source} | _describe_record(request)
+    form = AccountForm(request.POST or None, institution_choices(request.today), initial=initial)
+    own = [
+        grant.organization_id for grant in policy.held(request.account, request.today) if grant.part.reach != Reach.OWN
+    ]
+    offer_organizations(form, within(request, Placement.objects.exclude(organization__in=own), RAISE))
+    return _render_form(request, form, case)
+
+
+@page(RECTIFY, methods=("GET", "POST"))
+def self_check(request: PageRequest) -> HttpResponse:
+    """Raise an organisation's own finding: it is rectified like any other, and the office above may help."""
+    own = find_own_organizations(request)
+    organization = Organization.objects.filter(pk__in=own).order_by("code").first()
+    initial = _build_initial(request) | {"organization": organization.code if organization else ""}
+    form = SelfCheckForm(request.POST or None, institution_choices(request.today), initial=initial)
+    offer_organizations(form, Placement.objects.on(request.today).filter(organization__in=own))
+    return _render_form(request, form, None)
+
+
+def _describe_record(request: PageRequest) -> dict[str, Any]:
+    """Fill in what the record named in the address says: its organisation, its one institution, and itself."""
+    keys = list(read_identifiers(request.GET.getlist("record")))
+    records = within(request, Activity.objects.filter(pk__in=keys).select_related("organization"), RAISE)
+    record = records.first() if keys else None
+    if record is None:
+        return {}
+    account = gettext("Seen in the record “%(title)s” of %(day)s.")
+    return {
+        "organization": record.organization.code,
+        "institution": record.institutions[0] if len(record.institutions) == 1 else None,
+        "account": account % {"title": record.title, "day": format_day(record.held_on)},
+    }
+
+
+def _render_form(request: PageRequest, form: Any, case: Case | None) -> HttpResponse:
+    if request.method == "POST" and form.is_valid():
+        with catch_refusal(form):
+            finding = _raise_and_store(request, form, case)
+            show_message(request, gettext("Finding %(number)s has been raised.") % {"number": finding.number})
+            return see_other(reverse("findings:finding", args=[finding.pk]))
+    return render_form(
+        request, "inspections/findings/new.html", form, {"case": case, "own": not isinstance(form, AccountForm)}
+    )
+
+
+def _raise_and_store(request: PageRequest, form: Any, case: Case | None) -> Finding:
+    form_data = form.cleaned_data
+    is_self_check = not isinstance(form, AccountForm)
+    of = find_organization_in_reach(request, form_data["organization"], RECTIFY if is_self_check else RAISE)
+    return raise_from_form(request, of, form_data, case)
+
+
+def raise_from_form(request: PageRequest, of: Organization, said: dict[str, Any], case: Case | None = None) -> Finding:
+    """Raise a finding from a form; when it does not say how it came to light, it is a self-check."""
+    is_self_check = "came_to_light" not in said
+    if is_self_check and of.pk not in find_own_organizations(request):
+        raise Refused(
+            N_("A self-check only covers your own organisation. You do not hold a post in this one."),
+            N_(
+                "Choose an organisation where you hold a post. Findings in other organisations are recorded "
+                "by the organisation itself or by the office above it."
+            ),
+            code="findings.not-own",
+        )
+    sighting = FindingSource(
+        organization=of,
+        office=Organization.objects.get(pk=reviewer_of(of.pk, request.today))
+        if is_self_check
+        else _find_office(request, of),
+        came_to_light=CameToLight.SELF_CHECK if is_self_check else CameToLight(said["came_to_light"]),
+        seen_on=said["seen_on"],
+        seen_by=request.account.person.name if is_self_check else said["seen_by"],
+        account=said["account"],
+        case=case,
+    )
+    entry = FindingEntry(**{name: said[name] for name in ENTRY_FIELDS})
+    return raise_reported_finding(entry=entry, sighting=sighting, by=request.by)
+
+
+def _find_office(request: PageRequest, of: Organization) -> Organization:
+    """Find the reader's own office that is nearest above an organisation."""
+    organization_ids = [held.organization_id for held in policy.held(request.account, request.today)]
+    offices = within(request, Placement.objects.filter(kind__in=REVIEWING, organization__in=organization_ids), RAISE)
+    below = placement(of, request.today).path
+    above = [place for place in offices.select_related("organization") if trees.under(below, place.path, strict=True)]
+    nearest: Placement | None = max(above, key=lambda place: len(place.path), default=None)
+    return nearest.organization if nearest else of  # which the action refuses: an office finds nothing at itself
+
+
+def _build_initial(request: PageRequest) -> dict[str, Any]:
+    return {
+        "id": uuid7(),
+        "seen_on": request.today,
+        "seen_by": request.account.person.name,
+        "due_on": suggest_due_date(request.today),
+    }
+
+
+def _find_case(request: PageRequest) -> Case | None:
+    """Find the complaint that the address names, if the reader's office answers it."""
+    key = request.GET.get("case", "")
+    if not key:
+        return None
+    try:
+        return find_case(request, UUID(key))
+    except ValueError:
+        return None

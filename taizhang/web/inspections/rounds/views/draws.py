@@ -1,0 +1,192 @@
+"""Pages of draws, and the files that prove them."""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, timedelta
+from typing import Any
+from uuid import UUID
+
+from django.http import HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.cache import cached
+from taizhang.domain.inspections.draws.actions import publish_draw, run_draw
+from taizhang.domain.inspections.draws.sampling import (
+    DrawRequest,
+    build_frame,
+    build_proof,
+    count_by_category,
+    find_working_days,
+    list_drawn,
+)
+from taizhang.domain.inspections.models import Draw, Round
+from taizhang.domain.inspections.offices import office_name, office_names
+from taizhang.domain.orgs.kinds import Category, Level
+from taizhang.kernel.drawing import Frame, Proof
+from taizhang.kernel.drawing.proof import SCRIPT
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.web.inspections.rounds import labels
+from taizhang.web.inspections.rounds.forms import DICE_SOURCE, DrawForm
+from taizhang.web.inspections.rounds.lists import DRAW_LISTING, DrawFilter
+from taizhang.web.inspections.rounds.lookups import (
+    PLAN,
+    find_draw,
+    find_draws,
+    find_own_round,
+    find_planned_rounds,
+    may_plan,
+)
+from taizhang.web.ui import clock
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.paging import CappedRows, cap_list
+from taizhang.web.ui.lists.views import render_list
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal
+
+MAX_DRAWN_SHOWN = 200  # shown; the files hold all
+DEFAULT_DELAY, MAX_EXCLUDED_SHOWN = timedelta(hours=1), 100
+
+
+@dataclass(frozen=True, slots=True)
+class FrameOutlook:
+    """How many of each category could be drawn, and who could not be, with the reason."""
+
+    there: Mapping[str, int]
+    out: CappedRows
+
+
+def serve_proof(proof: Proof, name: str) -> HttpResponse:
+    """Return the file of a draw as a download."""
+    response = HttpResponse(proof.text(), content_type="application/json; charset=utf-8")
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.json"'
+    return response
+
+
+@page(public=True)
+def verification_script(request: PageRequest) -> HttpResponse:
+    """Return the program to redraw."""
+    response = HttpResponse(SCRIPT.read_bytes(), content_type="text/x-python; charset=utf-8")
+    response.headers["Content-Disposition"] = f'attachment; filename="{SCRIPT.name}"'
+    return response
+
+
+def find_file_name(draw: Draw) -> str:
+    """Return the name of a draw's files, without extension."""
+    return f"draw-{draw.number}-{draw.frame_hash[:8]}"
+
+
+@page(public=True)
+def frame_file(request: PageRequest, key: UUID) -> HttpResponse:
+    """Return the frame; its SHA-256 is the digest that was published."""
+    draw = find_draw(request, key)
+    response = HttpResponse(draw.frame, content_type="text/plain; charset=utf-8")
+    response.headers["Content-Disposition"] = f'attachment; filename="{find_file_name(draw)}.txt"'
+    return response
+
+
+@page(public=True)
+def proof_file(request: PageRequest, key: UUID) -> HttpResponse:
+    """Return the file of a draw whose list is open."""
+    draw = find_draw(request, key)
+    if not draw.is_open:
+        raise Refused(
+            N_("The list of this draw is still sealed."),
+            N_("The list will be published after the last visit. You can already see its hash."),
+            code="draws.sealed",
+        )
+    return serve_proof(build_proof(draw), find_file_name(draw))
+
+
+@page(public=True)
+def draw_list(request: PageRequest) -> HttpResponseBase:
+    """All draws, the latest first."""
+    rows = find_draws(request).annotate(office_name=office_name("round__plan__organization", request.today))
+    context = {"words": labels, "now": clock.now()}
+    return render_list(request, DRAW_LISTING, DrawFilter.from_query(request.GET), rows, context=context)
+
+
+@page(public=True)
+def draw_page(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one draw with everything published of it so far."""
+    found = find_draw(request, key)
+    office = found.round.plan.organization_id
+    state = labels.state_of(found, clock.now())
+    published = Frame.read(found.frame)
+    context: dict[str, Any] = {
+        "draw": found,
+        "office": office_names([office], request.today)[office],
+        "state": state,
+        "words": labels,
+        "now": clock.now(),
+        "categories": dict(Category.choices),
+        "frame": published,
+        "there": count_by_category(published),
+        "out": cap_list(published.out, MAX_DRAWN_SHOWN),
+        "drawn": cap_list(list_drawn(found), MAX_DRAWN_SHOWN) if state == "open" else None,
+        "name": find_file_name(found),
+        "may_plan": may_plan(request, found.round),
+    }
+    return render_page(request, "inspections/rounds/draw.html", context)
+
+
+@page(PLAN, methods=("GET", "POST"))
+def new_draw(request: PageRequest, key: UUID) -> HttpResponse:
+    """Publish a draw, which cannot be changed afterwards, only followed by another draw."""
+    round = find_own_round(request, key)
+    again = round.drawn
+    form = DrawForm(request.POST or None, _build_initial(request), again)
+    if request.method == "POST" and form.is_valid():
+        with catch_refusal(form):
+            published = publish_draw(round=round, entry=form.entry(), by=request.by)
+            show_message(
+                request,
+                gettext(
+                    "The list has been published. From now on, no one can change which organisations are in the draw."
+                ),
+            )
+            return see_other(reverse("rounds:draw", args=[published.pk]))
+    context = {"form": form, "round": round, "again": again, "categories": dict(Category.choices)}
+    context |= {"outlook": _build_outlook(request, round, again), "office": round.office_name}
+    return render_page(
+        request, "inspections/rounds/committing.html", context, block="outlook", status=422 if form.errors else 200
+    )
+
+
+@page(PLAN, methods=("POST",))
+def draw_result(request: PageRequest, key: UUID) -> HttpResponse:
+    """Draw by the value that everyone saw."""
+    draw = find_draw(request, key)
+    if not find_planned_rounds(request).filter(pk=draw.round_id).exists():
+        raise Refused(
+            N_("This draw belongs to another office. You cannot manage it."),
+            N_("Ask the office that published the list."),
+            code="draws.draw.unknown",
+        )
+    run_draw(draw=draw, public=request.POST.get("public", ""), by=request.by)
+    show_message(request, gettext("The draw is complete and the visits have been scheduled."))
+    return see_other(reverse("rounds:draw", args=[draw.pk]))
+
+
+def _build_initial(request: PageRequest) -> dict[str, Any]:
+    """Return the initial data of the form: the values of a preview, else the defaults."""
+    soon = (clock.now() + DEFAULT_DELAY).replace(second=0, microsecond=0)
+    usual = {"id": uuid7(), "level": Level.BRANCH, "each": 2, "how": DICE_SOURCE, "public_from": soon}
+    return usual | {name: value for name, value in request.GET.items() if value}
+
+
+def _build_outlook(request: PageRequest, round: Any, again: bool) -> FrameOutlook | None:
+    """Return whom the frame would contain now; None when no day of the round is left."""
+    form = DrawForm({"each": 2, **(request.POST or request.GET).dict()}, {}, again)
+    form.is_valid()  # only valid input is used
+    days = tuple(find_working_days(round, request.today))
+    draw_request = replace(form.wish(), takes=dict.fromkeys(Category.values, 1))
+    return _calculate_outlook(round.pk, draw_request, days, request.today) if days else None
+
+
+@cached
+def _calculate_outlook(key: UUID, wish: DrawRequest, days: Sequence[date], on: date) -> FrameOutlook:
+    """Return whom the frame would hold; cached, since every change of the form asks again about all organisations."""
+    frame = build_frame(Round.objects.select_related("plan__organization").get(pk=key), wish, days, on)
+    return FrameOutlook(count_by_category(frame), cap_list(sorted(frame.out), MAX_EXCLUDED_SHOWN))

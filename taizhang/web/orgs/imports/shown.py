@@ -1,0 +1,207 @@
+"""Build the page of one import: its counts, its questions, its faults, and the user's own sheets."""
+
+import json
+import re
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
+from hashlib import sha256
+from itertools import islice
+from string import digits
+from typing import Any
+
+from django.utils.translation import gettext
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.orgs.actions.import_runs import list_private_kinds
+from taizhang.domain.orgs.actions.imports import can_undo
+from taizhang.domain.orgs.imports import storage
+from taizhang.domain.orgs.imports.cells import format_row_numbers, split_key
+from taizhang.domain.orgs.imports.loading import load_files
+from taizhang.domain.orgs.imports.recording import Record
+from taizhang.domain.orgs.imports.table_views import DROPPED
+from taizhang.domain.orgs.models import ImportRun, ImportUndo
+from taizhang.domain.orgs.models.import_run import ImportState
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.corrections import SKIP, Role, is_correction
+from taizhang.web.orgs.imports.drawing import DrawingState, DrawnSheet, draw_sheets
+from taizhang.web.orgs.imports.labels import kind_label, state_badge
+from taizhang.web.orgs.imports.lists import FAULTS
+from taizhang.web.registers.destinations import describe_destination
+from taizhang.web.registers.previews import note_preview
+from taizhang.web.ui.pages import PageRequest
+
+FROM_ITS_PAGE = ("register", "organization")  # answered by the page from which a file was sent, or by its destination
+MOST_BUTTONS = 6  # answers that are buttons; more are a list to choose from
+MOST_FAULTS = 40  # lines on the page; the corrections workbook has all
+MOST_LEFT_OUT = 100  # faults whose rows one click leaves out
+MOST_DIFFERING = 10  # totals that are named above the sheet
+MOST_OPENED = 3  # stretches of rows that stay unfolded
+OPENED = re.compile(r"([0-9]{1,4})-([0-9]{1,7})")  # a table and a row
+STATES = {
+    ImportState.PREVIEWED: "waiting",
+    ImportState.APPLYING: "running",
+    ImportState.APPLIED: "done",
+    ImportState.FAILED: "failed",
+    ImportState.CANCELLED: "cancelled",
+    ImportState.UNDONE: "undone",
+}
+
+
+def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
+    """Build the page of one import. Only its uploader sees the cells of the file."""
+    note_preview(request, run)
+    stored, own = read_stored(request, run), run.offered_by_id == request.account.person_id
+    opened = read_opened(request)
+    is_open = own and run.state == ImportState.PREVIEWED
+    return {
+        "run": run,
+        "kind": kind_label(run),
+        "destination": describe_destination(request, run, stored["tables"]),
+        "state": STATES[ImportState(run.state)],
+        "word": state_badge(run, len(run.refused)),
+        "own": own,
+        "seen": _hash_answers(run),
+        "is_listed": run.kind not in list_private_kinds(),
+        "notes": [note for note in stored["notes"] if not (is_open and note.endswith(tuple(stored["drawn"])))],
+        "sheets": _draw(run, stored, opened) if is_open else [],
+        "opened": [f"{table}-{row}" for table, row in opened],
+        "counts": _count_rows(run, stored["sheets"], stored["taken"]),
+        "sums": _show_sums(stored["tables"]),
+        "fault_columns": FAULTS if any(fault.get("sheet") for fault in run.refused) else FAULTS[1:],
+        "faults": _join_faults(run.refused),
+        "leaving_out": _name_wrong_rows(run.refused, stored["sheets"]) if is_open else [],
+        "fault_count": len(run.refused),
+        "wrong_rows": len({(fault.get("sheet"), fault["row"]) for fault in run.refused}),
+        "questions": _show_questions(run, stored),
+        "open_questions": len(run.open_questions),
+        **_count_written(run),
+        "can_undo": can_undo(run, request.by.at),
+    }
+
+
+def refuse_stale(request: PageRequest, run: ImportRun) -> None:
+    """Refuse to save from a page whose form says that it shows an earlier reading of the file."""
+    if run.state == ImportState.PREVIEWED and request.POST.get("seen") not in (None, _hash_answers(run)):
+        raise Refused(
+            N_("The reading of this file was changed in another window. Nothing was imported."),
+            N_("Check the preview again, then confirm."),
+            code="imports.stale",
+        )
+
+
+def _hash_answers(run: ImportRun) -> str:
+    return sha256(json.dumps(run.answers, sort_keys=True).encode()).hexdigest()
+
+
+def read_stored(request: PageRequest, run: ImportRun) -> dict[str, Any]:
+    """Return every part of a preview, which is empty for all but its uploader; once it was written, its notes."""
+    stored: dict[str, Any] = {"notes": (), "tables": (), "answered": (), "taken": {}, "sheets": (), "drawn": ()}
+    if run.offered_by_id == request.account.person_id:
+        stored |= storage.remembered(run)
+    if run.state == ImportState.APPLIED:
+        stored["notes"] = ImportUndo.objects.filter(run=run).values_list("notes", flat=True).first() or ()
+    return stored
+
+
+def read_opened(request: PageRequest) -> list[tuple[int, int]]:
+    """Return the tables and rows at which the address unfolds the sheets; the last may have been typed."""
+    typed = f"{request.GET.get('table', '')}-{request.GET.get('row', '')}"
+    matches = (OPENED.fullmatch(text) for text in (*request.GET.getlist("rows"), typed))
+    return [(int(match[1]), int(match[2])) for match in matches if match][-MOST_OPENED:]
+
+
+def _draw(run: ImportRun, stored: Mapping[str, Any], opened: Sequence[tuple[int, int]]) -> list[DrawnSheet]:
+    if stored["sheets"]:
+        with suppress(Refused):  # the file is gone, as after a restored backup; saving says so
+            files = load_files(storage.stored(run), run.answers, packed=run.kind == storage.PACKED)
+            return draw_sheets(files, stored["sheets"], DrawingState(run.answers, run.refused, stored["taken"], opened))
+    return []
+
+
+def _show_questions(run: ImportRun, stored: Mapping[str, Any]) -> list[dict[str, Any]]:
+    """Return the questions about a file: the open ones first, then those that can be answered otherwise."""
+    answered = [question for question in stored["answered"] if question["key"] not in FROM_ITS_PAGE]
+    open_now = [
+        {**question, "answer": question.get("usual") and (run.answers.get(question["key"]) or question["usual"])}
+        for question in run.questions
+        if question["key"] not in FROM_ITS_PAGE or run.kind != "register"
+    ]
+    return [
+        {
+            **question,
+            "few": len(question["options"]) <= MOST_BUTTONS,
+            "proposed_words": dict(question["options"]).get(question.get("proposed", ""), question.get("proposed", "")),
+            "way_out": "" if question["answer"] else _name_way_out(question.get("instead", ())),
+        }
+        for question in (*sorted(open_now, key=lambda question: bool(question["answer"])), *answered)
+    ]
+
+
+def _name_way_out(corrections: Iterable[str]) -> str:
+    """Return the words for leaving out what a question is about."""
+    words = {
+        "meaning": gettext("Do not store this column"),
+        "row": gettext("Do not store these rows"),
+        "table": gettext("Do not import this file"),
+    }
+    return next((words[split_key(key)[1].partition(":")[0]] for key in corrections), "")
+
+
+def _count_rows(run: ImportRun, records: Sequence[Record], taken: Iterable[str]) -> dict[str, int]:
+    """Count the rows by what becomes of them, the skipped tables, and the corrections from the last file."""
+    states = Counter[str]()
+    for stretch in (stretch for record in records for stretch in record["rows"]):
+        states[stretch["state"]] += stretch["last"] - stretch["first"] + 1
+    return {
+        **{name: getattr(run, name) for name in ("rows", "added", "changed", "unchanged")},
+        "gone": sum(record["missing_count"] for record in records),
+        "dropped": states[DROPPED],
+        "skipped": sum(record["status"] == SKIP and record["headed"] > 0 for record in records) if run.rows else 0,
+        "taken": sum(is_correction(split_key(key)[1]) for key in taken),
+    }
+
+
+def _show_sums(tables: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
+    """Return whether the sheets state totals, and the first that differ from what is stored."""
+    sums = [{**total, "sheet": table["label"]} for table in tables for total in table["sums"]]
+    differing = [total for total in sums if not total["agrees"]]
+    return {"stated": bool(sums), "differing": differing[:MOST_DIFFERING], "count": len(differing)}
+
+
+def _join_faults(faults: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:
+    """Return equal faults as one line, and the first lines of every sheet, so that none hides the others."""
+    sheets: defaultdict[str, dict[tuple[str, str], list[int]]] = defaultdict(dict)
+    for fault in faults:
+        sheets[fault.get("sheet", "")].setdefault((fault["column"], fault["message"]), []).append(fault["row"])
+    share = max(MOST_FAULTS // len(sheets), 1) if sheets else 0
+    return [
+        {"sheet": sheet, "row": _name_rows(rows), "column": column, "message": message, "count": len(rows)}
+        for sheet in sorted(sheets)
+        for (column, message), rows in islice(sheets[sheet].items(), share)
+    ]
+
+
+def _name_rows(numbers: Iterable[int]) -> str:
+    """Name rows as spans; row 0 stands for a whole file."""
+    return format_row_numbers(set(numbers) - {0})
+
+
+def _name_wrong_rows(faults: Sequence[Mapping[str, Any]], records: Iterable[Record]) -> list[str]:
+    """Return the corrections that leave out all wrong rows, unless these are too many to have been seen."""
+    corrections = (
+        f"{stretch['key'].rstrip(digits + '-')}{fault['row']}={Role.LEFT_OUT}"
+        for record in (records if len(faults) <= MOST_LEFT_OUT else ())
+        for fault in faults
+        if fault.get("sheet", "") in ("", record["label"])
+        for stretch in record["rows"]
+        if stretch["role"] == Role.DATA and stretch["first"] <= fault["row"] <= stretch["last"]
+    )
+    return list(dict.fromkeys(corrections))
+
+
+def _count_written(run: ImportRun) -> dict[str, int]:
+    """Return how many accounts an import has opened, and how many posts it has filled."""
+    entries = AuditEntry.objects.about(run.pk).filter(verb="imports.apply")
+    applied = entries.first() if run.state == ImportState.APPLIED else None
+    return {key: int(applied.details.get(key, 0)) if applied else 0 for key in ("accounts", "posts")}

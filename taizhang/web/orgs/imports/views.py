@@ -1,0 +1,71 @@
+"""List the imports, take new files, and give out empty templates."""
+
+import tempfile
+from http import HTTPStatus
+
+from django.http import FileResponse, HttpResponseBase, HttpResponseRedirect
+from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.actions import import_runs
+from taizhang.domain.orgs.imports import workbooks
+from taizhang.domain.orgs.imports.storage import pack_files
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.orgs.imports.forms import UploadForm
+from taizhang.web.orgs.imports.labels import state_badge
+from taizhang.web.orgs.imports.lists import LISTING
+from taizhang.web.orgs.imports.lookups import import_rights, visible_imports
+from taizhang.web.ui.lists.exports import XLSX_TYPE
+from taizhang.web.ui.lists.filters import Filter
+from taizhang.web.ui.lists.views import render_list
+from taizhang.web.ui.pages import PageRequest, page
+
+TEMPLATES = {
+    "organization": _("List of organisations"),
+    "member": _("Roster of members"),
+    "post": _("List of secretaries"),
+}
+
+
+def show_imports(request: PageRequest, form: UploadForm, status: int = 200) -> HttpResponseBase:
+    """Render the page of all imports with the form to upload another."""
+    filters = Filter.from_query(request.GET)
+    paper = policy.may(request.account, Permission.PAPER_ENTER, on=request.today)
+    context = {"templates": TEMPLATES, "form": form, "word": state_badge, "may_enter_paper": paper}
+    response = render_list(request, LISTING, filters, visible_imports(request), context=context)
+    response.status_code = status if response.status_code == HTTPStatus.OK else response.status_code
+    return response
+
+
+@page(Permission.IMPORTS_RUN, methods=("GET", "POST"))
+def imports(request: PageRequest) -> HttpResponseBase:
+    """List the imports so far; read and show a file sent here before anything is written."""
+    form = UploadForm(request.POST or None, request.FILES or None)
+    if request.method != "POST":
+        return show_imports(request, UploadForm())
+    if not form.is_valid():
+        return show_imports(request, form, status=422)
+    kind, files = form.cleaned_data["kind"], form.cleaned_data["file"]
+    if kind == "district" or len(files) > 1:
+        kind, file = "district", pack_files([(file.name, file) for file in files])
+    else:
+        file = files[0]
+    name = "、".join(file.name for file in files)
+    preview = import_runs.preview(kind=kind, file=file, name=name, **import_rights(request))
+    return HttpResponseRedirect(reverse("imports_one", args=[preview.run.pk]))
+
+
+@page(Permission.IMPORTS_RUN)
+def template(request: PageRequest) -> FileResponse:
+    """Return an empty list with its headings: a roster, or what ?about= names."""
+    about = request.GET.get("about", "member")
+    if about not in TEMPLATES:
+        raise Refused(
+            N_("This template does not exist."), N_("Choose one on the imports page."), code="imports.unknown"
+        )
+    file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
+    workbooks.template(file, about)
+    file.seek(0)
+    return FileResponse(file, as_attachment=True, filename=f"{TEMPLATES[about]}.xlsx", content_type=XLSX_TYPE)

@@ -1,0 +1,70 @@
+"""Ask about likely duplicates before a form registers somebody. Only people within the user's scope are named."""
+
+from dataclasses import replace
+
+from django.conf import settings
+from django.http import HttpResponse
+
+from taizhang.domain.orgs.actions.people import PersonEntry, build_person
+from taizhang.domain.orgs.models import Person
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.orgs.merges.lookups import build_merge_address, describe, find_editable_alike, may_edit
+from taizhang.web.ui.http import UNPROCESSABLE
+from taizhang.web.ui.pages import PageRequest, render_page
+
+ANSWER = "same_as"  # the name of the buttons: the identifier of a record, or the following
+ANOTHER = "another"
+NOT_REPEATED = ("csrfmiddlewaretoken", ANSWER)
+
+
+def ask_about_duplicates(request: PageRequest, entry: PersonEntry) -> HttpResponse | None:
+    """Return the page that asks whether an entry is somebody known, unless nobody is alike or it was answered."""
+    alike = _find_alike(request, entry)
+    if not alike or request.POST.get(ANSWER) in (ANOTHER, *(str(person.pk) for person in alike)):
+        return None
+    typed = [(name, value) for name, values in request.POST.lists() if name not in NOT_REPEATED for value in values]
+    records = [describe(request, person) for person in alike]
+    return render_page(request, "orgs/merges/question.html", {"entry": entry, "records": records, "typed": typed})
+
+
+def with_answer(request: PageRequest, entry: PersonEntry) -> PersonEntry:
+    """Return an entry with the answer that was given on that page."""
+    alike = _find_alike(request, entry) if ANSWER in request.POST else []
+    same = next((person for person in alike if str(person.pk) == request.POST[ANSWER]), None)
+    return replace(entry, same_as=same) if same else replace(entry, other_than=alike)
+
+
+def refuse_duplicates(request: PageRequest, entry: PersonEntry) -> None:
+    """Refuse an entry that is likely to be somebody known, for programs that ask for this."""
+    if alike := _find_alike(request, entry):
+        raise Refused(
+            N_("{name} may be in the register already: {records}."),
+            N_("Use that record. If this is another person, send the request without this check."),
+            code="people.likely-duplicate",
+            name=entry.name,
+            records=[f"{describe(request, person).description} {person.pk}" for person in alike],
+        )
+
+
+def offer_merge(request: PageRequest, person: Person, id_number: str) -> HttpResponse | None:
+    """Return the page that says whose an identity number is, if another record in the user's scope has it."""
+    holder = Person.objects.numbered(id_number).exclude(pk=person.pk).first() if id_number.strip() else None
+    if holder is None or not may_edit(request, holder):
+        return None
+    context = {
+        "person": person,
+        "holder": describe(request, holder),
+        "address": build_merge_address(person, holder, request.today),
+    }
+    return render_page(request, "orgs/merges/number.html", context, status=UNPROCESSABLE)
+
+
+def _find_alike(request: PageRequest, entry: PersonEntry) -> list[Person]:
+    """Find who an entry may be. The action itself deals with a wrong entry, a repeated one, and a known number."""
+    try:
+        person = build_person(entry, request.today, allow_fictional=settings.DEMO)
+    except Refused:
+        return []
+    is_repeated = Person.objects.filter(pk=person.pk).exists()
+    is_known = bool(person.id_index) and Person.objects.filter(id_index=person.id_index).exists()
+    return [] if is_repeated or is_known else find_editable_alike(request, person)

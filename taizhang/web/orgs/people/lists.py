@@ -1,0 +1,258 @@
+"""List the people within reach, filtered and sorted, with masked numbers."""
+
+from dataclasses import dataclass
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.functions import Coalesce
+from django.http import HttpResponseBase
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.statements import prepare
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.absences import is_absent
+from taizhang.domain.orgs.kinds import Kind, PostKind
+from taizhang.domain.orgs.models import Exemption, Membership, Placement, Post
+from taizhang.domain.orgs.models.absence import AbsenceKind
+from taizhang.domain.orgs.models.person import Ground, Sex, Standing
+from taizhang.domain.orgs.search import matches_words
+from taizhang.kernel.periods import add_years, full_years
+from taizhang.web.orgs.context import day_context
+from taizhang.web.orgs.people import branch
+from taizhang.web.orgs.people.calls import find_own_branches
+from taizhang.web.orgs.people.labels import (
+    GROUND_FILTER_CHOICES,
+    SEX_CHOICES,
+    SEX_LABELS,
+    STANDING_CHOICES,
+    STANDING_LABELS,
+    format_posts,
+    list_status_marks,
+)
+from taizhang.web.orgs.people.lookups import annotate_reach
+from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.tables import FILE, Column, Table
+from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, within
+from taizhang.web.ui.templating import organization_options
+
+NAME = "person__sort_key"
+KEEP = Permission.RECORDS_WRITE  # only those who keep a branch's own records hold it
+BRANCH, REGISTER = "branch", "register"  # values of ?view=
+OF_THE_REGISTER = {"format", "columns", "sort"}  # without ?view=, these parameters mean the columns of the register
+OLDEST = 150
+# Age bands in full years, as the yearly statistics part them (rules of 党内统计).
+AGES = {"30": (0, 30), "31-45": (31, 45), "46-60": (46, 60), "61": (61, OLDEST)}
+AGE_CHOICES = [("30", _("30 or younger")), ("31-45", "31–45"), ("46-60", "46–60"), ("61", _("61 or older"))]
+
+
+def _of_sex(rows: QuerySet[Any], code: str) -> QuerySet[Any]:
+    """Filter by sex, as a code of GB/T 2261.1; an unknown code finds no one."""
+    return rows.filter(person__sex=code) if code in map(str, Sex.values) else rows.none()
+
+
+@dataclass(frozen=True)
+class PersonFilter(Filter):
+    """A filter of people by name, part of the tree, status, sex, age, post, exemption, floating and lost contact."""
+
+    q: str = condition(
+        _("Name or pinyin"),
+        lambda rows, words: rows.filter(matches_words(words, "person__search")),
+        default="",
+        type="search",
+    )
+    organization: str = condition(_("Organisation"), applied_by_view, default="")
+    standing: Standing | None = condition(_("Standing"), "standing", default=None, options=STANDING_CHOICES)
+    sex: str = condition(_("Sex"), _of_sex, default="", options=SEX_CHOICES)
+    age: str = condition(_("Age"), applied_by_view, default="", options=AGE_CHOICES)
+    youngest: int | None = condition(_("Age from"), applied_by_view, default=None, type="hidden")
+    oldest: int | None = condition(_("Age up to"), applied_by_view, default=None, type="hidden")
+    joined_since: date | None = condition(_("Admitted from"), "person__joined_on__gte", default=None, type="hidden")
+    joined_until: date | None = condition(_("Admitted until"), "person__joined_on__lte", default=None, type="hidden")
+    post: PostKind | None = condition(_("Post"), applied_by_view, default=None, options=PostKind.choices)
+    exempt: Ground | None = condition(_("Exempt"), applied_by_view, default=None, options=GROUND_FILTER_CHOICES)
+    floating: bool = condition(_("Floating"), applied_by_view, default=False, type="checkbox")
+    lost: bool = condition(_("Contact lost"), applied_by_view, default=False, type="checkbox")
+    view: str = condition(_("Views"), applied_by_view, default="", type="carried")
+
+
+@dataclass(frozen=True)
+class MemberFilter(PersonFilter):
+    """The same for the members of one's own branch, and by what they need."""
+
+    concern: str = condition(_("Needs attention"), branch.filter_by_concern, default="", options=branch.CONCERNS)
+
+
+@page(Permission.PEOPLE_VIEW)
+def people(request: PageRequest) -> HttpResponseBase:
+    """Show the members of one's own branch, or the register of everyone within one's reach."""
+    request.period_end = date.max  # the page is about one day, and its columns judge rights by the places of that day
+    return _render_branch(request) if _asks_for_branch(request) else _render_register(request)
+
+
+def _asks_for_branch(request: PageRequest) -> bool:
+    """Check whether the branch is meant: by default it is for those who see nobody else."""
+    kept, seen = (policy.scope(request.account, right, on=request.today) for right in (KEEP, Permission.PEOPLE_VIEW))
+    if not kept or request.on != request.today:
+        return False
+    if view := request.GET.get("view"):
+        return view == BRANCH
+    return kept == seen and OF_THE_REGISTER.isdisjoint(request.GET)
+
+
+def _list_views(request: PageRequest, current: str) -> list[dict[str, Any]]:
+    if not policy.may(request.account, KEEP, on=request.today):
+        return []
+    labels = {BRANCH: gettext("Party life this year"), REGISTER: gettext("Register of members")}
+    return [{"label": label, "url": f"?view={view}", "current": view == current} for view, label in labels.items()]
+
+
+def _render_branch(request: PageRequest) -> HttpResponseBase:
+    query = request.GET.copy()
+    query["view"] = BRANCH  # in every link of the list, so that its export is this table
+    request.GET = query  # type: ignore[assignment]
+    filters, on = MemberFilter.from_query(query), request.on
+    path = find_filter_path(request, filters)
+    members = prepare(_select_members, request, filters, path).select_related("person", "organization")
+    count = partial(branch.count_concerns, prepare(_select_members, request, PersonFilter(), ""))
+    counts = cached_for_user(request, ("concerns",), count)
+    is_whole = not path and {name for _condition, name, _value in filters.set()} <= {"view", "concern"}
+    context = {
+        "on": on,
+        "counts": counts,
+        "views": _list_views(request, BRANCH),
+        "registering": policy.may(request.account, Permission.PEOPLE_EDIT, on=on),
+        "own_branches": find_own_branches(request),
+        "format_posts": format_posts,
+        "list_status_marks": list_status_marks,
+    }
+    table = branch.build_member_table(request)
+    chips = branch.build_concern_chips(counts if is_whole else None)
+    listing = Listing(_("Members of our branch"), table, "orgs/people/branch.html", chips=chips, cached=True)
+    return render_list(request, listing, filters, members, options=_options(request, filters), context=context)
+
+
+def _select_members(request: PageRequest, filters: PersonFilter, path: str) -> QuerySet[Any]:
+    return branch.annotate_members(rows(request, filters, path, KEEP), request.on)
+
+
+def _render_register(request: PageRequest) -> HttpResponseBase:
+    filters = PersonFilter.from_query(request.GET)
+    reach = policy.scope(request.account, Permission.PEOPLE_VIEW, on=request.today)
+    path = find_filter_path(request, filters)
+    # Of a part its people are found first and then put in order. By the indexed name itself PostgreSQL would read
+    # through the names of the whole district until a page is full.
+    by_name = "name_key" if path or not reach.everything else NAME
+
+    found = rows(request, filters, path).annotate(name_key=Coalesce(NAME, Value("")))
+    listing = Listing(
+        _("People"), build_person_table(request.on, by_name), "orgs/people/list.html", taken_by="people", cached=True
+    )
+    context = {
+        **day_context(request),
+        "registering": policy.may(request.account, Permission.PEOPLE_EDIT, on=request.today),
+        "revealing": policy.may(request.account, Permission.PEOPLE_REVEAL, on=request.today),
+        "views": _list_views(request, REGISTER),
+    }
+    return render_list(request, listing, filters, found, options=_options(request, filters), context=context)
+
+
+def build_person_table(on: date, by_name: str = NAME) -> Table:
+    """Build the columns as of a day; `by_name` is the field that people are sorted by."""
+    return Table(
+        (
+            Column("name", _("Name of the member"), "person.name", by=(by_name,)),
+            Column("sex", _("Sex"), lambda row: SEX_LABELS.get(row.person.sex, "")),
+            Column(
+                "age",
+                _("Age"),
+                lambda row: calculate_age(row.person.born_on, on),
+                align="end",
+                by=("-person__born_on",),
+            ),
+            Column("standing", _("Standing"), lambda row: STANDING_LABELS.get(row.standing, ""), by=("standing",)),
+            Column("organization", _("Organisation"), "org_name", by=("org_path",), width="wide"),
+            Column("posts", _("Posts"), lambda row: format_posts(row.post_kinds)),
+            Column("joined_on", _("Joined on"), "person.joined", by=("person__joined_on",)),
+            Column("marks", _("Marks"), list_status_marks, shown=FILE),
+            Column("id_number", _("Identity number"), "person.id_masked", kind="text"),
+            Column("phone", _("Telephone"), get_shown_phone, kind="text"),
+        ),
+        order=(by_name, "person_id"),
+        phone=("organization", "posts"),
+    )
+
+
+def find_filter_path(request: PageRequest, asked: PersonFilter) -> str:
+    """Return the path of the requested organisation; empty without one."""
+    return find_organization(request, asked.organization).path if asked.organization else ""
+
+
+def rows(
+    request: PageRequest, asked: PersonFilter, path: str, permission: Permission = Permission.PEOPLE_VIEW
+) -> QuerySet[Any]:
+    """Return the day's memberships in scope, at or below a path, that match the filter."""
+    on = request.on
+    found: QuerySet[Any] = within(request, Membership.objects.on(on), permission)
+    if path:
+        found = found.filter(org_path__startswith=path)
+    found = _by_person(found, asked, on)
+    posts = Post.objects.on(on).filter(person_id=OuterRef("person_id")).order_by("kind").values("kind")
+    exempt = Exemption.objects.on(on).filter(person_id=OuterRef("person_id")).values("ground")
+    shown: QuerySet[Any] = found.select_related("person", "organization").annotate(
+        post_kinds=ArraySubquery(posts),
+        ground=Subquery(exempt[:1]),
+        is_floating=is_absent(AbsenceKind.FLOATING, on),
+        is_lost=is_absent(AbsenceKind.LOST_CONTACT, on),
+    )
+    if on < request.today:
+        return annotate_reach(request, shown, "person", permission)
+    reached: QuerySet[Any] = shown.annotate(is_reached=Value(True))
+    return reached
+
+
+def get_shown_phone(row: Any) -> str:
+    """Return the masked number of one of those rows; of a person who has moved out of reach, nothing."""
+    return row.person.phone_masked if row.is_reached else ""
+
+
+def _by_person(found: QuerySet[Any], filters: PersonFilter, on: date) -> QuerySet[Any]:
+    """Narrowed by what holds of a person on a day."""
+    if filters.age in AGES:
+        found = found.filter(_is_aged(*AGES[filters.age], on))
+    if filters.youngest is not None or filters.oldest is not None:
+        found = found.filter(_is_aged(filters.youngest or 0, OLDEST if filters.oldest is None else filters.oldest, on))
+    if filters.post:
+        found = found.filter(person_id__in=Post.objects.on(on).filter(kind=filters.post).values("person_id"))
+    if filters.exempt:
+        found = found.filter(person_id__in=Exemption.objects.on(on).filter(ground=filters.exempt).values("person_id"))
+    if filters.floating:
+        found = found.filter(is_absent(AbsenceKind.FLOATING, on))
+    return found.filter(is_absent(AbsenceKind.LOST_CONTACT, on)) if filters.lost else found
+
+
+def _is_aged(youngest: int, oldest: int, on: date) -> Q:
+    """Build the condition that a member's full years on a day lie between two numbers, both included."""
+    latest, too_early = (add_years(on, -min(max(years, 0), OLDEST)) for years in (youngest, oldest + 1))
+    return Q(person__born_on__lte=latest, person__born_on__gt=too_early)
+
+
+def calculate_age(born_on: date | None, on: date) -> int | None:
+    """Full years on a day."""
+    return full_years(born_on, on) if born_on else None
+
+
+def _options(request: PageRequest, filters: PersonFilter) -> dict[str, Any]:
+    """Return the organisations offered: those high in the tree, and the one chosen."""
+    return {"organization": organization_options(prepare(_select_offered, request, filters), filters.organization)}
+
+
+def _select_offered(request: PageRequest, filters: PersonFilter) -> QuerySet[Placement]:
+    high = (Kind.DISTRICT, Kind.STREET, Kind.UNIT, Kind.COMMUNITY)
+    is_offered = Q(kind__in=high) | Q(organization__code=filters.organization)
+    return within(request, Placement.objects.filter(is_offered), Permission.PEOPLE_VIEW).order_by("path")

@@ -1,0 +1,31 @@
+"""Find a person for a page about an earlier day, which the branch of that day may read too."""
+
+from datetime import date
+from uuid import UUID
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.kernel.periods import Period
+from taizhang.web.duties.locked_periods import show_as_locked
+from taizhang.web.orgs.people.lookups import find_person
+from taizhang.web.ui.pages import PageRequest, within
+
+
+def find_person_as_of(request: PageRequest, key: UUID, permission: Permission, on: date) -> Person:
+    """Find a person who was within the user's scope on a day, or is now; anyone else gives 404.
+
+    The person may have moved since, so the page must show nothing that happened after that day.
+    """
+    memberships = Membership.objects.on(on).filter(person=key).select_related("person")
+    membership = within(request, memberships, permission).first()
+    return membership.person if membership else find_person(request, key, permission)
+
+
+def show_member_as_locked(request: PageRequest, person_id: UUID, year: int) -> date | None:
+    """Show a past year of a person as known when the results of their branch were locked; return that day, if any."""
+    days = Period.of_year(year)
+    if days.last >= request.today:
+        return None
+    last = Membership.objects.filter(person=person_id, starts_on__lte=days.last).order_by("starts_on").last()
+    return show_as_locked(request, find_nearest_place(last.organization_id, days.last) if last else None, days)

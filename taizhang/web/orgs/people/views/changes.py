@@ -1,0 +1,251 @@
+"""Enter a person in the register, and change items, membership and exemptions."""
+
+from collections.abc import Callable
+from dataclasses import fields
+from typing import Any
+from uuid import UUID
+
+from django.conf import settings
+from django.http import HttpResponse
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.actions.endings import amend_person
+from taizhang.domain.orgs.actions.memberships import (
+    confirm_member,
+    exempt_person,
+    lift_exemption,
+    transfer_member,
+)
+from taizhang.domain.orgs.actions.people import (
+    PersonEntry,
+    register_person,
+)
+from taizhang.domain.orgs.actions.placements import correct_joining_day
+from taizhang.domain.orgs.models import Exemption, Membership, Person, Placement
+from taizhang.domain.orgs.models.person import Ground, Registration, Sex, Standing
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.web.orgs.forms import FormPage, handle_form
+from taizhang.web.orgs.merges.questions import ask_about_duplicates, offer_merge, with_answer
+from taizhang.web.orgs.people.forms import (
+    GROUPS,
+    PROTECTED_CHOICES,
+    AmendmentForm,
+    ConfirmationForm,
+    ExemptionForm,
+    JoiningDayForm,
+    LiftingForm,
+    RegistrationForm,
+    TransferForm,
+)
+from taizhang.web.orgs.people.locked_days import CONSENT, ask_about_locked_days
+from taizhang.web.orgs.people.lookups import find_person
+from taizhang.web.ui.editing import edits, merge_form
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+FormData = dict[str, Any]
+EDIT = Permission.PEOPLE_EDIT
+BOTH = ("GET", "POST")
+ITEMS_TEMPLATE = "orgs/people/items.html"
+ENTRY_FIELDS = {field.name for field in fields(PersonEntry)}
+
+
+@page(EDIT, methods=BOTH)
+@edits
+def amendment(request: PageRequest, key: UUID) -> HttpResponse:
+    """Correct items of a person."""
+    person = find_person(request, key)
+    form = AmendmentForm(request.POST or None, person)
+    sealed = {name: getattr(person, name) for name, _words in PROTECTED_CHOICES}
+    merge_form(request, form, person, skip=["because"], sealed=sealed)
+    if form.is_valid() and (offer := offer_merge(request, person, form.cleaned_data["id_number"])):
+        return offer
+
+    def act(said: FormData) -> str:
+        values = {**said, "sex": int(said["sex"] or 0)}
+        update_from_form(request, person, {name: values[name] for name in form.changed_data})
+        return gettext("Corrected.")
+
+    lead = gettext("The history shows which items were corrected and why, but not their values.")
+    groups = [(str(legend), names) for legend, names in GROUPS] + [("", ("because",))]
+    form_page = build_form_page(
+        person, (gettext("Correct items"), lead, gettext("Save")), act, groups=groups, template=ITEMS_TEMPLATE
+    )
+    return handle_form(request, form, form_page)
+
+
+@page(EDIT, methods=BOTH)
+def transfer(request: PageRequest, key: UUID) -> HttpResponse:
+    """Let a person belong to another branch."""
+    person = find_person(request, key)
+
+    def foretell(said: FormData) -> str:
+        values = {"name": person.name, "day": format_day(said["on"]), "to": _name(said)}
+        return (
+            gettext("From %(day)s, %(name)s belongs to %(to)s. Posts in the previous branch end the day before.")
+            % values
+        )
+
+    def act(said: FormData) -> str:
+        transfer_member(person=person, to=said["to"], on=said["on"], because=said["because"], by=request.by)
+        return foretell(said)
+
+    lead = gettext("You can only transfer to branches you have access to. For other branches, ask the office above.")
+    form = TransferForm(request.POST or None, request, initial={"on": request.today})
+    ask_about_locked_days(form, person)
+    form_page = build_form_page(
+        person, (gettext("Transfer"), lead, gettext("Transfer")), act, foretell=foretell, then=lambda: "/people/"
+    )
+    return handle_form(request, form, form_page)
+
+
+@page(EDIT, methods=BOTH)
+def confirmation(request: PageRequest, key: UUID) -> HttpResponse:
+    """Make a probationary member a formal one."""
+    person = find_person(request, key)
+
+    def act(said: FormData) -> str:
+        confirm_member(person=person, on=said["on"], by=request.by)
+        return gettext("%(name)s is a formal member from %(day)s.") % {
+            "name": person.name,
+            "day": format_day(said["on"]),
+        }
+
+    lead = gettext("After one year of probation and a decision by the members' meeting.")
+    form = ConfirmationForm(request.POST or None, initial={"on": request.today})
+    ask_about_locked_days(form, person)
+    return handle_form(
+        request, form, build_form_page(person, (gettext("Confirm as formal member"), lead, gettext("Confirm")), act)
+    )
+
+
+@page(EDIT, methods=BOTH)
+@edits
+def joining_day(request: PageRequest, key: UUID) -> HttpResponse:
+    """Correct the day from which a person belongs to the branch."""
+    person = find_person(request, key)
+
+    def act(said: FormData) -> str:
+        correct_joining_day(person=person, on=said["on"], because=said["because"], by=request.by)
+        return gettext("%(name)s has belonged to the branch since %(day)s.") % {
+            "name": person.name,
+            "day": format_day(said["on"]),
+        }
+
+    lead = gettext(
+        "Use this if the date was entered incorrectly. If the person is moving to another branch, use a transfer."
+    )
+    current = Membership.objects.on(request.today).filter(person=person).values_list("starts_on", flat=True).first()
+    form = JoiningDayForm(request.POST or None, initial={"on": current or request.today})
+    merge_form(request, form, person, skip=["because"])
+    return handle_form(
+        request, form, build_form_page(person, (gettext("Correct the joining date"), lead, gettext("Save")), act)
+    )
+
+
+@page(EDIT, methods=BOTH)
+def exemptions(request: PageRequest, key: UUID) -> HttpResponse:
+    """Exempt a person from attending."""
+    person = find_person(request, key)
+
+    def act(said: FormData) -> str:
+        ground = Ground(said["ground"])
+        exempt_person(person=person, ground=ground, starts_on=said["on"], ends_on=said["ends_on"], by=request.by)
+        return gettext("%(name)s does not have to attend and is not counted as absent.") % {"name": person.name}
+
+    lead = gettext("Enter only the reason listed in the rules and who approved it. Do not enter any health details.")
+    form = ExemptionForm(request.POST or None, initial={"on": request.today})
+    return handle_form(
+        request, form, build_form_page(person, (gettext("Exempt from attending"), lead, gettext("Exempt")), act)
+    )
+
+
+@page(EDIT, methods=BOTH)
+def exemption_lifting(request: PageRequest, key: UUID, exemption: UUID) -> HttpResponse:
+    """Let an exemption hold no longer."""
+    person = find_person(request, key)
+    refusal = Refused(N_("This exemption does not exist."), N_("Find it on the person's page."), code="people.unknown")
+    stored_exemption = first_or_refuse(Exemption.objects.filter(person=person, pk=exemption), refusal)
+
+    def act(form_data: FormData) -> str:
+        lift_exemption(exemption=stored_exemption, on=form_data["on"], by=request.by)
+        return gettext("%(name)s is expected to attend again from %(day)s.") % {
+            "name": person.name,
+            "day": format_day(form_data["on"]),
+        }
+
+    lead = gettext("The exemption ends the day before the date you choose.")
+    form = LiftingForm(request.POST or None, initial={"on": request.today})
+    return handle_form(
+        request, form, build_form_page(person, (gettext("Lift the exemption"), lead, gettext("Lift")), act)
+    )
+
+
+def update_from_form(request: PageRequest, person: Person, said: FormData) -> None:
+    """Update the items submitted, with the reason `because`; a protected one left empty is kept."""
+    changes = {
+        name: value
+        for name, value in said.items()
+        if name != "because" and (value or name not in dict(PROTECTED_CHOICES))
+    }
+    amend_person(person=person, changes=changes, because=said["because"], by=request.by, allow_fictional=settings.DEMO)
+
+
+@page(Permission.PEOPLE_EDIT, methods=("GET", "POST"))
+def registration(request: PageRequest) -> HttpResponse:
+    """Enter a person as member of a branch; sending the form twice enters one."""
+    registered: list[Person] = []
+    initial = {"id": uuid7(), "starts_on": request.today, "organization": request.GET.get("organization", "")}
+    form = RegistrationForm(request.POST or None, request, initial=initial)
+    ask_about_locked_days(form, day_field="starts_on")
+    if form.is_valid() and (question := ask_about_duplicates(request, build_entry(form.cleaned_data))):
+        return question
+
+    def act(said: dict[str, Any]) -> str:
+        entry = with_answer(request, build_entry(said))
+        registered[:] = [register_person(entry=entry, by=request.by, allow_fictional=settings.DEMO)]
+        return gettext("%(name)s has been entered in the register.") % {"name": registered[0].name}
+
+    return handle_form(request, form, _build_registration_page(act, lambda: f"/people/{registered[0].pk}/"))
+
+
+def _build_registration_page(act: Callable[[FormData], str], then: Callable[[], str]) -> FormPage:
+    return FormPage(
+        title=gettext("Register a person"),
+        lead=gettext(
+            "Enter the 16 items of the national Party member database once. They will not be collected again."
+        ),
+        button=gettext("Register"),
+        back="/people/",
+        act=act,
+        trail=[(gettext("People"), "/people/"), (gettext("Register a person"), None)],
+        groups=[(str(legend), (*names, CONSENT) if "starts_on" in names else names) for legend, names in GROUPS],
+        then=then,
+        template=ITEMS_TEMPLATE,
+    )
+
+
+def build_entry(said: dict[str, Any]) -> PersonEntry:
+    """Convert the input to an entry of the register."""
+    values = {name: value for name, value in said.items() if name in ENTRY_FIELDS}
+    values["sex"] = Sex(int(said["sex"] or 0))
+    values["standing"], values["registration"] = Standing(said["standing"]), Registration(said["registration"])
+    return PersonEntry(**values)
+
+
+def build_form_page(
+    person: Person, texts: tuple[str, str, str], act: Callable[[FormData], str], **more: Any
+) -> FormPage:
+    """Build the page of a form about a person from its title, lead and button."""
+    title, lead, button = texts
+    back = f"/people/{person.pk}/"
+    trail: list[tuple[str, str | None]] = [(gettext("People"), "/people/"), (person.name, back), (title, None)]
+    return FormPage(title, lead, button, back, act, trail=trail, **more)
+
+
+def _name(form_data: FormData) -> str:
+    places = Placement.objects.on(form_data["on"]).filter(organization=form_data["to"])
+    return str(places.values_list("name", flat=True).first() or form_data["to"].code)

@@ -1,0 +1,181 @@
+"""End a membership, correct or undo its end, and take a former member back."""
+
+from uuid import UUID
+
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+
+from taizhang.domain.access.actions.accounts import is_administrator
+from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.actions.endings import UndoneEnding, correct_ending, readmit_member, undo_ending
+from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.consequences import find_last_day
+from taizhang.domain.orgs.endings import FINAL_ENDINGS, Departure, find_departure, read_departure
+from taizhang.domain.orgs.kinds import DistrictWord
+from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.web.orgs.forms import FormPage, handle_form
+from taizhang.web.orgs.people.endings import count_later_records, format_departure
+from taizhang.web.orgs.people.forms import ChosenEndingForm, EndingCorrectionForm, EndingForm, ReturnForm, UndoingForm
+from taizhang.web.orgs.people.labels import ENDING_LABELS, format_posts
+from taizhang.web.orgs.people.locked_days import ask_about_locked_days
+from taizhang.web.orgs.people.lookups import find_person, require_reach_of_ending
+from taizhang.web.orgs.people.views.changes import FormData, build_form_page
+from taizhang.web.ui.editing import edits, merge_form
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.http import see_other
+from taizhang.web.ui.pages import PageRequest, page
+
+EDIT = Permission.PEOPLE_EDIT
+BOTH = ("GET", "POST")
+
+
+@page(EDIT, methods=BOTH)
+def departure(request: PageRequest, key: UUID) -> HttpResponse:
+    """End the membership of a person."""
+    person = find_person(request, key)
+    form = EndingForm(request.POST or None, initial={"on": request.today})
+    ask_about_locked_days(form, person)
+    form_page = build_form_page(
+        person,
+        (gettext("End a membership"), _build_lead(), gettext("End the membership")),
+        lambda said: _end(request, person, said),
+        foretell=lambda said: _describe_end(request, person, said),
+        danger=True,
+    )
+    return handle_form(request, form, form_page)
+
+
+@page(EDIT, methods=BOTH)
+def ending(request: PageRequest) -> HttpResponse:
+    """Choose a member, and end the membership."""
+    form = ChosenEndingForm(request.POST or None, request, initial={"on": request.today})
+    ask_about_locked_days(form)
+    form_page = FormPage(
+        title=gettext("End a membership"),
+        lead=_build_lead(),
+        button=gettext("End the membership"),
+        back=reverse("people_former"),
+        act=lambda said: _end(request, find_person(request, said["person"].pk), said),
+        foretell=lambda said: _describe_end(request, find_person(request, said["person"].pk), said),
+        trail=[(gettext("People"), reverse("people")), (gettext("End a membership"), None)],
+        danger=True,
+    )
+    return handle_form(request, form, form_page)
+
+
+@page(EDIT, methods=BOTH)
+@edits
+def correction(request: PageRequest, key: UUID) -> HttpResponse:
+    """Correct the day and ground of the last ending, or of the one that ?membership= names."""
+    person = find_person(request, key)
+    ended = _find_ending(request, person)
+    if ended is None:
+        return see_other(reverse("person", args=[key]))
+
+    def act(said: FormData) -> str:
+        require_reach_of_ending(request, person, said["on"], ended.membership)
+        correct_ending(membership=ended.membership, **said, by=request.by)
+        return gettext("Corrected.")
+
+    form = EndingCorrectionForm(request.POST or None, initial={"on": ended.on, "ground": ended.ground.value})
+    merge_form(request, form, person, skip=["because"])
+    lead = gettext("The register says: %(ending)s.") % {"ending": format_departure(ended)}
+    return handle_form(request, form, build_form_page(person, (gettext("Correct the end"), lead, gettext("Save")), act))
+
+
+@page(EDIT, methods=BOTH)
+def undoing(request: PageRequest, key: UUID) -> HttpResponse:
+    """Undo an ending that was entered by mistake."""
+    person = find_person(request, key)
+    ended = find_departure(person)
+    if ended is None:
+        return see_other(reverse("person", args=[key]))
+
+    def act(said: FormData) -> str:
+        require_reach_of_ending(request, person, ended.on, ended.membership)
+        undone = undo_ending(person=person, because=said["because"], to=said.get("to"), by=request.by)
+        return _describe_undoing(request, person, undone)
+
+    form = UndoingForm(request.POST or None, request, is_closed=bool(find_last_day(ended.membership.organization_id)))
+    lead = gettext("Use this only if “%(ending)s” was entered by mistake. What it ended comes back.")
+    texts = (gettext("Undo the end"), lead % {"ending": format_departure(ended)}, gettext("Undo the end"))
+    return handle_form(request, form, build_form_page(person, texts, act))
+
+
+@page(EDIT, methods=BOTH)
+def readmission(request: PageRequest, key: UUID) -> HttpResponse:
+    """Restore a suspended membership, or take back a member who had transferred out."""
+    person = find_person(request, key)
+    ended = find_departure(person)
+    if ended is None:
+        return see_other(reverse("person", args=[key]))
+
+    def act(said: FormData) -> str:
+        readmit_member(person=person, **said, by=request.by)
+        return gettext("%(name)s is a member again from %(day)s.") % {
+            "name": person.name,
+            "day": format_day(said["on"]),
+        }
+
+    form = ReturnForm(request.POST or None, request, initial={"on": request.today, "to": ended.membership.organization})
+    ask_about_locked_days(form)
+    title = gettext("Restore the membership") if ended.ground is Ending.SUSPENDED else gettext("Transfer back in")
+    lead = gettext("Nothing is owed for the time in between. Earlier posts do not come back.")
+    return handle_form(request, form, build_form_page(person, (title, lead, title), act))
+
+
+def _build_lead() -> str:
+    lead = gettext("“Transferred out” means out of the {district}. For a move within the {district}, use a transfer.")
+    return lead.format(district=DistrictWord())
+
+
+def _find_ending(request: PageRequest, person: Person) -> Departure | None:
+    ended = Membership.objects.filter(person=person).exclude(ending="").order_by("starts_on")
+    by_key = {str(row.pk): row for row in ended}
+    return read_departure(by_key.get(request.GET.get("membership", ""), ended.last()))
+
+
+def _end(request: PageRequest, person: Person, said: FormData) -> str:
+    require_reach_of_ending(request, person, said["on"])
+    description = _describe_end(request, person, said)
+    end_membership(person=person, on=said["on"], ground=said["ground"], because=said["because"], by=request.by)
+    return description
+
+
+def _describe_end(request: PageRequest, person: Person, said: FormData) -> str:
+    """Say what an ending that has not been entered yet does, and what it leaves as it is."""
+    on, ground = said["on"], said["ground"]
+    values = {"name": person.name, "day": format_day(on), "ground": ENDING_LABELS[ground]}
+    sentences = [gettext("%(name)s: %(ground)s, %(day)s. The membership and all posts end the day before.") % values]
+    if Membership.objects.filter(person=person, starts_on__gte=on).exists():
+        sentences.append(gettext("Changes to the membership from that day on are cancelled."))
+    if count := count_later_records(person, on, request.today):
+        text = ngettext(
+            "%(count)s record from that day on has this person on its roll. It stays as it is until it is corrected.",
+            "%(count)s records from that day on have this person on their roll. They stay until they are corrected.",
+            count,
+        )
+        sentences.append(text % {"count": count})
+    if ground in FINAL_ENDINGS and Account.objects.filter(person=person, is_active=True).exists():
+        sentences.append(_describe_closure(request, person))
+    return " ".join(sentences)
+
+
+def _describe_closure(request: PageRequest, person: Person) -> str:
+    if is_administrator(person.pk, request.today):
+        return gettext("The account is an administrator's, so it stays open. The administrators are notified.")
+    return gettext("The account is closed.")
+
+
+def _describe_undoing(request: PageRequest, person: Person, undone: UndoneEnding) -> str:
+    """Say that an ending is undone, and what has not come back with it."""
+    sentences = [gettext("“%(ending)s” has been undone.") % {"ending": format_departure(undone.departure)}]
+    if undone.lost_posts:
+        text = gettext("These posts have been filled or no longer exist: %(posts)s.")
+        sentences.append(text % {"posts": format_posts([kind.value for kind in undone.lost_posts])})
+    if Grant.objects.filter(person=person, ends_on__gte=undone.departure.membership.ends_on).exists():
+        sentences.append(gettext("Ask the security administrator to grant again the roles that have been revoked."))
+    return " ".join(sentences)

@@ -1,0 +1,173 @@
+"""Show a person."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Count, Q, Value
+from django.db.models.functions import Least
+from django.http import HttpResponse
+from django.utils.translation import gettext
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.member_points import select_any_scheme
+from taizhang.domain.orgs.fields import ETHNICITIES
+from taizhang.domain.orgs.models import Exemption, Membership, Person, Post
+from taizhang.domain.orgs.models.person import Ground, Sex, Standing
+from taizhang.domain.points.balances import person_balance
+from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
+from taizhang.domain.reports.fields.scope import Subject
+from taizhang.kernel.errors import Refused
+from taizhang.web.orgs.context import day_context, url_on_day
+from taizhang.web.orgs.merges.lookups import find_successor_address, list_alike
+from taizhang.web.orgs.people.calls import may_call
+from taizhang.web.orgs.people.endings import describe_ending, format_registration
+from taizhang.web.orgs.people.labels import SEX_LABELS, SHORT_GROUND_LABELS, STANDING_LABELS
+from taizhang.web.orgs.people.lookups import find_person, permissions_over
+from taizhang.web.points.lists import find_balance_day
+from taizhang.web.points.member_scores import find_score
+from taizhang.web.registers.about_people import list_personal_entries
+from taizhang.web.reports.labels import list_printouts
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.http import see_other
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+VIEW = Permission.PEOPLE_VIEW
+EDIT_PERMISSIONS = (Permission.PEOPLE_EDIT, Permission.PEOPLE_REVEAL, Permission.RECORDS_VIEW, Permission.POINTS_VIEW)
+
+
+@page(VIEW)
+def person(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show one person in scope."""
+    try:
+        found = find_person(request, key)
+    except Refused:
+        if address := find_successor_address(request, key):
+            return see_other(address)
+        raise
+    return render_page(request, "orgs/people/person.html", _describe_person(request, found))
+
+
+def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
+    memberships = _list_placed(
+        Membership.objects.filter(person=found).annotate(has_scheme=select_any_scheme()), request
+    )
+    exemptions = _as_then(Exemption.objects.filter(person=found).order_by("-starts_on"), request)
+    now = next((row for row in memberships if row.holds(request.on)), None)
+    heading = person_heading(request, found, "overview")
+    score = find_score(request, found.pk, request.on.year) if any(row.has_scheme for row in memberships) else None
+    return {
+        **heading,
+        **describe_ending(request, found, memberships),
+        "alike": list_alike(request, found) if heading["may_edit"] else [],
+        "items": list_record_items(found, now, request.on),
+        "now": now,
+        "note": _note(now),
+        "memberships": [(row, STANDING_LABELS[Standing(row.standing)]) for row in memberships],
+        "posts": _list_placed(Post.objects.filter(person=found), request),
+        "exemptions": [(row, SHORT_GROUND_LABELS[Ground(row.ground)], row.holds(request.on)) for row in exemptions],
+        "entries": list_personal_entries(request, found),
+        "attended": _attended(found, request),
+        "score": score,
+        "points": None if score else _points(found, request),
+        "year": request.on.year,
+        "printouts": list_printouts(Subject.MEMBER),
+        "may_call": bool(now and found.phone and may_call(request, now.organization_id)),
+        "probationary": now is not None and now.standing == Standing.PROBATIONARY,
+    }
+
+
+def person_heading(request: PageRequest, found: Person, current: str) -> dict[str, Any]:
+    """Build the heading of every page about one person."""
+    base = f"/people/{found.pk}/"
+    edits, reveals, records, points = permissions_over(request, found.pk, *EDIT_PERMISSIONS)
+    tabs = (
+        ("overview", gettext("Overview"), base, True),
+        ("ledger", gettext("Ledger"), base + "ledger/", records),
+        ("points", gettext("Points"), base + "points/", points),
+        ("history", gettext("History"), base + "history/", True),
+    )
+    return {
+        **day_context(request),
+        "person": found,
+        "trail": [(gettext("People"), url_on_day("/people/", request)), (found.name, None)],
+        "views": [
+            {"label": label, "url": url_on_day(url, request), "current": name == current}
+            for name, label, url, shown in tabs
+            if shown
+        ],
+        "may_edit": edits and request.on == request.today,
+        "may_reveal": reveals,
+    }
+
+
+def list_record_items(found: Person, now: Membership | None, on: date) -> list[tuple[str, str | None]]:
+    """List the 16 items of the national exchange record, numbers masked (rules of 党内统计)."""
+    standing = STANDING_LABELS[Standing(now.standing)] if now else None
+    floating, lost = (
+        format_day(day) if day and day <= on else None for day in (found.floating_since, found.lost_contact_on)
+    )
+    return [
+        (gettext("Name of the member"), found.name),
+        (gettext("Identity number"), found.id_masked),
+        (gettext("Sex"), str(SEX_LABELS[Sex(found.sex)])),
+        (gettext("Ethnic group"), ETHNICITIES.get(found.ethnicity, found.ethnicity)),
+        (gettext("Birthday"), format_day(found.born)),
+        (gettext("Education"), found.education),
+        (gettext("Standing"), str(standing) if standing else None),
+        (gettext("Branch"), now.org_name if now else None),  # type: ignore[attr-defined]  # as placed() gives it
+        (gettext("Joined on"), format_day(found.joined)),
+        (gettext("Confirmed on"), format_day(found.confirmed)),
+        (gettext("Occupation"), found.job),
+        (gettext("Telephone"), found.phone_masked),
+        (gettext("Address"), gettext("stored, masked") if found.address else None),
+        (gettext("Registration status"), format_registration(found, on)),
+        (gettext("Contact lost"), lost or gettext("no")),
+        (gettext("Floating"), f"{floating} {found.floating_to}" if floating else gettext("no")),
+    ]
+
+
+def _note(now: Any) -> str:
+    """Return a person's organisation and status."""
+    return f"{now.org_name} · {STANDING_LABELS[Standing(now.standing)]}" if now and now.org_name else ""
+
+
+def _list_placed(rows: Any, request: PageRequest) -> list[Any]:
+    """List dated rows of a person, the latest first, with the organisation's name at their end or today."""
+    placed = rows.placed(Least("ends_on", Value(request.today)))
+    return _as_then(placed.select_related("organization").order_by("-starts_on"), request)
+
+
+def _as_then(rows: Any, request: PageRequest) -> list[Any]:
+    """List dated rows; as of a past day, without those that began later and without later ends."""
+    if request.on >= request.today:
+        return list(rows)
+    begun = list(rows.filter(starts_on__lte=request.on))
+    for row in begun:
+        if row.holds(request.on):
+            row.ends_on, row.ending = None, ""
+    return begun
+
+
+def _attended(found: Person, request: PageRequest) -> dict[str, int]:
+    """Count the gatherings of the year, as the ledger does: expected, present, on leave, absent; one query."""
+    year = Q(activity__held_on__year=request.on.year, activity__held_on__lte=request.on)
+    rows = Attendance.objects.filter(year, person=found, activity__submission__state__in=STANDING_STATES)
+    if request.on < request.today:
+        rows = rows.filter(activity__recorded_at__lt=end_of_day(request.on))
+    counts = Q(counts=True)
+    return rows.aggregate(
+        expected=Count("pk", filter=counts),
+        present=Count("pk", filter=counts & Q(presence=Presence.PRESENT)),
+        leave=Count("pk", filter=counts & Q(presence=Presence.LEAVE)),
+        uncounted=Count("pk", filter=~counts & Q(presence=Presence.PRESENT)),
+    )
+
+
+def _points(found: Person, request: PageRequest) -> Any:
+    """Return the balance of the year; None without a pack."""
+    try:
+        return person_balance(found.pk, request.on.year, find_balance_day(request))
+    except Refused:
+        return None

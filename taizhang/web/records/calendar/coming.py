@@ -1,0 +1,139 @@
+"""Find what lies ahead on a calendar page: duties that are not issued yet, and planned gatherings."""
+
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from urllib.parse import urlencode
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils.translation import gettext, ngettext
+
+from taizhang.core.cache import watch_tables
+from taizhang.core.statements import prepare
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.forecast import PLANNER_TABLES, forecast_duties
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.models import GatheringPlan
+from taizhang.domain.records.planning import name_kinds
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
+from taizhang.web.duties.labels import duty_note, find_institution
+from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.records.calendar.days import CalendarQuery
+from taizhang.web.records.calendar.entries import MOST, CalendarEntry, Lines
+from taizhang.web.records.calendar.plans import PlanSummary, build_planning_url, is_plannable
+from taizhang.web.ui.pages import cached_for_user
+
+FORECAST, PLANS = "forecast", "plans"  # kinds of entry
+FORECAST_TABLES = watch_tables(*PLANNER_TABLES, "duties_duty")  # records, which come all day, change no forecast
+
+
+def find_plans(query: CalendarQuery) -> list[GatheringPlan]:
+    """Find the planned gatherings of one organisation that have no record; one query."""
+    if not may(query, Permission.RECORDS_VIEW):
+        return []
+    return prepare(_select_plans, query.place.organization_id, query.span).fetch()
+
+
+def _select_plans(organization_id: UUID, span: Span) -> QuerySet[GatheringPlan]:
+    return GatheringPlan.objects.filter(
+        organization=organization_id, day__range=(span.first, span.last)
+    ).without_record()
+
+
+def list_plan_entries(plans: Iterable[GatheringPlan]) -> Lines:
+    """Put plans on their days."""
+    return [(plan.day, _build_plan_entry(plan)) for plan in plans]
+
+
+def find_own_forecast(query: CalendarQuery, plans: Sequence[GatheringPlan]) -> Lines:
+    """Find what later months will bring one organisation, and offer to plan what has no plan."""
+    duties = _forecast(query, [query.place.organization_id]) if _looks_ahead(query) else []
+    may_plan = bool(duties) and may(query, Permission.RECORDS_WRITE)
+    planned = {duty.pk for duty in duties for plan in plans if plan.is_for(duty) and not plan.cancelled_at}
+    return [(duty.due_on, _build_forecast_entry(query, duty, may_plan and duty.pk not in planned)) for duty in duties]
+
+
+def count_forecast_below(query: CalendarQuery) -> Lines:
+    """Count the same below, by day and institution; the page of a day names the organisations of one."""
+    if not _looks_ahead(query):
+        return []
+    if query.each and query.institution:
+        return _list_forecast_below(query)
+    selection = "forecast by day", query.place.path, query.span, query.institution
+    return cached_for_user(query.request, selection, lambda: _count_forecast(query), FORECAST_TABLES)
+
+
+def may(query: CalendarQuery, permission: Permission) -> bool:
+    """Check whether the reader has a permission over the organisation of the page."""
+    return has_permission_over(query.request, permission, query.place)
+
+
+def _looks_ahead(query: CalendarQuery) -> bool:
+    return query.span.last > Period.containing(query.request.today, Kind.MONTH).last and query.fits("ahead")
+
+
+def _forecast(query: CalendarQuery, organization_ids: list[UUID]) -> list[Duty]:
+    duties = forecast_duties(organization_ids, query.span, query.request.today)
+    return [duty for duty in duties if query.institution in ("", duty.institution)]
+
+
+def _find_below(query: CalendarQuery) -> dict[UUID, tuple[str, str]]:
+    """Find code and name of the organisations within reach below, and of those that are about to be founded."""
+    request = query.request
+    reach = policy.scope(request.account, Permission.DUTIES_VIEW, on=request.today).condition()
+    places = Placement.objects.between(request.today, query.span.last).filter(reach, path__startswith=query.place.path)
+    rows = places.order_by("path").values_list("organization_id", "organization__code", "name")
+    return {key: (code, name) for key, code, name in rows}
+
+
+def _count_forecast(query: CalendarQuery) -> Lines:
+    counts = Counter((duty.due_on, duty.institution) for duty in _forecast(query, list(_find_below(query))))
+    lines = []
+    for (day, code), count in counts.items():
+        url = _build_day_url(query.place.organization.code, day=day, institution=code)
+        note = ngettext("%(n)s organisation", "%(n)s organisations", count) % {"n": count}
+        lines.append(
+            (day, CalendarEntry(FORECAST, name_kinds([code], find_pack(day)), url, "ahead", "clock", note, count=count))
+        )
+    return lines
+
+
+def _list_forecast_below(query: CalendarQuery) -> Lines:
+    below, day = _find_below(query), query.span.first
+    owing = {duty.organization_id for duty in _forecast(query, list(below))}
+    kind, named = name_kinds([query.institution], find_pack(day)), [below[key] for key in below if key in owing]
+    entries = [
+        CalendarEntry(FORECAST, name, _build_day_url(code, day=day, reach="own"), "ahead", "clock", kind)
+        for code, name in named[:MOST]
+    ]
+    if more := len(named[MOST:]):
+        text = ngettext("and %(num)s more", "and %(num)s more", more) % {"num": more}
+        hint = gettext("Choose an organisation above to see all of its own.")
+        entries.append(CalendarEntry(FORECAST, text, "", "ahead", "more", hint))
+    return [(day, entry) for entry in entries]
+
+
+def _build_day_url(code: str, **parts: object) -> str:
+    return "?" + urlencode({"organization": code, "view": "day", **parts})
+
+
+def _build_forecast_entry(query: CalendarQuery, duty: Duty, may_plan: bool) -> CalendarEntry:
+    code, rules = query.place.organization.code, find_pack(duty.first_on) or query.rules
+    rule = find_institution(duty.institution, rules)
+    planning_url = build_planning_url(code, duty) if may_plan and rule and is_plannable(rule) else ""
+    url = "" if query.each else _build_day_url(code, day=duty.due_on, reach="own")
+    name, note = name_kinds([duty.institution], rules), duty_note(duty, rules, query.place)
+    return CalendarEntry(FORECAST, name, url, "ahead", "clock", note, planning_url=planning_url)
+
+
+def _build_plan_entry(plan: GatheringPlan) -> CalendarEntry:
+    summary = PlanSummary.of(plan)
+    if plan.cancelled_at:
+        name = gettext("Cancelled: %(kinds)s") % {"kinds": summary.kinds}
+        return CalendarEntry(PLANS, name, summary.url, "waived", "minus")
+    note = " · ".join(filter(None, (plan.place, plan.theme)))
+    return CalendarEntry(PLANS, f"{summary.hour} {summary.kinds}".strip(), summary.url, "ahead", "people", note)

@@ -1,0 +1,256 @@
+"""Find the duties, gatherings and visits of a calendar page."""
+
+from collections import Counter
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from urllib.parse import quote
+from uuid import UUID
+
+from django.db.models import Count, Q, QuerySet
+from django.utils.translation import gettext, ngettext
+
+from taizhang.core.statements import Statement, bind_text, prepare, prepare_all
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.explanations import accounted_for
+from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet, met
+from taizhang.domain.inspections.models import Visit, VisitQuerySet
+from taizhang.domain.inspections.offices import office_names
+from taizhang.domain.inspections.visits.models import VISIT_RELATIONS
+from taizhang.domain.inspections.visits.queries import visible_to
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.measures import Measure
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.workflow import State
+from taizhang.web.duties.labels import DutyDetail, describe_duty, short_names
+from taizhang.web.records.calendar.days import CalendarQuery
+from taizhang.web.ui.lists.paging import CappedRows, cap_rows
+from taizhang.web.ui.pages import PageRequest, cached_for_user, within
+
+MOST = 100  # listed singly on the page of a day
+
+
+@dataclass(frozen=True, slots=True)
+class CalendarEntry:
+    """An entry: its text, link and look, and a note where there is room."""
+
+    kind: str
+    name: str
+    url: str
+    state: str
+    sign: str  # an icon
+    note: str = ""
+    count: int | None = None  # of organisations
+    planning_url: str = ""
+
+
+Lines = list[tuple[date, CalendarEntry]]
+
+
+def find_gatherings(asked: CalendarQuery) -> Lines:
+    """Find the submitted gatherings of one organisation; one query."""
+    rows = prepare(_select_gatherings, asked.place.organization_id, asked.span).select_related("submission")
+    return [(row.held_on, _build_gathering_entry(row)) for row in rows.fetch()]
+
+
+def _select_gatherings(organization_id: UUID, span: Span) -> QuerySet[Activity]:
+    rows = Activity.objects.standing().in_period(span).filter(organization=organization_id)
+    return rows.order_by("held_on", "starts_at", "id")
+
+
+def count_gatherings_below(asked: CalendarQuery) -> Lines:
+    """Count the submitted gatherings below, by day; on the page of a day list each of them. One query."""
+    rows: Any = Activity.objects.standing().in_period(asked.span)
+    rows = within(asked.request, rows, Permission.RECORDS_VIEW).under(asked.place.path)
+    if asked.each:
+        capped_rows = cap_rows(rows.select_related("submission").order_by("org_path", "id"), MOST)
+        return [
+            *((each.held_on, _build_gathering_entry(each, each.org_name)) for each in capped_rows),
+            *_count_rest(asked, "meetings", capped_rows),
+        ]
+    counts = rows.order_by("held_on").values_list("held_on").annotate(count=Count("pk"))
+    return [(day, _build_count_entry(asked, "meetings", day, count)) for day, count in counts]
+
+
+def find_visits(asked: CalendarQuery) -> Lines:
+    """Find the visits to one organisation and those by its own office; three queries."""
+    key = asked.place.organization_id
+    visits = prepare(_select_visits, asked.request, key, asked.span).select_related(*VISIT_RELATIONS).fetch()
+    return _build_visit_entries(visits, asked, key)
+
+
+def _select_visits(request: PageRequest, key: UUID, span: Span) -> VisitQuerySet:
+    rows = _find_visible_visits(request, span).filter(Q(organization=key) | Q(plan__organization=key))
+    return rows.known().order_by("visits_on", "id")
+
+
+def count_visits_below(asked: CalendarQuery) -> Lines:
+    """Count the visits below, by day; on the page of a day list each of them."""
+    rows: Any = within(
+        asked.request, _find_visible_visits(asked.request, asked.span).standing(), Permission.VISITS_VIEW
+    )
+    rows = rows.under(asked.place.path)
+    if asked.each:
+        capped_rows = cap_rows(rows.known().order_by("org_path", "id"), MOST)
+        return [*_build_visit_entries(capped_rows, asked, None), *_count_rest(asked, "visits", capped_rows)]
+    counts = rows.order_by("visits_on").values_list("visits_on").annotate(count=Count("pk"))
+    return [(day, _build_count_entry(asked, "visits", day, count)) for day, count in counts]
+
+
+def _find_visible_visits(request: PageRequest, span: Span) -> VisitQuerySet:
+    """Find the visits of the span of which the reader may know."""
+    rows: VisitQuerySet = Visit.objects.in_period(span)
+    return rows.filter(visible_to(request.account, on=request.today))
+
+
+def _count_rest(query: CalendarQuery, kind: str, rows: CappedRows) -> Iterator[tuple[date, CalendarEntry]]:
+    """Return how many more there are than a day lists singly, with a link to all of them."""
+    if rows.more:
+        day, code = query.span.first, quote(query.place.organization.code)
+        month = Period.containing(day, Kind.MONTH)
+        lists = {
+            "meetings": f"/records/?organization={code}&period={month}&state=standing",
+            "visits": f"/visits/?organization={code}&day={day}",
+        }
+        name = ngettext("and %(num)s more", "and %(num)s more", rows.more) % {"num": rows.more}
+        yield day, CalendarEntry(kind, name, lists[kind], "ahead", "more")
+
+
+def _build_visit_entries(visits: Sequence[Any], query: CalendarQuery, reader: Any) -> Lines:
+    """Build each visit from its reader's view, with the names of the day; one query."""
+    keys = {one for visit in visits for one in (visit.organization_id, visit.plan.organization_id)}
+    names = office_names(keys, query.request.on)
+    return [(visit.visits_on, _build_visit_entry(visit, names, reader)) for visit in visits]
+
+
+def _build_gathering_entry(activity: Any, at: str = "") -> CalendarEntry:
+    """Build a gathering's entry: its title, and its organisation among several."""
+    approved = activity.submission.state == State.APPROVED
+    hour = activity.starts_at.strftime("%H:%M") if activity.starts_at else ""
+    note = " · ".join(part for part in (at, hour, gettext("approved") if approved else gettext("waits")) if part)
+    return CalendarEntry(
+        "meetings", activity.title, f"/records/{activity.pk}/", "done" if approved else "open", "record", note
+    )
+
+
+def _build_visit_entry(visit: Any, names: dict[Any, str], reader: Any) -> CalendarEntry:
+    """Build a visit's entry: the visited read who comes; visitors, and those above, where to."""
+    office, visited = names[visit.plan.organization_id], names[visit.organization_id]
+    is_visited = visit.organization_id == reader
+    name = (_coming(visit.cancelled) if is_visited else _going(visit.cancelled)) % {"office": office, "name": visited}
+    note = visit.purpose if is_visited else f"{office} · {visit.purpose}"
+    return CalendarEntry(
+        "visits", name, f"/visits/{visit.pk}/", "waived" if visit.cancelled else "ahead", "inspect", note
+    )
+
+
+def _coming(cancelled: bool) -> str:
+    return gettext("Cancelled: visit of %(office)s") if cancelled else gettext("Visit of %(office)s")
+
+
+def _going(cancelled: bool) -> str:
+    return gettext("Cancelled: visit to %(name)s") if cancelled else gettext("Visit to %(name)s")
+
+
+def _build_count_entry(query: CalendarQuery, kind: str, day: date, count: int) -> CalendarEntry:
+    """Build the entry of how many of a kind a day has; it opens the day."""
+    formatters: dict[str, Callable[[int], str]] = {
+        "meetings": lambda n: ngettext("%(n)s meeting", "%(n)s meetings", n),
+        "visits": lambda n: ngettext("%(n)s visit", "%(n)s visits", n),
+    }
+    code = quote(query.place.organization.code)
+    icon = {"meetings": "record", "visits": "inspect"}[kind]
+    url = f"?organization={code}&view=day&kind={kind}&day={day}"
+    return CalendarEntry(kind, formatters[kind](count) % {"n": count}, url, "ahead", icon)
+
+
+@dataclass(frozen=True, slots=True)
+class DutyCount:
+    """How many of the duties of one institution that are due on a day are met, and how many are overdue."""
+
+    code: str
+    name: str
+    measure: Measure
+    overdue: int
+    url: str
+
+    @property
+    def state(self) -> str:
+        """The state in which a cell of the calendar draws it."""
+        if self.measure.numerator == self.measure.denominator:
+            return "done"
+        return "overdue" if self.overdue else "open"
+
+
+def find_own_duties(asked: CalendarQuery) -> list[tuple[date, DutyDetail]]:
+    """Find the duties of one organisation due on the days, decisions too; one query."""
+    return [
+        (detail.duty.due_on, detail)
+        for detail in _describe_duties(asked, _mine(asked).then(DutyQuerySet.in_period, asked.span))
+    ]
+
+
+def find_beginning_duties(asked: CalendarQuery) -> list[tuple[date, Any]]:
+    """Find the duties of one organisation that begin on the days: how many, or each when only these are requested."""
+    rows = _mine(asked).filter(starts_on__range=(asked.span.first, asked.span.last))
+    if asked.kind == "starts" or asked.each:
+        return [(detail.duty.starts_on, detail) for detail in _describe_duties(asked, rows)]
+    counts = Counter(rows.fetch_column("starts_on"))  # see `wants`: none is narrowed
+    return [(day, _begin(asked, day, count)) for day, count in sorted(counts.items())]
+
+
+def count_duties_below(asked: CalendarQuery) -> list[tuple[date, DutyCount]]:
+    """Count the duties of an organisation and of those below it by state, day and institution; one query."""
+    column = "starts_on" if asked.kind == "starts" else "due_on"
+    selection = "duties by day", asked.place.path, asked.span, column, asked.institution
+    found = _counted(cached_for_user(asked.request, selection, lambda: _count_by_day(asked, column)), asked)
+    return [(day, duty_count) for day, duty_count in found if asked.fits(duty_count.state)]
+
+
+def _count_by_day(query: CalendarQuery, column: str) -> list[Any]:
+    on = query.request.on
+    rows = Duty.objects.filter(standard__isnull=False)
+    rows = rows.filter(**{f"{column}__gte": query.span.first, f"{column}__lte": query.span.last})
+    rows = _narrowed(query, rows).owed(on).placed(min(on, query.span.last))
+    rows = within(query.request, rows.under(query.place.path), Permission.DUTIES_VIEW)
+    late = Count("pk", filter=Q(grace_until__lt=on) & ~met(on) & ~accounted_for(on))
+    counts = rows.order_by().values_list(column, "institution")
+    counts = counts.annotate(met=Count("pk", filter=met(on)), owed=Count("pk"), late=late)
+    return list(counts.order_by(column, "institution"))
+
+
+def _mine(query: CalendarQuery) -> Statement:
+    return prepare_all(Duty).filter(organization_id=query.place.organization_id)
+
+
+def _narrowed(query: CalendarQuery, rows: DutyQuerySet) -> DutyQuerySet:
+    return rows.filter(institution=query.institution) if query.institution else rows
+
+
+def _describe_duties(query: CalendarQuery, rows: Statement) -> list[DutyDetail]:
+    """Describe the rows as of the day, those in a requested state; one query."""
+    request = query.request
+    if query.institution:
+        rows = rows.filter(institution=bind_text(query.institution))
+    known = rows.then(DutyQuerySet.known, request.on).select_related(*STATE_RELATIONS)
+    duties = known.order_by("due_on", "institution", "id").fetch()
+    details = (describe_duty(duty, query.rules, request.on) for duty in duties)
+    return [detail for detail in details if query.fits(detail.state)]
+
+
+def _begin(query: CalendarQuery, day: date, count: int) -> CalendarEntry:
+    name = ngettext("%(n)s duty begins", "%(n)s duties begin", count) % {"n": count}
+    code = query.place.organization.code
+    return CalendarEntry(
+        "starts", name, f"?organization={quote(code)}&view=day&kind=starts&day={day}", "ahead", "clock"
+    )
+
+
+def _counted(counts: Iterable[Any], query: CalendarQuery) -> Iterator[tuple[date, DutyCount]]:
+    names = short_names(query.rules)
+    for day, code, done, owed, late in counts:
+        period = Period.containing(day, Kind.MONTH)
+        url = f"/duties/?organization={quote(query.place.organization.code)}&institution={code}&period={period}"
+        yield day, DutyCount(code, names.get(code, code), Measure(done, owed), late, url)

@@ -1,0 +1,126 @@
+"""Show the calendar."""
+
+from datetime import date
+from typing import Any
+
+from django.http import HttpResponse
+from django.utils.translation import gettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.calendar import (
+    find_missing_year,
+)
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import named_under
+from taizhang.web.duties.labels import institution_choices
+from taizhang.web.duties.lookups import find_chosen_organization, list_own_places
+from taizhang.web.records.calendar import days
+from taizhang.web.records.calendar.coming import (
+    count_forecast_below,
+    find_own_forecast,
+    find_plans,
+    list_plan_entries,
+    may,
+)
+from taizhang.web.records.calendar.days import VIEWS, CalendarQuery, PageDays, find_page_days
+from taizhang.web.records.calendar.entries import (
+    count_duties_below,
+    count_gatherings_below,
+    count_visits_below,
+    find_beginning_duties,
+    find_gatherings,
+    find_own_duties,
+    find_visits,
+)
+from taizhang.web.records.calendar.lists import Shown
+from taizhang.web.ui.pages import PageRequest, page, render_page
+
+VIEW = Permission.DUTIES_VIEW
+
+
+@page(VIEW)
+def calendar(request: PageRequest) -> HttpResponse:
+    """Worked and free days, the activity day, what is due, what was held, and who comes."""
+    shown = Shown.from_query(request.GET)
+    place, rules = find_chosen_organization(request, VIEW), find_pack(request.on)
+    part = find_page_days(shown.view, shown.month, shown.day, request.on)
+    broad = _can_see_below(request, place)
+    many = broad and shown.reach != "own"
+    each = part.view == "day"
+    query = CalendarQuery(request, place, part.span, rules, shown.kind, shown.institution, shown.state, each)
+    found = days.days(part.span, rules, whole_weeks=part.grid, activity=query.wants("activity"))
+    _fill(found, query, many)
+    options = {"institution": institution_choices(request.on), "organization": _places(request, place)}
+    context: dict[str, object] = {"place": place, "rules": rules, "part": part, "many": many, "shown": shown}
+    context |= {"days": found, "weeks": days.weeks(found), "weekdays": days.weekdays(found)}
+    context |= {"filters": shown.fields(**options), "tabs": _tabs(shown, broad, part, request.on)}
+    context["may_set"] = policy.may(request.account, Permission.CALENDAR_SET, on=request.today)
+    context["missing"] = find_missing_year(request.today) if context["may_set"] else None
+    context["may_plan"] = not many and may(query, Permission.RECORDS_WRITE)
+    return render_page(request, "records/calendar/calendar.html", context)
+
+
+def _fill(found: list[days.Day], query: CalendarQuery, many: bool) -> None:
+    """Put every kind of entry that is asked for on its days."""
+    plans = [] if many else find_plans(query)  # nobody counts who has planned
+    if query.wants("meetings"):
+        days.fill(found, list_plan_entries(plans))
+    if query.wants("due") or (many and query.kind == "starts"):
+        days.fill(found, count_duties_below(query) if many else find_own_duties(query))
+    if query.wants("due"):
+        days.fill(found, count_forecast_below(query) if many else find_own_forecast(query, plans))
+    if query.wants("starts") and not many:
+        days.fill(found, find_beginning_duties(query))
+    if query.wants("meetings") and query.span.first <= query.request.today:  # nothing is recorded ahead
+        days.fill(found, count_gatherings_below(query) if many else find_gatherings(query))
+    if query.wants("visits"):
+        days.fill(found, count_visits_below(query) if many else find_visits(query))
+
+
+def _can_see_below(request: PageRequest, place: Placement) -> bool:
+    """Return whether the organisation can have others below it that the person may see."""
+    if KIND_RULES[Kind(place.kind)].members:
+        return False
+    scope = policy.scope(request.account, VIEW, on=request.today)
+    return any(part.covers(place.path) and part.reach is Reach.SUBTREE for part in scope.paths)
+
+
+def _places(request: PageRequest, place: Placement) -> list[tuple[str, str]]:
+    """List the organisations to choose from: this one, its children, and those of the reader's own posts."""
+    scope = policy.scope(request.account, VIEW, on=request.today)
+    found = {
+        placement.organization.code: placement.short_name for placement in (*list_own_places(request, VIEW), place)
+    }
+    if not KIND_RULES[Kind(place.kind)].members:
+        found |= {named.code: named.name for named in named_under(place, request.on) if scope.covers(named.path)}
+    return list(found.items())
+
+
+def _tabs(shown: Shown, broad: bool, part: PageDays, on: date) -> list[dict[str, object]]:
+    """List the ways to draw it and, where there is a choice, all below or our own."""
+    views = [name for name in VIEWS if name != "day" or part.view == "day"]
+    at = {"month": part.month.first.strftime("%Y-%m"), "day": on if on in part.span else part.span.first}
+    tabs: list[dict[str, object]] = [
+        {
+            "label": VIEWS[name],
+            "url": shown.query_string(view=name, **_list_address_parts(name, at)),
+            "current": part.view == name,
+        }
+        for name in views
+    ]
+    if broad:
+        is_own = shown.reach == "own"
+        tabs += [
+            {"label": gettext("All below"), "url": shown.query_string(reach=None), "current": not is_own},
+            {"label": gettext("Our own"), "url": shown.query_string(reach="own"), "current": is_own},
+        ]
+    return tabs
+
+
+def _list_address_parts(view: str, at: dict[str, Any]) -> dict[str, Any]:
+    """Return which of month and day a view keeps in its address."""
+    return {"month": at["month"], "day": None} if view in ("month", "list") else {"day": at["day"], "month": None}

@@ -1,0 +1,266 @@
+"""Show the working days of a year, and change them."""
+
+import tempfile
+from collections import Counter
+from collections.abc import Iterable, Sequence
+from dataclasses import dataclass
+from datetime import date
+from pathlib import Path
+from typing import Any
+from uuid import UUID
+
+from django.db import transaction
+from django.db.models import Count
+from django.db.models.functions import ExtractYear
+from django.http import HttpResponse
+from django.urls import reverse
+from django.utils.translation import gettext, ngettext
+
+from taizhang.domain.access import policy
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.actions.workdays import (
+    RedatedDuty,
+    changed_span,
+    load_workdays,
+    set_workdays,
+    undo_workdays,
+)
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.calendar import (
+    AHEAD,
+    FIRST,
+    has_published_holidays,
+)
+from taizhang.domain.orgs.imports.cells import format_row_numbers
+from taizhang.domain.orgs.imports.holidays import ParsedHolidays, parse_holidays, read_holiday_sheet
+from taizhang.domain.orgs.models import CalendarChange, CalendarDay
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.duties.labels import short_names
+from taizhang.web.records.calendar.forms import LONGEST, ChangeForm
+from taizhang.web.ui.http import refusal_sentence, see_other, show_message
+from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
+
+SET = Permission.CALENDAR_SET
+LATEST = 20  # changes shown
+MOST_YEARS = 30
+MOST_PROBLEMS = 20
+
+
+@dataclass(frozen=True, slots=True)
+class Year:
+    """A year: its days in the table, and whether this version has its published calendar."""
+
+    year: int
+    days: int
+    published: bool
+
+    @property
+    def state(self) -> str:
+        """entered, known (and not entered yet), or unpublished."""
+        return "entered" if self.days else "known" if self.published else "unpublished"
+
+
+@dataclass(frozen=True, slots=True)
+class ChangePreview:
+    """The effect of a change: the days before and after, and the duties that would be due on other days."""
+
+    days: Sequence[dict[str, Any]]
+    moves: Sequence[tuple[str, date, date, int]]
+    plain: int
+
+
+@page(Permission.DUTIES_VIEW)
+def workdays(request: PageRequest) -> HttpResponse:
+    """Show the days of a year on which the official calendar differs from the week."""
+    year = _year(request.GET.get("year", ""), request.on)
+    context: dict[str, Any] = {
+        "year": year,
+        "days": list(CalendarDay.objects.filter(day__year=year)),
+        "years": _years(request.on.year),
+        "changes": [_describe_change(change) for change in CalendarChange.objects.select_related("undone_by")[:LATEST]],
+        "may_set": request.on == request.today and policy.may(request.account, SET, on=request.today),
+    }
+    context["this"] = next(
+        (each for each in context["years"] if each.year == year), Year(year, 0, has_published_holidays(year))
+    )
+    return render_page(request, "records/calendar/workdays.html", context)
+
+
+@page(SET, methods=("POST",))
+def loading(request: PageRequest) -> HttpResponse:
+    """Enter the published holidays of a year."""
+    year = _year(request.POST.get("year", ""), request.today)
+    count, moves = load_workdays(year=year, by=request.by)
+    show_message(request, f"{_entered(count, year)} {describe_moved_duties(len(moves))}".strip())
+    return see_other(reverse("calendar:workdays") + f"?year={year}")
+
+
+def describe_moved_duties(count: int) -> str:
+    """Describe how many duties are due on another day now; empty if none is."""
+    if not count:
+        return ""
+    return ngettext("The due date of %(n)s duty has changed.", "The due dates of %(n)s duties have changed.", count) % {
+        "n": count
+    }
+
+
+@page(SET, methods=("GET", "POST"))
+def workday_change(request: PageRequest) -> HttpResponse:
+    """Show the form or a preview of the effect, or save the change."""
+    data = request.POST.copy() if request.method == "POST" else None
+    form = ChangeForm(data, request.FILES or None, initial={"lines": request.GET.get("lines", "")})
+    preview: ChangePreview | None = None
+    notes: list[str] = []
+    if request.method == "POST" and form.is_valid():
+        with catch_refusal(form):
+            notes += _read_file(form)
+            read = _read_days(form)
+            notes += _describe_passed_over(read)
+            if "preview" in request.POST or form.cleaned_data["file"]:
+                preview = _preview_change(request, form, read)
+            else:
+                return _changed(request, form, read)
+    return render_form(request, "records/calendar/changing.html", form, {"foretold": preview, "notes": notes})
+
+
+@page(SET, methods=("POST",))
+def workday_change_undo(request: PageRequest, key: UUID) -> HttpResponse:
+    """Undo a change: the days are as before it."""
+    refusal = Refused(
+        N_("This calendar change does not exist."),
+        N_("Find it in the list of changes."),
+        code="workdays.change.unknown",
+    )
+    change = first_or_refuse(CalendarChange.objects.filter(pk=key), refusal)
+    undone, moves = undo_workdays(change=change, by=request.by)
+    show_message(
+        request,
+        f"{gettext('The days are as they were before.')} {describe_moved_duties(len(moves))}".strip(),
+        undo=_undo(undone),
+    )
+    return _to_year(undone)
+
+
+def _entered(count: int, year: int) -> str:
+    message = ngettext("%(n)s day of %(year)s has been entered.", "%(n)s days of %(year)s have been entered.", count)
+    return message % {"n": count, "year": year}
+
+
+def _years(this: int) -> list[Year]:
+    """List the years from the first in the table to the first that is not published; one query."""
+    rows = CalendarDay.objects.annotate(year=ExtractYear("day")).order_by().values_list("year").annotate(Count("day"))
+    counts: Counter[int] = Counter(dict(rows.order_by("year")))
+    year, last = min([*counts, this]), max([*counts, this + 1])
+    years: list[Year] = []
+    while len(years) < MOST_YEARS and (year <= last or years[-1].published):
+        years.append(Year(year, counts[year], has_published_holidays(year)))
+        year += 1
+    return years
+
+
+def _describe_change(change: CalendarChange) -> dict[str, Any]:
+    """Describe a change for the list: its days, and whether it can be undone."""
+    days = [date.fromisoformat(day["day"]) for day in change.days]
+    return {
+        "change": change,
+        "first": min(days),
+        "last": max(days),
+        "count": len(days),
+        "undone": hasattr(change, "undone_by"),
+    }
+
+
+def _year(text: str, on: date) -> int:
+    if not text:
+        return on.year
+    if text.isascii() and text.isdigit() and FIRST <= int(text[:5]) <= on.year + 5 * AHEAD:
+        return int(text)
+    raise Refused(
+        N_("“{text}” is not a year you can choose."),
+        N_("Choose a year from the list."),
+        code="calendar.year",
+        text=text[:20],
+    )
+
+
+def _read_days(form: ChangeForm) -> ParsedHolidays:
+    """Read the days of the lines; refuse errors by line."""
+    read = parse_holidays(form.cleaned_data["lines"])
+    for number, problem in read.problems[:MOST_PROBLEMS]:
+        form.add_error("lines", gettext("Line %(n)s: %(said)s") % {"n": number, "said": refusal_sentence(problem)})
+    if read.problems:
+        raise Refused(
+            N_("{count} of the lines could not be read."),
+            N_("Correct or delete them."),
+            code="workdays.lines",
+            count=len(read.problems),
+        )
+    return read
+
+
+def _read_file(form: ChangeForm) -> Sequence[str]:
+    """Fill the lines from an uploaded spreadsheet, and return what is left out of it."""
+    if not (file := form.cleaned_data["file"]):
+        return ()
+    with tempfile.TemporaryDirectory() as folder:
+        path = Path(folder) / "sheet"
+        with path.open("wb") as target:
+            for chunk in file.chunks():
+                target.write(chunk)
+        lines, notes = read_holiday_sheet(path)
+    if len(lines) > LONGEST:
+        raise Refused(
+            N_("This file has too many lines for a holiday calendar."),
+            N_("Upload only the days off and working days that differ from the normal week."),
+            code="workdays.long",
+        )
+    form.data["lines"] = form.cleaned_data["lines"] = lines  # type: ignore[index]
+    return notes
+
+
+def _describe_passed_over(read: ParsedHolidays) -> list[str]:
+    text = gettext("Read as a title, heading or note: line %(lines)s.")
+    return [text % {"lines": format_row_numbers(read.passed_over)}] if read.passed_over else []
+
+
+def _preview_change(request: PageRequest, form: ChangeForm, read: ParsedHolidays) -> ChangePreview:
+    """Preview a change: apply it and roll back, so that anything that would refuse it does so now."""
+    form_data = form.cleaned_data
+    with transaction.atomic():
+        change, moves = set_workdays(
+            entries=read.entries, because=form_data["because"], source=form_data["source"], by=request.by
+        )
+        transaction.set_rollback(True)
+    return ChangePreview([_drawn(day) for day in change.days], _counted(request, moves), read.plain)
+
+
+def _changed(request: PageRequest, form: ChangeForm, read: ParsedHolidays) -> HttpResponse:
+    form_data = form.cleaned_data
+    change, moves = set_workdays(
+        entries=read.entries, because=form_data["because"], source=form_data["source"], by=request.by
+    )
+    count = len(change.days)
+    message = ngettext("%(n)s day has been changed.", "%(n)s days have been changed.", count) % {"n": count}
+    sentences = (message, describe_moved_duties(len(moves)), *_describe_passed_over(read))
+    show_message(request, " ".join(filter(None, sentences)), undo=_undo(change))
+    return _to_year(change)
+
+
+def _counted(request: PageRequest, moves: Iterable[RedatedDuty]) -> list[tuple[str, date, date, int]]:
+    """Institution, old and new day, and how many duties."""
+    counts = Counter((move.duty.institution, move.duty.due_on, move.to.due_on) for move in moves)
+    names = short_names(find_pack(request.today))
+    return [(names.get(code, code), old, new, n) for (code, old, new), n in sorted(counts.items())]
+
+
+def _drawn(each: dict[str, Any]) -> dict[str, Any]:
+    return {**each, "day": date.fromisoformat(each["day"])}
+
+
+def _undo(change: CalendarChange) -> str:
+    return reverse("calendar:undoing", args=[change.pk])
+
+
+def _to_year(change: CalendarChange) -> HttpResponse:
+    return see_other(reverse("calendar:workdays") + f"?year={changed_span(change).first.year}")

@@ -1,0 +1,288 @@
+"""Choose and print blank sheets, and take in filled ones."""
+
+import tempfile
+from dataclasses import dataclass
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.http import FileResponse, HttpResponse, HttpResponseBase
+from django.urls import reverse
+from django.utils.functional import cached_property
+from django.utils.translation import gettext, ngettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.access import policy
+from taizhang.domain.access.policy import Scope
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.burden.cost import RECORDS_SOURCE, SECONDS_PER_INPUT, Work, add_efforts
+from taizhang.domain.duties.forecast import build_forecast_id
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.actions.paper import attach_scan, discard_upload, submit_sheets, upload_sheets
+from taizhang.domain.records.models import Activity, PaperUpload, UploadState
+from taizhang.domain.records.paper.blanks import (
+    BlankSheet,
+    PlannedGathering,
+    build_blanks,
+    build_single_blank,
+    plan_gatherings,
+)
+from taizhang.domain.records.paper.preview import build_corrections as to_correct
+from taizhang.domain.records.paper.preview import build_empty_sheets
+from taizhang.domain.records.paper.workbook import write_workbook
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.files import file_name
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.period_words import read_period
+from taizhang.kernel.periods import Period
+from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.records.calendar.leaves import describe_absentees, find_sheet_absentees
+from taizhang.web.records.lookups import choose_organization
+from taizhang.web.ui.forms import parse_day
+from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.lists.exports import XLSX_TYPE
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.shortcuts import first_or_refuse
+
+MOST_INSTITUTIONS = 19
+ENTER = Permission.PAPER_ENTER
+LATELY = 8  # uploads
+
+
+@dataclass
+class SheetSelection:
+    """The selection in the URL: a period with all that is owed in it, or one gathering on a day."""
+
+    request: PageRequest
+    place: Placement
+
+    @cached_property
+    def period(self) -> Period:
+        """The month, quarter or year; the current month by default."""
+        text = self.request.GET.get("period", "")
+        return read_period(text) if text else Period.containing(self.request.today, Kind.MONTH)
+
+    @property
+    def apart(self) -> bool:
+        """Whether each institution has its own sheet."""
+        return bool(self.request.GET.get("apart"))
+
+    @property
+    def periods(self) -> list[tuple[str, str]]:
+        """This and the next month, this and the next quarter, and the year, with labels."""
+        today = self.request.today
+        month, quarter = Period.containing(today, Kind.MONTH), Period.containing(today, Kind.QUARTER)
+        likely = [month, month.next, quarter, quarter.next, Period.of_year(today.year)]
+        found = dict.fromkeys([*likely, self.period])
+        return [(str(period), in_words(period)) for period in found]
+
+    @property
+    def next_month(self) -> Period:
+        """The month after the running one."""
+        return Period.containing(self.request.today, Kind.MONTH).next
+
+    @cached_property
+    def gatherings(self) -> list[PlannedGathering]:
+        """The gatherings still owed in the period."""
+        return plan_gatherings(self.place, self.period, self.request.today, apart=self.apart)
+
+    @cached_property
+    def rules(self) -> list[InstitutionRule]:
+        """The institutions that an organisation of this level and category may hold."""
+        pack, place = find_pack(self.request.today), self.place
+        rules = pack.in_forms if pack else ()
+        return [rule for rule in rules if rule.is_for(place.level, place.category)]
+
+    @property
+    def choices(self) -> list[tuple[str, str]]:
+        """The same to choose from."""
+        return [(rule.code, in_words(rule.short)) for rule in self.rules]
+
+    @property
+    def blanks(self) -> list[BlankSheet]:
+        """The sheets; refused when there is none."""
+        codes = self.request.GET.getlist("institutions")[:MOST_INSTITUTIONS]
+        if codes:
+            return [build_single_blank(self.place, codes, self._day)]
+        only = self.request.GET.get("duty", "")
+        gatherings = [
+            gathering
+            for gathering in self.gatherings
+            if not only or any(_is_named(duty, only) for duty in gathering.duties)
+        ]
+        if not gatherings:
+            raise Refused(
+                N_("Everything due in this period has been submitted, so there are no sheets to print."),
+                N_("Choose another period, or choose the requirements yourself."),
+                code="paper.nothing-owed",
+            )
+        return build_blanks(self.place, gatherings, self.request.today)
+
+    @property
+    def name(self) -> str:
+        """What a file of the sheets is called, without its ending."""
+        return gettext("Paper sheets %(organization)s %(period)s") % {
+            "organization": self.place.short_name,
+            "period": self.request.GET.get("day") or self.period,
+        }
+
+    @property
+    def _day(self) -> date:
+        text = self.request.GET.get("day", "")
+        return parse_day(text) if text else self.request.today
+
+
+@page(ENTER, methods=("GET", "POST"))
+def paper(request: PageRequest) -> HttpResponseBase:
+    """Show an organisation's sheets for a period, and the upload of filled ones, previewed before they are saved."""
+    if request.method == "POST":
+        where = policy.scope(request.account, ENTER, on=request.today)
+        upload = upload_sheets(uploads=request.FILES.getlist("file"), where=where, by=request.by)
+        return see_other(reverse("paper:upload", args=[upload.pk]))
+    code = request.GET.get("organization", "")
+    if not code:
+        return choose_organization(request, "records/paper/choose.html", {"uploads": _list_latest_uploads(request)})
+    chosen = SheetSelection(request, find_organization(request, code))
+    return render_page(
+        request, "records/paper/paper.html", {"chosen": chosen, "uploads": _list_latest_uploads(request)}
+    )
+
+
+@page(ENTER)
+def sheets(request: PageRequest) -> HttpResponseBase:
+    """Show the sheets to print; return them as a workbook with `format=xlsx`."""
+    chosen = SheetSelection(request, find_organization(request, request.GET.get("organization", "")))
+    blanks = chosen.blanks
+    if request.GET.get("format") != "xlsx":
+        keeps_roll = has_permission_over(request, Permission.RECORDS_WRITE, chosen.place)
+        absent = find_sheet_absentees(blanks)
+        leaves = {key: describe_absentees(absentees, keeps_roll=keeps_roll) for key, absentees in absent.items()}
+        return render_page(request, "records/paper/sheets.html", {"chosen": chosen, "blanks": blanks, "leaves": leaves})
+    file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
+    write_workbook(file, build_empty_sheets(blanks))
+    file.seek(0)
+    return FileResponse(file, as_attachment=True, filename=file_name(f"{chosen.name}.xlsx"), content_type=XLSX_TYPE)
+
+
+def _is_named(duty: Duty, key: str) -> bool:
+    """Check whether an address means a duty; it may have been copied before the duty was issued."""
+    return key in map(str, (duty.pk, build_forecast_id(duty.organization_id, duty.institution, duty.occurrence)))
+
+
+def _list_latest_uploads(request: PageRequest) -> list[PaperUpload]:
+    """List the user's latest uploads."""
+    uploads = PaperUpload.objects.filter(offered_by_id=request.account.person_id).defer("sheets")
+    return list(uploads[:LATELY])
+
+
+@page(ENTER)
+def upload(request: PageRequest, key: UUID) -> HttpResponse:
+    """Show what uploaded sheets would add, or what became of them."""
+    return render_page(request, "records/paper/upload.html", _shown(_find(request, key)))
+
+
+@page(ENTER, methods=("POST",))
+def entering(request: PageRequest, key: UUID) -> HttpResponse:
+    """Save every sheet, with the scans sent beside them."""
+    sent, where = _find(request, key), _reach(request)
+    again = sent.state == UploadState.ENTERED
+    for name, files in request.FILES.lists():
+        for file in files:
+            attach_scan(upload=sent, key=_sheet_key(name), file=file, where=where, by=request.by)
+    submitted = submit_sheets(upload=sent, where=where, by=request.by)
+    if not again:
+        _measure(submitted, request)
+    count = len(submitted.records)
+    message = ngettext(
+        "%(n)s record has been submitted and is waiting for review.",
+        "%(n)s records have been submitted and are waiting for review.",
+        count,
+    )
+    show_message(request, gettext("Nothing was recorded twice.") if again else message % {"n": count})
+    return see_other(reverse("paper:upload", args=[key]))
+
+
+@page(ENTER, methods=("POST",))
+def upload_removal(request: PageRequest, key: UUID) -> HttpResponse:
+    """Give sent sheets up; nothing was recorded of them."""
+    discard_upload(upload=_find(request, key), by=request.by)
+    show_message(
+        request,
+        gettext("The sheets have been discarded. Nothing was recorded. Upload the workbook again if you need it."),
+    )
+    return see_other(reverse("paper:paper"))
+
+
+@page(ENTER)
+def corrections(request: PageRequest, key: UUID) -> FileResponse:
+    """Return the sheets as they were filled, with the errors beside each row."""
+    leaves = to_correct(_find(request, key), _reach(request), request.by)
+    if not leaves:
+        raise Refused(
+            N_("There are no sheets to correct."),
+            N_("Upload the workbook again."),
+            code="paper.nothing-to-correct",
+        )
+    file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
+    write_workbook(file, leaves)
+    file.seek(0)
+    return FileResponse(
+        file, as_attachment=True, filename=f"{gettext('Sheets to correct')}.xlsx", content_type=XLSX_TYPE
+    )
+
+
+def _shown(sent: PaperUpload) -> dict[str, Any]:
+    sheets = [{**sheet, "held": _day(sheet)} for sheet in sent.seen]
+    fresh = [sheet for sheet in sheets if sheet["becomes"] in ("new", "revised")]
+    return {
+        "upload": sent,
+        "sheets": sheets,
+        "fresh": fresh,
+        "wrong": [sheet for sheet in sheets if sheet["becomes"] == "wrong"],
+        "waiting": sent.state == UploadState.PREVIEWED,
+        "entered": sent.state == UploadState.ENTERED,
+        "records": {str(record.pk): record for record in Activity.objects.filter(pk__in=sent.records)},
+    }
+
+
+def _day(sheet: dict[str, Any]) -> date | None:
+    """Return the day of a sheet's gathering, if it could be read."""
+    return date.fromisoformat(sheet["held_on"]) if "held_on" in sheet else None
+
+
+def _measure(submitted: PaperUpload, request: PageRequest) -> None:
+    """Add the typing effort to the branch's month, as for any record."""
+    sheets_by_key = {sheet["key"]: sheet for sheet in submitted.seen}
+    records = Activity.objects.filter(pk__in=submitted.records).values_list("pk", "organization_id", "present")
+    add_efforts(
+        Work(organization, RECORDS_SOURCE, inputs, inputs * SECONDS_PER_INPUT, request.today, present)
+        for key, organization, present in records
+        for inputs in [int(sheets_by_key[str(key)]["typed"])]
+    )
+
+
+def _find(request: PageRequest, key: UUID) -> PaperUpload:
+    """Find an upload of the user's own; no other user sees its content."""
+    refusal = Refused(
+        N_("You have not uploaded any such sheets."),
+        N_("Find them in the list of your uploads, or upload the workbook yourself."),
+        code="paper.unknown",
+    )
+    return first_or_refuse(PaperUpload.objects.filter(pk=key, offered_by_id=request.account.person_id), refusal)
+
+
+def _reach(request: PageRequest) -> Scope:
+    return policy.scope(request.account, ENTER, on=request.today)
+
+
+def _sheet_key(name: str) -> UUID:
+    """Return the sheet that a scan is for."""
+    try:
+        return UUID(name.removeprefix("scan-"))
+    except ValueError:
+        raise Refused(
+            N_("An uploaded attachment does not belong to any sheet."), N_("Reload the page."), code="paper.scan"
+        ) from None

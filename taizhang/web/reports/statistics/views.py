@@ -1,0 +1,204 @@
+"""Show the yearly return of an organisation, and save it."""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Min, Q, QuerySet
+from django.http import HttpResponse, HttpResponseBase
+from django.shortcuts import redirect
+from django.urls import reverse
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.access import policy
+from taizhang.domain.access.past_scopes import covered
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.imports.storage import temporary_file
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reports.actions.returns import save_annual_return
+from taizhang.domain.reports.statistics.movements import TOTAL, CountedYear
+from taizhang.domain.reports.statistics.returns import (
+    ReturnSheet,
+    list_units,
+    load_annual_return,
+    read_return_workbook,
+    write_return_workbook,
+)
+from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
+from taizhang.domain.reports.statistics.tables import ADMITTED_PREFIX, ReturnColumn, Subject, load_return_form
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.reports.statistics import lists
+from taizhang.web.reports.views.printouts import list_years, requested_year
+from taizhang.web.ui.http import download_response, see_other, show_message
+from taizhang.web.ui.lists.exports import XLSX_TYPE
+from taizhang.web.ui.lists.paging import SIZE
+from taizhang.web.ui.lists.views import render_list
+from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
+from taizhang.web.ui.templating import change_query
+
+VIEW, WRITE = Permission.PEOPLE_VIEW, Permission.REPORTS_WRITE
+DECEMBER = 12
+
+
+@page(VIEW)
+def start(request: PageRequest) -> HttpResponse:
+    """Open the return of the user's own organisation."""
+    place = find_highest_organization(request)
+    if place is None:
+        raise _unknown_cell(request.today.year)
+    return redirect(_build_url(place.organization.code, requested_year(request) if "year" in request.GET else None))
+
+
+@page(VIEW)
+def statistics(request: PageRequest, code: str) -> HttpResponse:
+    """Show the numbers of an organisation in a year, then one table of those directly below it."""
+    place = find_organization(request, code)
+    year, lacking_year = _choose_year(request, place)
+    annual_return = load_annual_return(place, year, _find_day(request))
+    context = {
+        **annual_return._asdict(),
+        **_page_lower_lines(request, annual_return.sheet),
+        **_choose_table(request, year),
+        "is_changed": annual_return.is_changed,
+        "place": place,
+        "code": code,
+        "names": {line.code: line.name for line in annual_return.sheet.lines},
+        "form": load_return_form(),
+        "admitted_prefix": ADMITTED_PREFIX,
+        "year": year,
+        "lacking_year": lacking_year,
+        "years": list_years(request.today),
+        "may_keep": has_permission_over(request, WRITE, place),
+    }
+    return render_page(request, "reports/statistics/statistics.html", context)
+
+
+@page(VIEW)
+def people(request: PageRequest, code: str) -> HttpResponseBase:
+    """List the members or the organisations behind a number."""
+    place, year, column = find_organization(request, code), requested_year(request), _find_column(request)
+    counted = CountedYear.of(place.path, year, _find_day(request))
+    units = {unit.code: (path, unit.name) for path, unit in list_units(place, counted).items()}
+    if column is None or (request.GET.get("unit") or code) not in units:
+        raise _unknown_cell(year)
+    unit, unit_name = units[request.GET.get("unit") or code]
+    days = find_change_days(counted, unit, column)
+    rows, omitted = _keep_visible(request, counted, find_rows(counted, unit, column, days))
+    if column.subject is Subject.ORGANIZATIONS:
+        listing, asked, rows = lists.build_organization_list(request, column, rows, days)
+    else:
+        listing, asked, rows = lists.build_member_list(request, column, rows, days, counted.closing)
+    context = {"unit_name": unit_name, "place": place, "year": year, "code": code, **omitted}
+    return render_list(request, listing, asked, rows, context=context)
+
+
+@page(VIEW)
+def workbook(request: PageRequest, code: str) -> HttpResponse:
+    """Download the workbook; ?empty=yes without its numbers, for a year before this system."""
+    place, year = find_organization(request, code), requested_year(request)
+    sheet = load_annual_return(place, year, _find_day(request)).sheet
+    content = write_return_workbook(sheet, empty="empty" in request.GET)
+    title = gettext("Annual return for {year}").format(year=year)
+    return download_response(content, f"{place.short_name} {title}.xlsx", XLSX_TYPE)
+
+
+@page(WRITE, methods=("POST",))
+def keeping(request: PageRequest, code: str) -> HttpResponse:
+    """Save the return as it is counted now."""
+    place, year = find_organization(request, code), requested_year(request)
+    sheet = load_annual_return(place, year, request.today).sheet
+    save_annual_return(office=place.organization, sheet=sheet, from_sheet=False, by=request.by)
+    show_message(request, gettext("Saved as reported. Next year's return will start from these numbers."))
+    return see_other(_build_url(code, year))
+
+
+@page(WRITE, methods=("POST",))
+def reading(request: PageRequest, code: str) -> HttpResponse:
+    """Save what a workbook says."""
+    place, file = find_organization(request, code), request.FILES.get("file")
+    if file is None:
+        raise Refused(N_("No file was chosen."), N_("Choose the workbook of the return."), code="statistics.no-file")
+    with temporary_file(file) as path:
+        sheet = read_return_workbook(path)
+    save_annual_return(office=place.organization, sheet=sheet, from_sheet=True, by=request.by)
+    show_message(request, gettext("The return for %(year)s has been saved as in the workbook.") % {"year": sheet.year})
+    return see_other(_build_url(code, sheet.year))
+
+
+def _find_day(request: PageRequest) -> date:
+    return min(request.on, request.today)
+
+
+def _keep_visible(
+    request: PageRequest, counted: CountedYear, rows: QuerySet[Any]
+) -> tuple[QuerySet[Any], dict[str, int]]:
+    """Keep the rows of organisations that are in the user's scope, or were in the year; say how many are not.
+
+    A grant may cover an office without those below it, whose members its return still counts.
+    """
+    scope = policy.scope(request.account, VIEW, on=request.today)
+    inside = {place.organization_id for place in counted.places if covered(scope, place.path)}
+    outside = {place.organization_id for place in counted.places} - inside
+    is_hidden = Q(organization__in=outside) & ~Q(organization__in=policy.standing_in(scope, on=request.today))
+    hidden = rows.filter(is_hidden).count()
+    return rows.exclude(is_hidden), {"hidden": hidden, "count": rows.count()} if hidden else {"hidden": 0}
+
+
+def _choose_year(request: PageRequest, place: Placement) -> tuple[int, int | None]:
+    """Choose the year of the page, and return with it the ended year if the organisation has none to show.
+
+    Unless the address names one, it is the running year in December, and otherwise the one that has ended.
+    """
+    on = _find_day(request)
+    if request.GET.get("year"):
+        return requested_year(request), None
+    year = min(on.year if on.month == DECEMBER else on.year - 1, (place.ends_on or on).year)
+    begins = Placement.objects.filter(organization=place.organization_id).aggregate(day=Min("starts_on"))["day"]
+    return (on.year, year) if begins.year > year else (year, None)
+
+
+def _choose_table(request: PageRequest, year: int) -> dict[str, Any]:
+    """Return the table that ?table= names, else the first, with links to all."""
+    tables = [table for table in load_return_form().tables if table.is_shown]
+    chosen = next((table for table in tables if table.code == request.GET.get("table")), tables[0])
+
+    def link(code: str) -> str:
+        return change_query(request.GET.copy(), {"year": year, "table": code}) + "#below"
+
+    return {"table": chosen, "table_choices": [(row.code, in_words(row.name), link(row.code)) for row in tables]}
+
+
+def _page_lower_lines(request: PageRequest, sheet: ReturnSheet) -> dict[str, Any]:
+    """Return the organisation itself, and a page of those below, after the one that ?after= names."""
+    own_line, *below = sheet.lines
+    codes, after = ["", *(line.code for line in below)], request.GET.get("after", "")
+    first = codes.index(after) if after in codes else 0  # if it is gone meanwhile: from the first
+
+    def link(position: int) -> str:
+        return change_query(request.GET.copy(), {"after": codes[position]})
+
+    return {
+        "lines": [own_line, *below[first : first + SIZE]],
+        "next": link(first + SIZE) if first + SIZE < len(below) else None,
+        "previous": link(max(0, first - SIZE)) if first else None,
+    }
+
+
+def _find_column(request: PageRequest) -> ReturnColumn | None:
+    """Find the column of ?column=; “?age” is another name for that of unknown ages."""
+    code = request.GET.get("column") or TOTAL
+    return load_return_form().columns.get(f"{code[1:]}_unknown" if code.startswith("?") else code)
+
+
+def _build_url(code: str, year: int | None) -> str:
+    return reverse("statistics:statistics", args=[code], query={"year": year} if year else None)
+
+
+def _unknown_cell(year: int) -> Refused:
+    return Refused(
+        N_("The return of {year} has no such column or organisation."),
+        N_("Open the return and choose a number there."),
+        code="statistics.unknown",
+        year=str(year),
+    )

@@ -1,0 +1,119 @@
+"""A draft is edited in the tables of its scheme, and published from the same page."""
+
+import re
+from datetime import date
+
+import pytest
+from django.db import transaction
+from lxml import html
+
+from taizhang.domain.assessments.models import SchemeDraft, SchemeVersion
+from taizhang.web.assessments.schemes.content import check_draft, remove_entry, replace_values
+from taizhang.web.assessments.schemes.new_parts import add_part
+from taizhang.web.assessments.schemes.sheet import Sheet
+from taizhang.web.assessments.schemes.views.versions import list_shipped_schemes
+from tests.factories import duties, schemes
+from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
+from tests.web.editing.tabs import Tab
+
+CODES = re.compile(r"\*|mark:|duty:|\bv\d|毫秒|英文|\bnone\b")
+
+
+def begin(officer, **source) -> Tab:
+    return Tab(officer, officer.post("/schemes/drafts/", source).url, "valid_from")
+
+
+def publish(tab: Tab, changes: dict | None = None):
+    return tab.save(changes, to=tab.action + "publication/")
+
+
+def find_codes(page: str) -> list[str]:
+    (main,) = html.fromstring(page).xpath("//main")
+    return CODES.findall(" ".join([main.text_content(), *main.xpath(".//input[@type='text']/@value")]))
+
+
+@pytest.mark.slow
+def test_every_supplied_scheme_is_published_unchanged_in_the_year_of_its_adoption(officer, settings):
+    settings.TODAY = date(2019, 1, 8)
+    for shipped in list_shipped_schemes():
+        with transaction.atomic():
+            tab = begin(officer, shipped=shipped.name)
+            assert find_codes(tab.text) == [], shipped.name
+            assert find_codes(read(officer, publish(tab).url)) == [], shipped.name
+            expected = schemes.content(shipped.name) | {"version": 1, "valid_from": "2019-01-01"}
+            assert SchemeVersion.objects.get().content == expected
+            transaction.set_rollback(True)
+
+
+@pytest.mark.slow
+def test_two_weights_are_changed_and_published_at_once(quarter, officer):
+    publish(begin(officer, code="quarter", version=1), at({LEDGER: "７０", VISIT: 30}))
+    version = SchemeVersion.objects.get(version=2)
+    assert [part["weight"] for part in version.content["trees"][0]["tree"]["weighted"]] == [70, 30]
+    assert version.valid_from == date(2018, 7, 1)
+
+
+@pytest.mark.slow
+def test_a_future_version_is_replaced_only_by_somebody_who_saw_it(draft, officer):
+    late = Tab(officer, here(draft), "valid_from")
+    publish(begin(officer, shipped="default-quarter"))
+    assert publish(late, at({LEDGER: 70, VISIT: 30})).status_code == 422
+    assert "替换已发布的第2版" in late.text
+    assert publish(late).url == "/schemes/quarter/3/"
+    assert "已撤回" in read(officer, "/schemes/quarter/2/")
+    officer.post("/schemes/quarter/3/withdrawal/")
+    assert SchemeVersion.objects.standing().get() == draft.base
+
+
+@pytest.mark.slow
+def test_a_draft_follows_a_new_pack_and_marks_what_that_switches_off(draft, officer):
+    rules = [rule | {"active": rule["code"] != "L05"} for rule in duties.pack_file().content["institutions"]]
+    duties.pack(version=2, valid_from="2018-07-01", institutions=rules)
+    tab = Tab(officer, here(draft), "valid_from")
+    assert tab.text.count("已停用，不计分") == 1
+    publish(tab)
+    assert SchemeVersion.objects.get(version=2).content["pack"]["version"] == 2
+
+
+def test_a_version_has_one_draft_however_often_it_is_begun(draft, officer):
+    assert officer.post("/schemes/drafts/", {"code": "quarter", "version": 1}).url == here(draft)
+
+
+def test_a_new_name_leaves_no_outdated_translation(draft, officer):
+    officer.post(here(draft), at({"title.zh": "true"}))
+    assert SchemeDraft.objects.get().content["title"] == {"zh": "true", "en": "true"}
+
+
+def test_a_clause_that_names_an_old_weight_is_pointed_out_until_it_is_changed(town):
+    today, content = schemes.content(), replace_values(schemes.content(), {LEDGER: "70"})
+    sheet = Sheet(content, today)
+    assert [one.path for row in sheet.rows.values() for one in sheet.list_outdated(row)] == [
+        "note.zh",
+        "trees[0].tree.clause",
+    ]
+    sheet = Sheet(replace_values(content, {"note.zh": "台账由60分改为70分"}), today)
+    assert sheet.list_outdated(sheet.heading) == []
+
+
+@pytest.mark.slow
+def test_a_new_period_is_tried_out_on_the_one_before(draft, officer, settings):
+    settings.TODAY = date(2019, 1, 8)
+    assert "2018年第4季度，" in read(officer, here(draft))
+
+
+def test_a_shared_part_goes_with_its_last_use(town):
+    content = remove_entry(schemes.content("default-year"), "trees[0].tree.adjusted.weighted[2]")
+    assert set(content["parts"]) == {"ledger", "quarter"}
+
+
+def test_new_indicators_of_two_schemes_share_no_marks():
+    added = [add_part(schemes.content(), "trees[0].tree.weighted", name, "")["marks"] for name in ("特色", "创新")]
+    assert added[0].keys().isdisjoint(added[1])
+
+
+def test_a_problem_names_no_key_or_code(town):
+    content = add_part(schemes.content(), "bands", "优秀", "")
+    content["bands"][1] |= {"from": 90}
+    sentences = " ".join(sentence for *_place, sentence in Sheet(content, None, check_draft(content)[1]).problems)
+    assert "“较好”" in sentences
+    assert not re.search("[a-z]", sentences)

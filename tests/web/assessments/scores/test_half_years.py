@@ -1,0 +1,79 @@
+"""Schemes that look twice a year: marks for a half-year, and a result of it that is tried out, closed and explained."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from taizhang.domain.assessments.actions.assessments import close_period
+from taizhang.domain.assessments.actions.schemes import publish_scheme
+from taizhang.domain.assessments.explanations import explain_score
+from taizhang.domain.assessments.models import Mark, Result
+from taizhang.domain.assessments.schemefile.file import from_content, load_scheme
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.web.assessments.schemes.what_if import list_trial_periods
+from tests.factories.duties import actor
+from tests.factories.schemes import FOLDER
+from tests.web.district import browser_of
+
+VILLAGES = FOLDER / "jinan-village-stars.yaml"
+H1, JULY = Period.parse("2018-H1"), datetime(2018, 7, 10, 1, tzinfo=UTC)
+GIVEN = {
+    "organization": "HJ1",
+    "measure": "mark:class_1",
+    "numerator": "4",
+    "denominator": "5",
+    "because": "上半年检查",
+}
+
+
+def test_a_mark_of_a_half_year_is_offered_and_given(schemed):
+    publish_scheme(scheme_file=load_scheme(VILLAGES), by=actor())
+    street = browser_of(schemed.street_officer)
+    assert "2018-H1" in street.get("/scores/marks/new/?measure=mark:class_1").content.decode()
+    answer = street.post("/scores/marks/new/", {**GIVEN, "period": "2018-H1"})
+    assert answer.status_code == 303, answer.content.decode()
+    assert Mark.objects.get().period == "2018-H1"
+
+
+@pytest.fixture
+def halved(schemed):
+    """Half-years judged as the quarters are."""
+    content = load_scheme(FOLDER / "default-quarter.yaml").content
+    changes = {"scheme": "half", "period": "half_year"}
+    publish_scheme(scheme_file=from_content({**content, **changes}), by=actor())
+    return schemed
+
+
+def test_a_half_year_stands_among_the_periods_where_a_scheme_judges_it(halved, settings):
+    secretary, office = browser_of(halved.secretary), browser_of(halved.district_officer)
+    assert "kind=half_year" in secretary.get("/scores/").content.decode()
+    page = secretary.get("/scores/?kind=half_year").content.decode()
+    assert "/scores/HJ1/2018-H1/" in page and "暂计" in page
+    assert 'value="2018-H1"' in office.get("/scores/below/").content.decode()
+    settings.TODAY = JULY.date()
+    assert 'value="2018-H1"' in office.get("/scores/assessments/new/").content.decode()
+
+
+def test_without_such_a_scheme_no_half_year_is_offered(schemed):
+    assert "kind=half_year" not in browser_of(schemed.secretary).get("/scores/").content.decode()
+
+
+def test_where_only_an_overlay_judges_a_half_year_its_tab_leads_there(schemed):
+    content = load_scheme(FOLDER / "jinan-village-half-year.yaml").content
+    changes = {"for": ["A"], "trees": [{**content["trees"][0], "categories": ["A"]}]}
+    publish_scheme(scheme_file=from_content({**content, **changes}), by=actor())
+    page = browser_of(schemed.secretary).get("/scores/").content.decode()
+    assert "kind=half_year&amp;scheme=village-half-year" in page
+
+
+def test_a_half_year_is_closed_and_explained(halved):
+    close_period(office=halved.district, period=H1, by=actor(at=JULY))
+    result = Result.objects.get(organization=halved.first, assessment__period="2018-H1")
+    told = explain_score("HJ1", H1, JULY.date())
+    assert told.stands == result.units is not None
+    assert told.plain()["stage"] == "preview"
+
+
+def test_a_draft_is_tried_on_half_years_that_are_over():
+    assert [code for code, _name in list_trial_periods(Kind.HALF, date(2018, 5, 31), None)][:2] == ["", "2017-H2"]

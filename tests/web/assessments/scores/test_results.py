@@ -1,0 +1,81 @@
+"""The register of results and the objections: which scheme, which grade, which mark then and now."""
+
+from datetime import date
+from io import BytesIO
+
+import openpyxl
+import pytest
+
+from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark, revoke_mark
+from taizhang.domain.assessments.models import Mark
+from taizhang.kernel.scoring import shown
+from tests.factories import policies
+from tests.factories.assessments import objection
+from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five
+from tests.web.district import actor
+
+
+def read(client, address: str) -> str:
+    answer = client.get(address)
+    assert answer.status_code == 200, answer.status_code
+    return answer.content.decode()
+
+
+@pytest.fixture
+def after(judged, settings) -> Judged:
+    """The first quarter when the window is over."""
+    settings.TODAY = date(2018, 6, 12)
+    return judged
+
+
+def taken(judged: Judged, *steps: str) -> None:
+    office = judged.browser("district_officer")
+    for step in steps:
+        assert office.post(f"/scores/assessments/{judged.preview.pk}/{step}/").status_code == 303
+    judged.preview.refresh_from_db()
+
+
+def test_an_upheld_objection_tells_the_mark_of_the_preview_and_the_mark_now(after):
+    marker, first = actor(after.cast.street_officer, AFTER), after.cast.first
+    said = {"upheld": True, "answer": "异议成立", "answered_at": AFTER, "answered_by_name": "林"}
+    made = objection(after.preview, first, **said)
+    before = after.result().units
+    old = Mark.objects.standing().get(organization=first, measure="mark:visit")
+    revoke_mark(mark=old, because="重新走访", by=marker)
+    give_mark(entry=MarkEntry(first, Q1, "mark:visit", 99, 100, "活动室已恢复使用"), by=marker)
+    taken(after, "second-preview")
+    page = read(after.browser("secretary"), f"/scores/objections/{made.pk}/")
+    assert after.result().units != before
+    assert shown(before) in page
+    assert shown(after.result().units) in page
+
+
+def ordered(judged: Judged, asked: str) -> list[str]:
+    """The branches in the order of the register as a workbook, each by its short name or code."""
+    answer = judged.browser("district_officer").get(f"/scores/results/?format=xlsx&columns=organization{asked}")
+    sheet = openpyxl.load_workbook(BytesIO(b"".join(answer.streaming_content))).active
+    return [row[0].value for row in sheet.iter_rows(min_row=2)]
+
+
+def test_by_marks_one_is_compared_within_the_category_and_not_in_a_small_group(after):
+    taken(after, "second-preview", "publication")
+    five(after)
+    policies.legal_basis(by=actor(after.cast.district_officer, AFTER))
+    tree, best, last = (ordered(after, asked) for asked in ("", "&sort=-mark", "&sort=mark"))
+    villages = ["C3", "C2", "C5", "C1", "C4"]
+    assert [name for name in best if name in villages] == villages
+    assert [name for name in last if name in villages] == villages[::-1]
+    start = best.index("C3")
+    assert best[start : start + 5] == villages  # nobody of another category stands between them
+    others = [name for name in tree if name.startswith("汇金社区第")]
+    assert len(others) == 2
+    assert others == [name for name in best if name in others] == [name for name in last if name in others]
+    assert ordered(after, "&sort=rank") == best
+    assert ordered(after, "&category=B&sort=rank") == villages
+
+
+def test_the_register_is_filtered_by_grade_and_scheme(after):
+    taken(after, "second-preview", "publication")
+    office, grade = after.browser("district_officer"), after.result().grade
+    assert "汇金社区第一支部" in read(office, f"/scores/results/?grade={grade}&scheme=quarter")
+    assert "汇金社区第一支部" not in read(office, "/scores/results/?scheme=year")

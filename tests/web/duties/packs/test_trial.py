@@ -1,0 +1,112 @@
+"""A checked pack file is tried out: who would have had which grade, and why; nothing of it is written."""
+
+import copy
+
+import pytest
+import yaml
+from django.core.files.uploadedfile import SimpleUploadedFile
+
+from taizhang.core.models import AuditEntry
+from taizhang.domain.assessments.actions.schemes import publish_scheme
+from taizhang.domain.assessments.schemefile.file import from_content
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packfile.pack import load_pack_file
+from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file
+from tests.factories import schemes
+from tests.factories.duties import ERQI, fulfilment, pack_file
+from tests.web.district import browser_of
+
+
+def edited(**changes: dict[str, object]) -> str:
+    """The default pack as its second version, some of its institutions changed."""
+    content = copy.deepcopy(dict(load_pack_file(ERQI).content)) | {"version": 2, "valid_from": "2019-01-01"}
+    for rule in content["institutions"]:
+        rule |= changes.get(rule["code"], {})
+    return yaml.safe_dump(content, allow_unicode=True)
+
+
+@pytest.fixture
+def officer(town):
+    schemes.published("default-month")
+    return browser_of(town.district_officer)
+
+
+def offered(officer, text: str) -> tuple[str, str]:
+    """The page of a check, and the address at which the file is tried out."""
+    page = officer.post("/packs/checks/", {"file": SimpleUploadedFile("next.yaml", text.encode())}).content.decode()
+    return page, "/packs/trials/" + page.split("/packs/trials/")[1].split("/")[0] + "/"
+
+
+def read(client, address: str) -> str:
+    response = client.get(address)
+    assert response.status_code == 200, (address, response.status_code)
+    return response.content.decode()
+
+
+HEAVY = {"L05": {"weight": 19}, "L01": {"weight": 1}}
+
+
+def test_a_changed_weight_changes_marks_and_says_why(town, officer):
+    fulfilment(Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M05"))
+    before = AuditEntry.objects.count(), Duty.objects.count()
+    page, here = offered(officer, edited(**HEAVY))
+    assert "试算结果" in page
+    told = read(officer, f"{here}?change=all&q=HJ1")
+    assert "主题党日（党员活动日） +" in told
+    assert (AuditEntry.objects.count(), Duty.objects.count()) == before
+
+
+def test_a_changed_rhythm_is_tried_out_for_the_whole_district_and_for_one(town, officer):
+    """The general meeting once a month instead of once a quarter: nobody held one, everybody who holds it owes more."""
+    _page, here = offered(officer, edited(L01={"rhythm": {"every": "month", "grace": 5}}))
+    for words in ("各等次组织数", "得分分布", "月度考核方案", "erqi-2018 v2"):
+        assert words in read(officer, f"{here}?change=all")
+    one = read(officer, f"{here}{town.first.code}/?period=2018-M05")
+    assert "支部党员大会" in one
+    assert "各项得分构成" in one
+
+
+def test_a_past_month_is_tried_out_and_taken_along(officer):
+    _page, here = offered(officer, edited(**HEAVY))
+    assert "2018年4月" in read(officer, f"{here}?period=2018-M04&change=all")
+    book = officer.get(f"{here}?period=2018-M04&change=all&format=xlsx")
+    assert book["Content-Type"].startswith("application/vnd.openxml")
+
+
+def test_what_nobody_can_know_is_said(officer):
+    text = edited(L17={"code": "L20"})
+    assert "2018年的制度标准中没有这项制度" in read(officer, offered(officer, text)[1])
+    assert "2017年没有生效的制度标准" in read(officer, offered(officer, text)[1] + "?period=2017-M12")
+
+
+def test_a_scheme_that_weighs_what_the_pack_drops_is_named_instead(town):
+    listed = schemes.content("default-month")
+    del listed["pack"]
+    listed["trees"][0]["tree"]["institutions"] = {"L01": 50, "L17": 50}
+    publish_scheme(scheme_file=from_content(listed), by=schemes.OFFICER)
+    upload = SimpleUploadedFile("next.yaml", edited(L17={"code": "L20"}).encode())
+    page = browser_of(town.district_officer).post("/packs/checks/", {"file": upload}).content.decode()
+    assert "“L17”" in page
+    assert "/packs/publications/" in page
+
+
+@pytest.mark.parametrize("key", ["0" * 64, "nothing", "not-a-digest"])
+def test_a_file_that_is_not_at_hand_is_not_found(officer, key):
+    response = officer.get(f"/packs/trials/{key}/")
+    assert response.status_code == 404
+    assert "只保留一天" in response.content.decode()
+
+
+def test_without_a_scheme_there_is_nobody_to_judge(town):
+    client = browser_of(town.district_officer)
+    page = client.post("/packs/checks/", {"file": SimpleUploadedFile("next.yaml", edited().encode())})
+    assert "/packs/trials/" not in page.content.decode()
+    cache_checked_file(CheckedFile("next.yaml", "…", pack_file()))
+    assert client.get(f"/packs/trials/{CheckedFile('', '…', pack_file()).key}/").status_code == 422
+
+
+def test_the_page_costs_a_fixed_number_of_queries(officer, django_assert_max_num_queries):
+    _page, here = offered(officer, edited(L01={"rhythm": {"every": "month", "grace": 5}}))
+    officer.get(here)
+    with django_assert_max_num_queries(39):
+        officer.get(here)

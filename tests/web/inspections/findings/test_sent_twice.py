@@ -1,0 +1,28 @@
+"""Forms that come twice lead to what they made, and nothing is made twice."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.inspections.models import Finding, Letter
+from taizhang.kernel.ids import uuid7
+from tests.factories.inspections import finding, signer
+from tests.web.inspections.findings.test_findings import at, form
+
+pytestmark = pytest.mark.django_db
+
+
+def test_findings_of_a_visit_sent_twice_are_raised_once_and_shown_again(office, visit):
+    sent = {"sent": uuid7(), "raise-K2.1": "on", **form()}
+    first, second = (office.post(at("of_visit", visit.pk), sent) for _time in range(2))
+    assert first.url == second.url == at("finding", Finding.objects.get().pk)
+
+
+def test_a_letter_sent_twice_goes_out_once_and_is_shown_again(office, visit, town, settings):
+    late = finding(visit, due_on=date(2018, 6, 20), item="K3.1")
+    settings.TODAY = date(2018, 7, 10)
+    office.post(at("help_offer", late.pk))
+    who = signer(town.district)
+    sent = {"id": uuid7(), "rung": 1, "demand": "逐次补记表决结果", "due_on": "2018-07-25", "signer": who.pk}
+    first, second = (office.post(at("new_letter", late.pk), sent) for _time in range(2))
+    assert first.url == second.url == at("letter", Letter.objects.get().pk)
