@@ -1,4 +1,4 @@
-"""Read the YAML files that ship with the program; those of users go through duties.packfile.syntax."""
+"""Read the YAML files that ship with the program; those of users go through yaml_syntax.py."""
 
 from pathlib import Path
 from typing import Any

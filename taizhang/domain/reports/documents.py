@@ -15,11 +15,11 @@ from uuid import UUID
 from django.utils import timezone
 
 from taizhang import packs
+from taizhang.core.yaml_cursor import Cursor, read_file
+from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.assessments.lock_days import find_known_day
-from taizhang.domain.duties.packfile.cursor import Cursor, read_file
 from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.duties.packfile.sections import read_wording as words_of
-from taizhang.domain.duties.packfile.syntax import FileRefused
 from taizhang.domain.inspections.models import Letter
 from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.orgs.models import Membership, Organization, Placement

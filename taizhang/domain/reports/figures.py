@@ -14,11 +14,11 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang import packs
+from taizhang.core.yaml_cursor import Cursor, read_file
+from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.duties import measures as duties
-from taizhang.domain.duties.packfile.cursor import Cursor, read_file
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.duties.packfile.sections import read_wording
-from taizhang.domain.duties.packfile.syntax import FileRefused
 from taizhang.domain.inspections.supervision import queries
 from taizhang.domain.inspections.visits.queries import count_visit_kinds, find_visits_of_year
 from taizhang.domain.orgs import measures as orgs

@@ -10,6 +10,8 @@ from itertools import pairwise
 from pathlib import Path
 from typing import Any
 
+from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem, parse_yaml, read_yaml
 from taizhang.domain.assessments.members import MEMBER_CLASSES
 from taizhang.domain.assessments.schemefile.leaves import (
     MEMBERS,
@@ -30,11 +32,9 @@ from taizhang.domain.assessments.schemefile.nodes import (
     find_ceiling,
     read_label,
 )
-from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import CATEGORIES, Basis, Wording
 from taizhang.domain.duties.packfile.pack import PackFile, calculate_digest, format_yaml, load_pack_file
 from taizhang.domain.duties.packfile.sections import read_basis, read_code, read_day, read_documents, read_wording
-from taizhang.domain.duties.packfile.syntax import FileRefused, Problem, ProblemLog, YamlItem, parse_yaml, read_yaml
 from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period

@@ -8,9 +8,9 @@ from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass, field, replace
 from math import gcd
 
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.assessments.facts.measures import RECOUNT_MEASURES, REVIEW_GRADES, SHARED_MARKS, is_measure
 from taizhang.domain.assessments.members import list_member_measures
-from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import Basis, Document
 from taizhang.kernel.errors import N_, Word
 from taizhang.kernel.period_kind import Kind

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.assessments.schemefile.leaves import (
     ON_TIME_SUFFIX,
     PERIOD_NAMES,
@@ -17,7 +18,6 @@ from taizhang.domain.assessments.schemefile.leaves import (
     read_leaf,
     read_points_or,
 )
-from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import Basis
 from taizhang.domain.duties.packfile.sections import read_basis, read_code, read_wording
 from taizhang.kernel.errors import N_

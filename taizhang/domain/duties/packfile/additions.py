@@ -10,10 +10,10 @@ from typing import Any, TypedDict
 
 from django.utils.translation import gettext, override
 
+from taizhang.core.yaml_syntax import PackRefused, ProblemLog, read_yaml
 from taizhang.domain.duties.packfile.definitions import CATEGORIES
 from taizhang.domain.duties.packfile.institutions import HOLDERS
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack
-from taizhang.domain.duties.packfile.syntax import PackRefused, ProblemLog, read_yaml
 from taizhang.kernel.errors import N_
 from taizhang.kernel.recurrence import Rhythm
 from taizhang.packs import NATIONAL, REQUIREMENTS, SHIPPED

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field, replace
 
-from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import (
     ASKS,
     ASKS_BY_ATTENDEES,

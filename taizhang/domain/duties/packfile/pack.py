@@ -12,8 +12,9 @@ from typing import Any
 
 import yaml
 
+from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.yaml_syntax import PackRefused, Problem, ProblemLog, YamlItem, read_yaml
 from taizhang.domain.duties.packfile.checklists import Checklist, read_checklists
-from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import (
     CATEGORIES,
     Document,
@@ -45,7 +46,6 @@ from taizhang.domain.duties.packfile.sections import (
     read_visit_rule,
     read_wording,
 )
-from taizhang.domain.duties.packfile.syntax import PackRefused, Problem, ProblemLog, YamlItem, read_yaml
 from taizhang.domain.duties.packfile.themes import Theme, read_themes
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.recurrence import Every

@@ -2,9 +2,9 @@
 
 from dataclasses import dataclass
 
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Permission, Role
-from taizhang.domain.duties.packfile.cursor import Cursor
 from taizhang.domain.duties.packfile.definitions import KINDS
 
 OWN, ABOVE = "own", "above"  # the organisation of the entry, and any above it

@@ -9,7 +9,7 @@ from typing import Any, cast
 from django.utils import translation
 from django.utils.translation import pgettext
 
-from taizhang.domain.duties.packfile.syntax import ProblemLog, parse_yaml
+from taizhang.core.yaml_syntax import ProblemLog, parse_yaml
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, SEVERAL
 from taizhang.domain.registers.definitions.register import RegisterDefinition

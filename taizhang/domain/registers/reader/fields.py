@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, replace
 
-from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType

@@ -10,10 +10,10 @@ from hashlib import sha256
 from pathlib import Path
 
 from taizhang.core.editions import Edition, find_edition
-from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.core.yaml_cursor import Cursor
+from taizhang.core.yaml_syntax import LARGEST, FileRefused, Problem, ProblemLog, parse_yaml
 from taizhang.domain.duties.packfile.definitions import KINDS, Wording
 from taizhang.domain.duties.packfile.sections import read_code, read_day, read_issued
-from taizhang.domain.duties.packfile.syntax import LARGEST, FileRefused, Problem, ProblemLog, parse_yaml
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, Rates, RegisterDefinition

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import Check, RegisterDefinition

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 from datetime import date
 
-from taizhang.domain.duties.packfile.cursor import Cursor
+from taizhang.core.yaml_cursor import Cursor
 from taizhang.domain.duties.packfile.sections import read_day
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.registers.definitions.field_type import FieldType

@@ -12,10 +12,10 @@ from typing import Any, TypeAlias
 from django.utils.functional import cached_property
 
 from taizhang import packs
-from taizhang.domain.duties.packfile.cursor import Cursor, read_file
+from taizhang.core.yaml_cursor import Cursor, read_file
+from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.duties.packfile.sections import read_wording
-from taizhang.domain.duties.packfile.syntax import FileRefused
 from taizhang.domain.reports.statistics.movements import BEFORE
 from taizhang.kernel.errors import N_
 

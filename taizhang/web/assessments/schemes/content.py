@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any
 
 from taizhang.core.cache import cached
 from taizhang.core.language import localized
+from taizhang.core.yaml_syntax import Problem
 from taizhang.domain.assessments import engine, facts
 from taizhang.domain.assessments.members import APPRAISAL_GRADES
 from taizhang.domain.assessments.schemefile.file import (
@@ -20,7 +21,6 @@ from taizhang.domain.assessments.schemefile.file import (
     from_content,
     parse_scheme,
 )
-from taizhang.domain.duties.packfile.syntax import Problem
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period

@@ -9,9 +9,9 @@ from operator import attrgetter
 from django.utils.functional import cached_property
 from django.utils.translation import get_language, gettext, pgettext
 
+from taizhang.core.yaml_syntax import Problem
 from taizhang.domain.assessments.schemefile.file import DEFAULT_FEWEST, DEFAULT_OBJECTION_DAYS
 from taizhang.domain.assessments.schemefile.leaves import NO_CAP
-from taizhang.domain.duties.packfile.syntax import Problem
 from taizhang.web.assessments.schemes import labels
 from taizhang.web.assessments.schemes.content import Content, SchemeLine, entries, named, shared, trees, value_at
 

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any, TypeVar
 
-from taizhang.domain.duties.packfile.syntax import FileRefused, ProblemLog, YamlItem, read_yaml
+from taizhang.core.yaml_syntax import FileRefused, ProblemLog, YamlItem, read_yaml
 from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.suggestions import choose_remedy, find_nearest
 
