@@ -80,19 +80,12 @@ class FileRefused(Refused):
         return "\n".join([super().sentence(translate), *(problem.sentence(translate) for problem in self.problems)])
 
 
-class PackRefused(FileRefused):
-    """A pack file that cannot be used."""
-
-    heading = N_("The rule pack “{file}” has {count} problems, so it was not used:")
-    kind = "pack"
-
-
 @dataclass
 class ProblemLog:
     """Collects problems instead of stopping at the first; `kind` begins their codes."""
 
     file: str
-    kind: str = field(default="pack", kw_only=True)
+    kind: str = field(kw_only=True)
     problems: list[Problem] = field(default_factory=list)
     _noted: set[tuple[int, str, str]] = field(default_factory=set, repr=False)
 
@@ -215,7 +208,7 @@ class YamlItem:
 
 
 def read_yaml(path: Path, log: ProblemLog) -> YamlItem | None:
-    """Parse a file; note the problem and return None when it is not YAML that a pack may use."""
+    """Parse a file; note the problem and return None when it is not YAML that a file of rules may use."""
     try:
         with path.open("rb") as stream:
             raw = stream.read(LARGEST + 1)
@@ -351,7 +344,7 @@ class _Builder:
         return entries
 
     def _check(self, event: Any, depth: int) -> None:
-        """Refuse what YAML allows and a pack does not need."""
+        """Refuse what YAML allows and a file of rules does not need."""
         if isinstance(event, yaml.AliasEvent) or getattr(event, "anchor", None):
             rule = N_("You cannot use anchors (&) or aliases (*) in a rules file.")
             raise self._stopped(event, rule, N_("Write the value in full."), "alias")

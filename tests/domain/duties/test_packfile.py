@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 from django.utils.translation import gettext, override
 
-from taizhang.core.yaml_syntax import MOST_PROBLEMS, PackRefused
-from taizhang.domain.duties.packfile.pack import build_pack, check_pack_file, load_pack_file
+from taizhang.core.yaml_syntax import MOST_PROBLEMS
+from taizhang.domain.duties.packfile.pack import PackRefused, build_pack, check_pack_file, load_pack_file
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Kind
 

@@ -5,9 +5,8 @@ from datetime import date, timedelta
 import pytest
 
 from taizhang.core.actor import Actor
-from taizhang.core.yaml_syntax import PackRefused
 from taizhang.domain.duties.actions.packs import publish_pack
-from taizhang.domain.duties.packfile.pack import check_pack_file, load_pack_file
+from taizhang.domain.duties.packfile.pack import PackRefused, check_pack_file, load_pack_file
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.domain.duties.queries import find_published_day
 from taizhang.domain.policies.actions import turn_off

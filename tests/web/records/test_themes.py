@@ -6,8 +6,7 @@ from io import BytesIO
 import openpyxl
 import pytest
 
-from taizhang.core.yaml_syntax import PackRefused
-from taizhang.domain.duties.packfile.pack import build_pack
+from taizhang.domain.duties.packfile.pack import PackRefused, build_pack
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.records.measures import count_red_themed
 from taizhang.domain.records.models import Activity

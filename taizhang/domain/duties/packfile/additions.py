@@ -10,10 +10,10 @@ from typing import Any, TypedDict
 
 from django.utils.translation import gettext, override
 
-from taizhang.core.yaml_syntax import PackRefused, ProblemLog, read_yaml
+from taizhang.core.yaml_syntax import ProblemLog, read_yaml
 from taizhang.domain.duties.packfile.definitions import CATEGORIES
 from taizhang.domain.duties.packfile.institutions import HOLDERS
-from taizhang.domain.duties.packfile.pack import PackFile, build_pack
+from taizhang.domain.duties.packfile.pack import PackFile, PackRefused, build_pack
 from taizhang.kernel.errors import N_
 from taizhang.kernel.recurrence import Rhythm
 from taizhang.packs import NATIONAL, REQUIREMENTS, SHIPPED
@@ -52,7 +52,7 @@ class NewRequirement:
 @cache
 def load_supplied_content(path: Path) -> Content:
     """Load the plain content of a supplied file; callers must not change it."""
-    log = ProblemLog(str(path))
+    log = ProblemLog(str(path), kind=PackRefused.kind)
     item = read_yaml(path, log)
     if item is None or not isinstance(content := item.plain(), dict):
         raise PackRefused(log.file, log.sorted())

@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from taizhang.core.yaml_cursor import Cursor
-from taizhang.core.yaml_syntax import PackRefused, Problem, ProblemLog, YamlItem, read_yaml
+from taizhang.core.yaml_syntax import FileRefused, Problem, ProblemLog, YamlItem, read_yaml
 from taizhang.domain.duties.packfile.checklists import Checklist, read_checklists
 from taizhang.domain.duties.packfile.definitions import (
     CATEGORIES,
@@ -80,6 +80,13 @@ _ORDER = (
     "basis", "document", "quote", "source", "checked", "proposed", "parameters", "red", "themes", "institutions",
     "zh", "en",
 )  # fmt: skip
+
+
+class PackRefused(FileRefused):
+    """A pack file that cannot be used."""
+
+    heading = N_("The rule pack “{file}” has {count} problems, so it was not used:")
+    kind = "pack"
 
 
 def check_whole(root: Cursor, institutions: list[Cursor]) -> None:
@@ -206,20 +213,20 @@ class PackFile:
 def load_pack_file(path: Path | str, *, pictures: bool = False) -> PackFile:
     """Read a pack file, or refuse it with every problem found; `pictures`: whether it may demand some."""
     path = Path(path)
-    log = ProblemLog(str(path))
+    log = ProblemLog(str(path), kind=PackRefused.kind)
     return _whole(_read(read_yaml(path, log), log, pictures=pictures), log)
 
 
 def check_pack_file(path: Path | str, *, pictures: bool = False) -> list[Problem]:
     """All problems of a pack file in the order of its lines; none when it can be published."""
-    log = ProblemLog(str(path))
+    log = ProblemLog(str(path), kind=PackRefused.kind)
     _read(read_yaml(Path(path), log), log, pictures=pictures)
     return log.sorted()
 
 
 def build_pack(content: Mapping[str, Any]) -> PackFile:
     """Rebuild a pack from what was stored of it; whether it may demand pictures was asked when it was published."""
-    log = ProblemLog(str(content.get("pack", "")))
+    log = ProblemLog(str(content.get("pack", "")), kind=PackRefused.kind)
     return _whole(_read(YamlItem.of(content), log, pictures=True), log)
 
 

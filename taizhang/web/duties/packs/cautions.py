@@ -8,12 +8,12 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import active_language, in_words, localized
-from taizhang.core.yaml_syntax import PackRefused, Problem
+from taizhang.core.yaml_syntax import Problem
 from taizhang.domain.duties.drafts import DraftedPack
 from taizhang.domain.duties.packfile.additions import load_supplied_pack
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.edits import count_in_year
-from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.duties.packfile.pack import PackFile, PackRefused
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.recurrence import Rhythm
 from taizhang.packs import NATIONAL

@@ -17,7 +17,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.cache import cached
 from taizhang.core.language import in_words
-from taizhang.core.yaml_syntax import PackRefused
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.pack_trial import find_unrecorded_institutions
@@ -25,7 +24,7 @@ from taizhang.domain.assessments.schemefile.file import SchemeRefused
 from taizhang.domain.assessments.schemefile.leaves import ORGANIZATIONS
 from taizhang.domain.assessments.schemes import find_main_version, load_scheme_file, reweigh_scheme
 from taizhang.domain.duties.actions.packs import publish_pack, restore_pack, withdraw_pack
-from taizhang.domain.duties.packfile.pack import PackFile, format_pack_file, load_pack_file
+from taizhang.domain.duties.packfile.pack import PackFile, PackRefused, format_pack_file, load_pack_file
 from taizhang.domain.duties.packfile.sections import LAST_DAY
 from taizhang.domain.duties.packs import find_pack, load_rules
 from taizhang.domain.policies.queries import is_on
