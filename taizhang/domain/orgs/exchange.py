@@ -8,9 +8,10 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
+from taizhang.core.import_questions import Fault
 from taizhang.domain.orgs.imports.belonging import BranchSettler
 from taizhang.domain.orgs.imports.branches import BranchFinder
-from taizhang.domain.orgs.imports.cells import VARIES, Fault, ImportScope, october_key
+from taizhang.domain.orgs.imports.cells import VARIES, ImportScope, october_key
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.imports.endings import MEMBERS_QUESTION
 from taizhang.domain.orgs.imports.locked_days import CORRECT, LOCKED_QUESTION

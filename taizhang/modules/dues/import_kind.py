@@ -15,7 +15,8 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.imports.cells import Answers, Fault, ImportScope, Question
+from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.changes import ImportSummary, Step
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.table_views import Protection, TableView

@@ -5,7 +5,7 @@ from datetime import date
 
 from django.utils.translation import gettext, pgettext
 
-from taizhang.domain.orgs.imports.cells import Question
+from taizhang.core.import_questions import Question
 from taizhang.domain.orgs.imports.table_views import (
     ADDED,
     UNCHANGED,

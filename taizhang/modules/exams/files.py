@@ -4,8 +4,8 @@ from dataclasses import replace
 from datetime import date
 from pathlib import Path
 
+from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.imports.answers import clean_answers
-from taizhang.domain.orgs.imports.cells import Answers
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.questions.files import read_markdown_questions, read_text_questions, read_word_questions

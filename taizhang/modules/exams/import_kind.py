@@ -14,7 +14,8 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.imports.cells import Answers, ImportScope
+from taizhang.core.import_questions import Answers
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.changes import ImportSummary
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.table_views import ADDED, UNCHANGED, ColumnView, Options, TableView

@@ -16,6 +16,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers
 from taizhang.core.row_log import log_rows
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.answers import (
@@ -25,7 +26,7 @@ from taizhang.domain.orgs.imports.answers import (
     list_lasting_corrections,
     refuse_unfit,
 )
-from taizhang.domain.orgs.imports.cells import Answers, ImportScope
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.changes import (
     write_divisions,
     write_people,

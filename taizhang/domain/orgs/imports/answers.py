@@ -8,7 +8,8 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.imports.cells import LASTING_QUESTIONS, Answers, file_key, split_key
+from taizhang.core.import_questions import Answers, file_key, split_key
+from taizhang.domain.orgs.imports.cells import LASTING_QUESTIONS
 from taizhang.domain.orgs.imports.rules import HEADINGS, Findings, SpokenQuestion
 from taizhang.domain.orgs.imports.table_views import STORE, TableView
 from taizhang.domain.orgs.models import ImportRun

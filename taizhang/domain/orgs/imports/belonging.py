@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
+from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.imports.branches import BranchFinder, takes_members, unknown_branch_error
 from taizhang.domain.orgs.imports.cells import (
-    Answers,
     ask_branch,
     branch_key,
     column_option,

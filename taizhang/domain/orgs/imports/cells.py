@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import asdict, dataclass, field
+from dataclasses import dataclass, field
 from datetime import date
 from itertools import groupby
 from typing import Any, Protocol
@@ -10,6 +10,7 @@ from typing import Any, Protocol
 from django.utils.translation import gettext
 from xlsxwriter.utility import xl_col_to_name
 
+from taizhang.core.import_questions import LEAVE_EMPTY, Question
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS
 from taizhang.domain.orgs.fields import ETHNICITY_CODES, require_past
 from taizhang.domain.orgs.inputs import ADDRESS, FULL_NAME, GROUP_NAME
@@ -23,55 +24,18 @@ from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import KnownDay, read_day
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
 
-Answers = Mapping[str, str]  # by the key of the question
-LEAVE_EMPTY = "-"  # the answer that a word means nothing
 ARE_NEW, FOUND, MISSPELT = "new", "found", "misspelt"  # of organisations that are not in the register
 VARIES = "varies"  # the answer that no month holds for all rows
 NAMED_EXAMPLES = 10  # people or organisations that a question names
 # Answers that hold for the next file of the same layout. Others are only proposed there: 第一支部 is another branch in
 # the roster of another community.
 LASTING_QUESTIONS = ("word:", "order:", "column:", "unit", "keeper", "months:", "share:", "total:", "blank")
-OF_FILE = " › "  # between a file and what is asked about it, where several files ask
 OF_COLUMN = "column:"
 SHOWN_CHARACTERS = 20  # characters
 MASKED_PHONE = re.compile(r"[0-9][*＊]{3,}[0-9]")  # 138****1234, as lists show it
 AS_NUMBER = re.compile(r"[0-9]\.[0-9]{1,16}[Ee]\+?17")  # 18 digits of which some are lost
 SEVERAL = re.compile(r"[/、,，;；\n]|\s{2,}")  # between two telephone numbers of one cell
 MOST_SPANS = 12  # stretches of rows that a sentence names
-
-
-@dataclass(frozen=True, slots=True)
-class Question:
-    """A question about some rows: with options, or to be answered as text."""
-
-    key: str
-    text: str
-    rows: int
-    options: tuple[tuple[str, str], ...] = ()  # answers with their labels
-    file: str = ""  # the file that it is about, where there are several
-    example: str = ""  # some of the cells that it decides
-    usual: str = ""  # the answer that counts unless another is given: such a question stops nothing
-
-    def spoken(self) -> dict[str, Any]:
-        """Return the question as it is stored and returned by the API."""
-        return {**asdict(self), "options": [list(option) for option in self.options]}
-
-
-def file_key(file: str, key: str) -> str:
-    """Return the key of a question about one of several files."""
-    return f"{file}{OF_FILE}{key}" if file else key
-
-
-def split_key(key: str) -> tuple[str, str]:
-    """Return the file that a question is about, if several ask, and the key that it has there."""
-    file, _sign, own = key.rpartition(OF_FILE)
-    return file, own
-
-
-def answers_of(file: str, answers: Answers) -> dict[str, str]:
-    """Return the answers that name a file, by the keys that its questions have there."""
-    parted = ((split_key(key), answer) for key, answer in answers.items())
-    return {own: answer for (named, own), answer in parted if named == file}
 
 
 def ask_branch(named: str, people: Sequence[str], options: Iterable[tuple[str, str]]) -> Question:
@@ -317,22 +281,6 @@ def _short(key: str, text: str, max_length: int = 0) -> str:
             most=max_length,
         )
     return text
-
-
-@dataclass(frozen=True, slots=True)
-class Fault:
-    """A row that cannot be imported, the heading of the cell that is wrong, and why."""
-
-    row: int  # as the sheet counts, from 1
-    column: str
-    refusal: Refused
-    key: str = ""  # the item of the cell
-    sheet: str = ""  # where a file has several
-
-    def spoken(self) -> dict[str, object]:
-        """Return the fault as it is stored and returned: {row, column, message}, in the reader's language."""
-        details: dict[str, object] = {"row": self.row, "column": self.column, "message": self.refusal.sentence(gettext)}
-        return {**details, "sheet": self.sheet} if self.sheet else details
 
 
 class ImportScope(Protocol):

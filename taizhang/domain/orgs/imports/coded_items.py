@@ -7,8 +7,9 @@ from functools import cache
 
 from django.utils.translation import gettext
 
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
 from taizhang.domain.orgs.code_lists import CodeList, load_code_list
-from taizhang.domain.orgs.imports.cells import LEAVE_EMPTY, Answers, Question, ask_word, shorten_cell, word_key
+from taizhang.domain.orgs.imports.cells import ask_word, shorten_cell, word_key
 from taizhang.domain.orgs.imports.row_checks import RosterRow
 from taizhang.kernel.tables.cells import readable_text
 from taizhang.kernel.tables.sheets import Table

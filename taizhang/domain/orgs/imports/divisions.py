@@ -10,14 +10,8 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import (
-    Answers,
-    CellParser,
-    Fault,
-    Question,
-    describe_reading,
-    format_row_numbers,
-)
+from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.domain.orgs.imports.cells import CellParser, describe_reading, format_row_numbers
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.table_questions import ask_about_tables
 from taizhang.domain.orgs.kinds import Category, Kind

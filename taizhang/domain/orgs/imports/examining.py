@@ -9,9 +9,10 @@ from typing import Any
 
 from taizhang.core.actions import attempt
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Fault
 from taizhang.domain.orgs.imports import sheet_cache
 from taizhang.domain.orgs.imports.answers import AnswerMemory, hash_unrecognised
-from taizhang.domain.orgs.imports.cells import Fault, ImportScope
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.loading import load_sheets, open_files
 from taizhang.domain.orgs.imports.own_lists import find_own_lists
 from taizhang.domain.orgs.imports.rules import Findings, check_views, is_skipped_by_user

@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 from contextlib import contextmanager, suppress
 from pathlib import Path
 
+from taizhang.core.import_questions import Answers, answers_of
 from taizhang.domain.orgs.imports import sheet_cache
-from taizhang.domain.orgs.imports.cells import Answers, answers_of
 from taizhang.domain.orgs.imports.storage import unpack_files
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Sheet

@@ -6,8 +6,9 @@ from functools import cache
 
 from django.utils.translation import gettext
 
+from taizhang.core.import_questions import Question
 from taizhang.domain.orgs.imports.branches import BranchFinder
-from taizhang.domain.orgs.imports.cells import Question, name_some
+from taizhang.domain.orgs.imports.cells import name_some
 from taizhang.domain.orgs.imports.roster import Roster
 from taizhang.domain.orgs.imports.row_checks import RosterRow
 from taizhang.domain.orgs.reorganizations import find_first_open_day

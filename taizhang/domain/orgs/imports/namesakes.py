@@ -9,7 +9,8 @@ from uuid import UUID
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Question, name_some
+from taizhang.core.import_questions import Question
+from taizhang.domain.orgs.imports.cells import name_some
 from taizhang.domain.orgs.imports.known_people import KnownPerson, find_named_people, find_numbered_people
 from taizhang.domain.orgs.imports.open_days import EACH
 from taizhang.domain.orgs.imports.roster import Roster

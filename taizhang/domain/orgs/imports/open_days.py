@@ -5,7 +5,8 @@ from datetime import date
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import CellParser, Question, name_some
+from taizhang.core.import_questions import Question
+from taizhang.domain.orgs.imports.cells import CellParser, name_some
 from taizhang.domain.orgs.imports.roster import Roster
 from taizhang.domain.orgs.imports.row_checks import RosterRow
 from taizhang.domain.orgs.imports.row_parser import itemize

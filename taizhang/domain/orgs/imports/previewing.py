@@ -5,9 +5,10 @@ from dataclasses import asdict, dataclass, field
 from typing import Any
 
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers, Fault
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.answers import AnswerMemory, note_unused, refuse_unfit
-from taizhang.domain.orgs.imports.cells import Answers, Fault, describe_reading
+from taizhang.domain.orgs.imports.cells import describe_reading
 from taizhang.domain.orgs.imports.examining import Examination, Examiner
 from taizhang.domain.orgs.imports.preview import PreviewTable, summarize_view
 from taizhang.domain.orgs.imports.recording import Record, record_views

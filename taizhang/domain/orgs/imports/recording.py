@@ -6,7 +6,7 @@ The record holds no cell of the file, and its other texts are masked.
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any
 
-from taizhang.domain.orgs.imports.cells import file_key
+from taizhang.core.import_questions import file_key
 from taizhang.domain.orgs.imports.masking import find_protection, mask_text
 from taizhang.domain.orgs.imports.rules import HEADINGS, name_rows
 from taizhang.domain.orgs.imports.table_views import STORE, CellNote, Choice, Protection, TableView

@@ -5,9 +5,10 @@ from datetime import date
 
 from django.utils.translation import gettext
 
+from taizhang.core.import_questions import Question
 from taizhang.domain.orgs.absences import ABSENCE_COLUMNS
 from taizhang.domain.orgs.endings import read_departure
-from taizhang.domain.orgs.imports.cells import Question, name_some
+from taizhang.domain.orgs.imports.cells import name_some
 from taizhang.domain.orgs.imports.free_text import Hint
 from taizhang.domain.orgs.imports.open_days import EACH, TODAY, OpenDays
 from taizhang.domain.orgs.imports.roster import Roster

@@ -11,8 +11,8 @@ from pathlib import Path
 from typing import Any
 
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers, answers_of, file_key, split_key
 from taizhang.domain.orgs.imports import storage
-from taizhang.domain.orgs.imports.cells import Answers, answers_of, file_key, split_key
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.roster import ERROR_TITLE
 from taizhang.domain.orgs.imports.storage import PACKED

@@ -9,13 +9,11 @@ from pathlib import Path, PurePath
 
 from django.utils.translation import gettext
 
+from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.imports.cells import (
     VARIES,
-    Answers,
     CellParser,
-    Fault,
-    Question,
     ask_date_order,
     ask_october,
     ask_sheets,

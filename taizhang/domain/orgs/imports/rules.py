@@ -15,7 +15,8 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Fault, Question, file_key, format_row_numbers, split_key
+from taizhang.core.import_questions import Fault, Question, file_key, split_key
+from taizhang.domain.orgs.imports.cells import format_row_numbers
 from taizhang.domain.orgs.imports.table_views import DROPPED, CellNote, Choice, ColumnView, TableView
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers

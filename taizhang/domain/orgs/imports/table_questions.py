@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Question
+from taizhang.core.import_questions import Question
 from taizhang.kernel.tables.corrections import LEFT_OUT, Role, name_column
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.vocabulary import items

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
-from taizhang.domain.orgs.imports.cells import file_key
+from taizhang.core.import_questions import file_key
 from taizhang.kernel.tables.sheets import Table
 
 ADDED, CHANGED, UNCHANGED, GONE = "added", "changed", "unchanged", "gone"  # what becomes of a row

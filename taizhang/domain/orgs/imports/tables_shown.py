@@ -7,8 +7,9 @@ from typing import Any
 
 from django.utils.translation import gettext
 
+from taizhang.core.import_questions import Question, file_key
 from taizhang.domain.orgs.fields import ETHNICITIES
-from taizhang.domain.orgs.imports.cells import Question, describe_table, file_key
+from taizhang.domain.orgs.imports.cells import describe_table
 from taizhang.domain.orgs.imports.directory import KnownOrganization
 from taizhang.domain.orgs.imports.district.listed import OrganizationList
 from taizhang.domain.orgs.imports.district.plan import DistrictPlan

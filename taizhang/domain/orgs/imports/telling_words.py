@@ -6,7 +6,8 @@ from collections.abc import Collection, Mapping
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Question, format_row_numbers
+from taizhang.core.import_questions import Question
+from taizhang.domain.orgs.imports.cells import format_row_numbers
 from taizhang.domain.orgs.imports.table_views import Options
 from taizhang.kernel.tables.sheets import Table
 

@@ -9,7 +9,8 @@ from typing import Any
 from django.db import IntegrityError, transaction
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.imports.cells import Answers, ImportScope
+from taizhang.core.import_questions import Answers
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.changes import ImportSummary
 from taizhang.domain.orgs.imports.table_views import Options, Protection, TableView
 from taizhang.kernel.errors import N_, Refused

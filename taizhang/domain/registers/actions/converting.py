@@ -2,8 +2,9 @@
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.actions import import_runs
-from taizhang.domain.orgs.imports.cells import Answers, ImportScope
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import ImportRun
 
 

@@ -3,7 +3,7 @@
 from dataclasses import dataclass
 from datetime import date
 
-from taizhang.domain.orgs.imports.cells import Answers
+from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.spelling import syllables
 from taizhang.domain.registers.drafting.codes import find_free_code
 from taizhang.domain.registers.models import Register

@@ -13,7 +13,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.imports.cells import Answers, Fault, Question
+from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.orgs.imports.changes import ImportSummary, Step
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.table_views import TableView

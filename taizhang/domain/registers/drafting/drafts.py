@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from taizhang.domain.orgs.imports.cells import Answers
+from taizhang.core.import_questions import Answers
 from taizhang.domain.registers.definitions.register import ListKind
 from taizhang.domain.registers.drafting.column_kind import ColumnKind
 from taizhang.domain.registers.drafting.columns import Column, DraftColumn

@@ -5,7 +5,7 @@ from itertools import islice
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Question
+from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.orgs.imports.table_views import Options
 from taizhang.domain.registers.drafting.column_kind import ColumnKind
 from taizhang.domain.registers.drafting.columns import Column, DraftColumn

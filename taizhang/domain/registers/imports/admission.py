@@ -4,7 +4,7 @@ from dataclasses import replace
 from decimal import Decimal
 from typing import Any
 
-from taizhang.domain.orgs.imports.cells import Fault
+from taizhang.core.import_questions import Fault
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PEOPLE, PROTECTED, FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from django.utils.translation import gettext, pgettext_lazy
 
-from taizhang.domain.orgs.imports.cells import LEAVE_EMPTY
+from taizhang.core.import_questions import LEAVE_EMPTY
 from taizhang.domain.orgs.imports.table_views import Choice, ColumnView, Options, Protection
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PROTECTED

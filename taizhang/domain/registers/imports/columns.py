@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from types import MappingProxyType
 
-from taizhang.domain.orgs.imports.cells import LEAVE_EMPTY, Answers
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -6,7 +6,7 @@ from difflib import SequenceMatcher
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Question
+from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.imports.columns import SECTION

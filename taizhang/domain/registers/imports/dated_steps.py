@@ -4,7 +4,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date
 from uuid import UUID
 
-from taizhang.domain.orgs.imports.cells import Fault, ImportScope
+from taizhang.core.import_questions import Fault
+from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.registers.actions.takeover import not_importable

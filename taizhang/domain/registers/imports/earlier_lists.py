@@ -6,7 +6,7 @@ from datetime import date
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Question
+from taizhang.core.import_questions import Question
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.matching import name_row
 from taizhang.domain.registers.imports.rows import NAMED, EntryReading

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Question
+from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.drafting.revisions import Revision

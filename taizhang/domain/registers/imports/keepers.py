@@ -7,7 +7,7 @@ from heapq import nlargest
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Question
+from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.orgs.imports.directory import Directory, Found, KnownOrganization
 from taizhang.kernel.tables.sheets import Table
 

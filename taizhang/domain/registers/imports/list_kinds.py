@@ -5,7 +5,7 @@ from itertools import islice
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Question
+from taizhang.core.import_questions import Question
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import ListKind, RegisterDefinition
 from taizhang.domain.registers.drafting.revisions import Revision

@@ -8,7 +8,7 @@ from itertools import pairwise
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Question
+from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.registers.imports.months import MONTH, YEAR_SAID, FileMonth, split_month
 from taizhang.kernel.tables.cells import readable_text
 from taizhang.kernel.tables.rows import ZEROS

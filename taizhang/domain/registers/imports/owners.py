@@ -11,7 +11,8 @@ from itertools import accumulate
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Question, name_some
+from taizhang.core.import_questions import Question
+from taizhang.domain.orgs.imports.cells import name_some
 from taizhang.domain.orgs.imports.directory import KnownOrganization
 from taizhang.domain.orgs.imports.places import column_texts, unread_columns
 from taizhang.domain.registers.imports.columns import ORGANIZATION

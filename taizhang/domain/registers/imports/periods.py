@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Question
+from taizhang.core.import_questions import Answers, Question
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.rows import Finding

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Answers, Fault, Question
+from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.orgs.imports.date_orders import complete_octobers
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import Fault, Question
+from taizhang.core.import_questions import Fault, Question
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.matching import Identity, Matches, StoredEntries, name_row
 from taizhang.domain.registers.imports.periods import read_period

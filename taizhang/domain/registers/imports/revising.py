@@ -7,11 +7,11 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
+from taizhang.core.import_questions import Answers
 from taizhang.core.row_log import watch
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.imports.cells import Answers
 from taizhang.domain.registers.actions.revising import revise_register
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, REFERENCES

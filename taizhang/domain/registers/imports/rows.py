@@ -9,7 +9,7 @@ from datetime import date
 from enum import Enum, auto
 from typing import Any
 
-from taizhang.domain.orgs.imports.cells import Answers, Fault, Question
+from taizhang.core.import_questions import Answers, Fault, Question
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.drafting.revisions import Revision

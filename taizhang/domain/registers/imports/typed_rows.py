@@ -8,7 +8,7 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-from taizhang.domain.orgs.imports.cells import Fault
+from taizhang.core.import_questions import Fault
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import PEOPLE, PROTECTED, REFERENCES, FieldDefinition

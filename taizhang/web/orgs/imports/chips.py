@@ -5,7 +5,7 @@ from dataclasses import dataclass
 
 from django.utils.translation import gettext, pgettext
 
-from taizhang.domain.orgs.imports.cells import Answers, file_key
+from taizhang.core.import_questions import Answers, file_key
 from taizhang.domain.orgs.imports.recording import Record
 from taizhang.domain.orgs.imports.table_views import STORE
 from taizhang.kernel.tables.cells import Correction, Sheet

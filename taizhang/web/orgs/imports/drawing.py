@@ -8,7 +8,7 @@ from dataclasses import dataclass, field
 from itertools import islice
 from typing import Any
 
-from taizhang.domain.orgs.imports.cells import Answers, file_key
+from taizhang.core.import_questions import Answers, file_key
 from taizhang.domain.orgs.imports.masking import find_protection, mask_text
 from taizhang.domain.orgs.imports.recording import Record
 from taizhang.domain.orgs.imports.table_views import ADDED, UNCHANGED, Protection

@@ -12,11 +12,12 @@ from typing import Any
 
 from django.utils.translation import gettext
 
+from taizhang.core.import_questions import split_key
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.import_runs import list_private_kinds
 from taizhang.domain.orgs.actions.imports import can_undo
 from taizhang.domain.orgs.imports import storage
-from taizhang.domain.orgs.imports.cells import format_row_numbers, split_key
+from taizhang.domain.orgs.imports.cells import format_row_numbers
 from taizhang.domain.orgs.imports.loading import load_files
 from taizhang.domain.orgs.imports.recording import Record
 from taizhang.domain.orgs.imports.table_views import DROPPED

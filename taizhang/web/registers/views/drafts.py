@@ -10,9 +10,9 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.import_questions import Answers
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import storage
-from taizhang.domain.orgs.imports.cells import Answers
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.converting import convert_workbook

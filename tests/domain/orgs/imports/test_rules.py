@@ -5,7 +5,7 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.domain.orgs.imports.cells import Fault, Question
+from taizhang.core.import_questions import Fault, Question
 from taizhang.domain.orgs.imports.masking import mask_text
 from taizhang.domain.orgs.imports.recording import record_views
 from taizhang.domain.orgs.imports.rules import check_views

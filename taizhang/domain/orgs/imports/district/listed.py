@@ -6,7 +6,8 @@ from dataclasses import dataclass, field
 from functools import partial
 from typing import Any
 
-from taizhang.domain.orgs.imports.cells import Answers, CellParser, Fault, Question
+from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.domain.orgs.imports.cells import CellParser
 from taizhang.domain.orgs.imports.date_orders import complete_octobers
 from taizhang.domain.orgs.imports.directory import Found
 from taizhang.domain.orgs.imports.free_text import split_words

@@ -11,15 +11,8 @@ from typing import Any, NamedTuple
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import (
-    Answers,
-    CellParser,
-    Fault,
-    Question,
-    answers_of,
-    describe_reading,
-    file_key,
-)
+from taizhang.core.import_questions import Answers, Fault, Question, answers_of, file_key
+from taizhang.domain.orgs.imports.cells import CellParser, describe_reading
 from taizhang.domain.orgs.imports.district.listed import OrganizationList, read_list
 from taizhang.domain.orgs.imports.district.subjects import find_subject_tables, list_subjects, recognise_tables
 from taizhang.domain.orgs.imports.district.words import settle_words

@@ -9,18 +9,11 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import answers_of, file_key
 from taizhang.domain.orgs.actions.posts import open_missing_offices
 from taizhang.domain.orgs.imports.belonging import BranchSettler
 from taizhang.domain.orgs.imports.branches import BranchFinder
-from taizhang.domain.orgs.imports.cells import (
-    ARE_NEW,
-    FOUND,
-    ImportScope,
-    answers_of,
-    ask_new_organizations,
-    file_key,
-    name_some,
-)
+from taizhang.domain.orgs.imports.cells import ARE_NEW, FOUND, ImportScope, ask_new_organizations, name_some
 from taizhang.domain.orgs.imports.changes import ImportSummary, write_divisions, write_people
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.imports.district.elections import describe_elections

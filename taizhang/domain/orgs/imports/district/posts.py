@@ -11,9 +11,10 @@ from uuid import UUID
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
+from taizhang.core.import_questions import Question
 from taizhang.domain.orgs.actions.posts import AppointmentChecker, PostEntry, release_holder, write_posts
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.imports.cells import ImportScope, Question, name_some
+from taizhang.domain.orgs.imports.cells import ImportScope, name_some
 from taizhang.domain.orgs.imports.directory import Directory, KnownOrganization, require_one
 from taizhang.domain.orgs.imports.district.listed import ListRow, OrganizationList
 from taizhang.domain.orgs.imports.places import fill_down, prove_places

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import LEAVE_EMPTY, Answers
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers
 from taizhang.domain.orgs.imports.district.words import parse_post
 from taizhang.domain.orgs.imports.divisions import find_division_tables
 from taizhang.domain.orgs.imports.roster import ENTRY_COLUMNS, MEMBER_COLUMNS, NAME_COLUMN, PLACE_COLUMNS

@@ -6,7 +6,8 @@ from collections.abc import Callable, Iterable
 
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.imports.cells import LEAVE_EMPTY, ask_word, shorten_cell, word_key
+from taizhang.core.import_questions import LEAVE_EMPTY
+from taizhang.domain.orgs.imports.cells import ask_word, shorten_cell, word_key
 from taizhang.domain.orgs.imports.district.listed import ListRow, OrganizationList
 from taizhang.domain.orgs.imports.naming import parse_category
 from taizhang.domain.orgs.imports.places import unread_columns
