@@ -25,8 +25,8 @@ from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.web.home.desk import Desk
 from taizhang.web.orgs.acts import Act
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest, identify_reader
 from taizhang.web.years.office_year import OfficeYear
 

@@ -21,7 +21,7 @@ from taizhang.modules.appraisal.models import Appraisal, DiscardedSheet, MemberS
 from taizhang.modules.appraisal.queries import find_talk_status, find_ungraded_gatherings
 from taizhang.modules.appraisal.rules import is_appraisal
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.home.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
 

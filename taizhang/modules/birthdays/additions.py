@@ -23,9 +23,9 @@ from taizhang.domain.records.birthdays import (
 from taizhang.domain.records.models import Activity
 from taizhang.modules.birthdays.labels import birthday_of, choose_own_year, describe_day, explain, find_known_day
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk, View
 from taizhang.web.me.cards import Line
 from taizhang.web.orgs.context import has_permission_over, url_on_day
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

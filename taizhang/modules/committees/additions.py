@@ -23,8 +23,8 @@ from taizhang.modules.committees.lookups import find_visible_meetings
 from taizhang.modules.committees.models import Resolution
 from taizhang.modules.committees.queries import REGISTER, find_meetings
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk, View
 from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

@@ -26,8 +26,8 @@ from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, may
 from taizhang.modules.dues.members import Entries, load_member, select_entries, select_rows
 from taizhang.modules.dues.models import Assessment, Payment, Relief, Remittance, State
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk
 from taizhang.web.me.cards import Line, Sheet
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest, within
 
 ICON = "ledger"

@@ -23,8 +23,8 @@ from taizhang.modules.exams.rolls import filter_for_branches, find_own_exams
 from taizhang.modules.exams.secrecy import find_key_moment
 from taizhang.modules.exams.sitting_lookups import HOLD
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk
 from taizhang.web.me.cards import Line, Sheet
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

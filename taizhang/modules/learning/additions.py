@@ -14,7 +14,7 @@ from taizhang.core.statements import prepare
 from taizhang.modules.learning.lookups import INVITE, OFFER
 from taizhang.modules.learning.models import Invitation, Session, Share
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

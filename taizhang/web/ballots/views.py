@@ -11,9 +11,9 @@ from taizhang.domain.ballots.queries import find_entitlement, list_asked_items
 from taizhang.kernel.errors import Refused
 from taizhang.web.ballots.forms import VoteForm
 from taizhang.web.ballots.last_look import asks_last_look, build_last_look
-from taizhang.web.cases.rate_limit import limit_guesses
 from taizhang.web.ui.http import refusal_sentence, see_other
 from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.rate_limit import limit_guesses
 from taizhang.web.ui.shortcuts import catch_refusal
 
 

@@ -24,7 +24,6 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, full_duty_name, institution_choices
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_or_past
 from taizhang.web.duties.reminders import REMINDED_STATES, list_calls, with_contacts, write_reminder
 from taizhang.web.ui.formats import format_period as written
@@ -33,6 +32,7 @@ from taizhang.web.ui.lists.filters import Filter, condition, search_organization
 from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Table
 from taizhang.web.ui.lists.tables import Count as RowCount
 from taizhang.web.ui.lists.views import FILE_FORMATS, Listing, render_list
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, cached_for_user, page, tree_day, within_or_past
 
 VIEW_DUTIES = Permission.DUTIES_VIEW

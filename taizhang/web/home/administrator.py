@@ -9,8 +9,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.web.access.staffing.administrators import list_own_tasks
 from taizhang.web.additions import ToDo
-from taizhang.web.home.desk import Desk
 from taizhang.web.home.next_steps import first_office_steps, next_steps
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 
 _list_tasks = per_request(list_own_tasks)

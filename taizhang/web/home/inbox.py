@@ -10,10 +10,10 @@ from django.utils.translation import pgettext
 from taizhang.core.cache import is_caching
 from taizhang.web.additions import Section, ToDo, home_page, read_lines
 from taizhang.web.home.administrator import describe_tasks
-from taizhang.web.home.badge import begin_count
-from taizhang.web.home.desk import Desk, View
 from taizhang.web.home.duty_lines import add_duties
 from taizhang.web.home.sources.notices import list_messages
+from taizhang.web.ui.badge import begin_count
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
 LISTED = (Section.ALERT, Section.WAITING)

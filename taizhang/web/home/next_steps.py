@@ -22,8 +22,8 @@ from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.orgs.models import CalendarDay, Membership, Placement
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
-from taizhang.web.home.desk import Desk
 from taizhang.web.home.step import Step
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 
 STEPS = (

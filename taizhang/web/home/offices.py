@@ -24,10 +24,10 @@ from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Light
 from taizhang.web.home.concerns import describe_gaps, describe_queues, find_queues
-from taizhang.web.home.desk import Desk
 from taizhang.web.home.next_steps import has_no_duties, next_steps
 from taizhang.web.home.progress import MonthProgress, Part, build_trend_chart
 from taizhang.web.orgs.acts import Act, list_acts, select_act_columns
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 
 MOST_ROWS = 30  # of the map; others with something left are folded below it

@@ -18,11 +18,11 @@ from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import DutyDetail, LightDetail
-from taizhang.web.home.desk import Desk
 from taizhang.web.home.duty_lines import list_duties
 from taizhang.web.home.months import build_year
 from taizhang.web.orgs.people.calls import list_contacts
 from taizhang.web.points.lists import find_balance_day
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 
 LATEST = 4  # sources of points shown

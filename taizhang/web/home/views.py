@@ -7,14 +7,14 @@ from django.http import HttpResponse, HttpResponseRedirect
 from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import Section, read_lines
 from taizhang.web.help.views import get_offered_tour
-from taizhang.web.home import desk
 from taizhang.web.home.administrator import build_admin_home
-from taizhang.web.home.desk import Desk, View
 from taizhang.web.home.duty_lines import find_office_light
 from taizhang.web.home.inbox import read_inbox
 from taizhang.web.home.offices import build_district_home, build_office_home
 from taizhang.web.home.organization import build_organization_home
 from taizhang.web.home.sources.visits import list_visits
+from taizhang.web.ui import desk
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, page, render_page
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import Addition, Section, ToDo
 from taizhang.web.assessments.review_meetings.lookups import HOLD
-from taizhang.web.home.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
 

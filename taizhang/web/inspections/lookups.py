@@ -12,7 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.models import Plan, PlanQuerySet, Round, RoundKind, Visit, VisitQuerySet
 from taizhang.domain.inspections.visits.queries import assigned_to, visible_to
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.home.desk import REMEMBERED
+from taizhang.web.ui.desk import REMEMBERED
 from taizhang.web.ui.pages import PageRequest, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 

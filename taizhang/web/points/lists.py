@@ -27,7 +27,6 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.points import Balance, Book
 from taizhang.web.duties.labels import short_names
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.people.past_members import find_person_as_of
 from taizhang.web.points import labels
@@ -36,6 +35,7 @@ from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, page, within, within_then
 
 EMPTY = Book(())  # before the first pack

@@ -26,7 +26,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import find_institution
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.context import may_act_on
 from taizhang.web.orgs.people.past_members import show_member_as_locked
@@ -43,6 +42,7 @@ from taizhang.web.points.lists import (
 )
 from taizhang.web.points.member_scores import find_score, render_own_score
 from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within, within_or_past
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
 

@@ -28,9 +28,9 @@ from taizhang.domain.registers.versions import find_live_versions
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.home.desk import Desk
 from taizhang.web.registers.arrivals import RECEIVE
 from taizhang.web.registers.lookups import REVEAL, REVIEW, VIEW, WRITE
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 
 MOST_LINES, MOST_SHORTCUTS = 20, 3

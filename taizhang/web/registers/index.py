@@ -15,10 +15,10 @@ from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.outlook import MOST_RANKED, Outlook, is_watched, rank_entries
 from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.domain.registers.year_end import EndingRegister
-from taizhang.web.home.desk import desks
 from taizhang.web.registers.endings import load_year_ends
 from taizhang.web.registers.lookups import PUBLISH, REVEAL, hide_sealed
 from taizhang.web.registers.numbers import NAME_OF_A_PERSON
+from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import PageRequest, cached_for_user, within
 
 

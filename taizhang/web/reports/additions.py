@@ -16,8 +16,8 @@ from taizhang.core.statements import prepare
 from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.states import ReportState
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.home.desk import Desk
 from taizhang.web.reports.lookups import SIGN, WRITE
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, within
 

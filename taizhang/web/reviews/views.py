@@ -29,7 +29,6 @@ from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.lookups import record_not_found
 from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
-from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
 from taizhang.web.reviews.lists import (
     RELATED,
     REVIEW,
@@ -42,6 +41,7 @@ from taizhang.web.reviews.lists import (
     find_waiting,
     find_within_reach,
 )
+from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list

@@ -14,12 +14,12 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.origins import Origin
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.summary.report import TABLE, SummaryReport
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past, page, render_page
 from taizhang.web.ui.templating import organization_options

@@ -17,9 +17,9 @@ from taizhang.domain.orgs.models.placement import Placement, PlacementQuerySet
 from taizhang.domain.orgs.past_places import nearest_day
 from taizhang.kernel.identity import mask_numbers
 from taizhang.web.access.outside.registry import list_services
-from taizhang.web.home.badge import find_badge_count
 from taizhang.web.ui import markup
 from taizhang.web.ui.assets import COMBINED_SHEET, STYLES, script_addresses
+from taizhang.web.ui.badge import find_badge_count
 from taizhang.web.ui.browsers import OLDEST, identify_browser
 from taizhang.web.ui.formats import (
     format_day,

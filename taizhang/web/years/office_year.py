@@ -8,7 +8,7 @@ from django.urls import reverse
 
 from taizhang.domain.access.roles import Permission
 from taizhang.kernel.periods import Period
-from taizhang.web.home.desk import Desk
+from taizhang.web.ui.desk import Desk
 
 
 @dataclass(frozen=True, slots=True)

@@ -11,7 +11,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.models import Activity
 from taizhang.modules.birthdays.additions import add_to_gathering, add_to_home, add_to_organization, list_own_lines
-from taizhang.web.home.desk import desks
+from taizhang.web.ui.desk import desks
 from tests.factories import access
 from tests.factories.orgs import DAY, NOW
 from tests.modules.attempts import request_of

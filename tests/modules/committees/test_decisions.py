@@ -18,7 +18,7 @@ from taizhang.modules.committees.lists import count_held, count_resolutions, kee
 from taizhang.modules.committees.models import Resolution
 from taizhang.modules.committees.numbers import find_numbers
 from taizhang.modules.committees.queries import find_carried, find_meetings
-from taizhang.web.home.desk import desks
+from taizhang.web.ui.desk import desks
 from tests.factories import committees
 from tests.factories.orgs import DAY, NOW, SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time, request_of

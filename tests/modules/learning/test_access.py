@@ -8,7 +8,7 @@ from taizhang.modules.learning.additions import add_to_home
 from taizhang.modules.learning.columns import read_hours
 from taizhang.modules.learning.hours import find_hours_rule
 from taizhang.modules.learning.personal import list_sheets
-from taizhang.web.home.desk import desks
+from taizhang.web.ui.desk import desks
 from tests.factories import access
 from tests.factories.orgs import DAY, NOW
 from tests.modules.attempts import ACCEPTED, attempt, request_of

@@ -8,7 +8,7 @@ from django.test.utils import CaptureQueriesContext
 from taizhang.core.tracking import tracked_tables
 from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.web.additions import FACTS, home_page, read_lines
-from taizhang.web.home.desk import desks
+from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.web.district import actor, browser_of, district, gathering
 from tests.web.test_cached_counts import caching, tables_of  # noqa: F401

@@ -22,10 +22,10 @@ from taizhang.modules.dues import ledger_table
 from taizhang.modules.dues.lookups import COLLECT, VIEW
 from taizhang.modules.dues.views.context import build_context
 from taizhang.modules.dues.year_ledger import MONTHS, LedgerLine, Sums, YearLedger
-from taizhang.web.duties.locked_periods import find_shown_day
 from taizhang.web.reports.views.printouts import list_years, requested_year
 from taizhang.web.ui.http import download_response
 from taizhang.web.ui.lists.exports import XLSX_TYPE
+from taizhang.web.ui.locked_periods import find_shown_day
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
 

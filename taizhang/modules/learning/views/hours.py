@@ -33,13 +33,13 @@ from taizhang.modules.learning.lookups import (
 from taizhang.modules.learning.models import HomeLesson
 from taizhang.modules.learning.totals import Totals
 from taizhang.web.duties.labels import short_names
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.orgs.people.past_members import find_person_as_of, show_member_as_locked
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Table
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page, tree_day
 from taizhang.web.ui.shortcuts import catch_refusal
 

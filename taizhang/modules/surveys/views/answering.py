@@ -23,12 +23,12 @@ from taizhang.modules.surveys.questions import NO_OPINION
 from taizhang.web.ballots.forms import VoteForm
 from taizhang.web.ballots.slips import draw_slip_code
 from taizhang.web.ballots.views import render_unstored
-from taizhang.web.cases.rate_limit import limit_rate
 from taizhang.web.ui import clock
 from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.http import refusal_sentence, see_other
 from taizhang.web.ui.pages import PageRequest, page, signed_in_account
 from taizhang.web.ui.public_address import find_phone_address
+from taizhang.web.ui.rate_limit import limit_rate
 from taizhang.web.ui.shortcuts import catch_refusal
 
 DEVICE_COOKIE, DEVICE_AGE = "survey", timedelta(days=366)  # a random mark, by which a browser answers once

@@ -21,7 +21,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.access.staffing.forms import SelectionForm
 from taizhang.web.access.staffing.tasks import TASKS, TaskList, build_task_lists
 from taizhang.web.access.views.slips import issue_slips
-from taizhang.web.reviews.batch_numbers import batch_number
+from taizhang.web.ui.batch_numbers import batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 

@@ -19,7 +19,7 @@ from taizhang.web.access.forms import GrantForm
 from taizhang.web.access.labels import describe_roles
 from taizhang.web.access.lists import GrantFilter, build_grant_listing
 from taizhang.web.access.lookups import find_account_holder, find_organization_by_name
-from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
+from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.views import render_list

@@ -19,9 +19,9 @@ from taizhang.web.api.responses import Created, Page, api_address, paginate, req
 from taizhang.web.api.schemas import Because, OrganizationRef, PersonRef, Wording, organization_of, person_of
 from taizhang.web.duties import lists
 from taizhang.web.duties.labels import describe_state
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_or_past, find_duty
 from taizhang.web.ui.lists.filters import applied_by_view, condition
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest
 
 VIEW, WAIVE = Permission.DUTIES_VIEW, Permission.DUTIES_WAIVE

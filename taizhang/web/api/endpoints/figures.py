@@ -27,8 +27,8 @@ from taizhang.web.api.endpoint import PERIOD, TEXT, get
 from taizhang.web.api.problems import api_error
 from taizhang.web.api.responses import Number, Page, api_address, day_parameter
 from taizhang.web.api.schemas import OrganizationRef, organization_ref
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_or_past
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, within_or_past
 
 VIEW = Permission.RECORDS_VIEW

@@ -23,7 +23,6 @@ from taizhang.web.api.endpoint import get, post, read_filter
 from taizhang.web.api.idempotency import refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Number, Page, api_address, day_parameter, paginate, require_match
 from taizhang.web.api.schemas import Because, Day, Name, OrganizationRef, Word, Wording, organization_ref
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.people.past_members import show_member_as_locked
 from taizhang.web.points.lists import (
@@ -35,6 +34,7 @@ from taizhang.web.points.lists import (
     find_places_below,
     with_titles,
 )
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, find_organization, within, within_or_past
 from taizhang.web.ui.shortcuts import first_or_refuse
 

@@ -24,7 +24,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_years
 from taizhang.web.cases.forms import OFFERED_KINDS, CaseForm, WordsForm, clean_form
 from taizhang.web.cases.labels import build_filer_detail, describe_page, describe_subject, find_badge
-from taizhang.web.cases.rate_limit import limit_guesses, limit_rate
 from taizhang.web.cases.views.office import build_state_label
 from taizhang.web.ui import clock
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
@@ -32,6 +31,7 @@ from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.pages import PageRequest, page, render_page, signed_in_account
+from taizhang.web.ui.rate_limit import limit_guesses, limit_rate
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, read_decision, render_form
 
 

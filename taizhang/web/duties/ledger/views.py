@@ -40,7 +40,6 @@ from taizhang.web.duties.ledger.ledger import (
 )
 from taizhang.web.duties.ledger.lists import build_person_table, table
 from taizhang.web.duties.lists import rank_by_urgency
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.orgs.context import has_permission_over, may_act_on
 from taizhang.web.orgs.people.past_members import find_person_as_of
 from taizhang.web.points.lists import find_balance_day
@@ -50,6 +49,7 @@ from taizhang.web.ui.lists.chips import Chip, build_chips
 from taizhang.web.ui.lists.paging import cap_rows, slice_rows
 from taizhang.web.ui.lists.tables import Count
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.readers import find_own_subtree
 from taizhang.web.ui.templating import change_query, keep_day

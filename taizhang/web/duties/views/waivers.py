@@ -23,7 +23,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.duties.lists import VIEW_DUTIES, DutyFilter, find_chosen_duties
 from taizhang.web.duties.lookups import find_chosen_organization, find_duty
-from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
+from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.pages import PageRequest, page, render_page, within

@@ -17,7 +17,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import Answer
 from taizhang.domain.cases.models import Reading
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

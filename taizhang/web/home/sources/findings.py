@@ -17,9 +17,9 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.models import Finding
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk, View
 from taizhang.web.inspections.findings.labels import describe_time_left
 from taizhang.web.inspections.findings.lookups import count_office_work
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

@@ -14,7 +14,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.queries import find_notices_to_act_on, write_sentence
 from taizhang.domain.notices.wording import RULES
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

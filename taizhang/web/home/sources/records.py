@@ -18,7 +18,7 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.home.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day, format_moment
 from taizhang.web.ui.pages import PageRequest
 

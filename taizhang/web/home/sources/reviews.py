@@ -15,7 +15,7 @@ from taizhang.domain.access.staffing import find_unstaffed_offices
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reviews.models import LATE_AFTER, Submission
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day, format_number
 from taizhang.web.ui.pages import PageRequest
 

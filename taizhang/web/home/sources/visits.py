@@ -17,7 +17,7 @@ from taizhang.domain.inspections.models import Visit
 from taizhang.domain.inspections.offices import office_name
 from taizhang.domain.inspections.visits.queries import assigned_to, visible_to_person
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.desk import Desk
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

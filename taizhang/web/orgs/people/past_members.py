@@ -7,8 +7,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.orgs.people.lookups import find_person
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, within
 
 

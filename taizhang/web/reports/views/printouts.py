@@ -17,7 +17,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind as Length
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.locked_periods import find_shown_day
 from taizhang.web.orgs.context import organization_heading
 from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.records.detail import RecordDetail
@@ -25,6 +24,7 @@ from taizhang.web.records.lookups import find_readable_record
 from taizhang.web.reports.labels import list_printouts
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.formats import format_period as written
+from taizhang.web.ui.locked_periods import find_shown_day
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 from taizhang.web.ui.shortcuts import first_or_refuse
 

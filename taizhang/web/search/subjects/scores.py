@@ -17,10 +17,10 @@ from taizhang.kernel.scoring import POINT, rounded
 from taizhang.web.assessments.scores.labels import mark
 from taizhang.web.assessments.scores.lookups import VIEW
 from taizhang.web.assessments.scores.navigation import PERIOD_KINDS, running_quarter, score_url
-from taizhang.web.duties.locked_periods import find_shown_day
 from taizhang.web.search.registry import Examples, Subject, load_vocabulary
 from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_number, format_period
+from taizhang.web.ui.locked_periods import find_shown_day
 from taizhang.web.ui.pages import PageRequest, find_organization_or_past, within_then
 
 NOT_ASSESSED = _("The period has not been assessed yet, so the score can still change.")

@@ -12,7 +12,7 @@ from taizhang.domain.assessments.models import PanelSeat, ReviewMeeting, ReviewR
 from taizhang.domain.ballots.models import Entitlement
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.ids import uuid7
-from taizhang.web.cases.rate_limit import LIMITS
+from taizhang.web.ui.rate_limit import LIMITS
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stored_marks, voting
 from tests.web.district import browser_of
 

@@ -18,9 +18,9 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.assessments.review_meetings.lists import GRADE_LABELS
 from taizhang.web.ballots.last_look import Answer, asks_last_look, build_last_look
 from taizhang.web.ballots.views import render_unstored
-from taizhang.web.cases.rate_limit import limit_guesses
 from taizhang.web.ui.http import refusal_sentence, see_other
 from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.rate_limit import limit_guesses
 
 PREFIX = "grade-"
 

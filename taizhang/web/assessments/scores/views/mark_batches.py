@@ -28,7 +28,7 @@ from taizhang.web.assessments.scores import form_actions
 from taizhang.web.assessments.scores.forms import LARGEST_NUMBER
 from taizhang.web.assessments.scores.lookups import MARK_PERMISSION, find_markable_periods
 from taizhang.web.duties.lookups import find_chosen_organization
-from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
+from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.paging import SIZE, page_links, slice_rows

@@ -62,7 +62,6 @@ from taizhang.web.assessments.scores.statistics import (
 )
 from taizhang.web.assessments.scores.tree import RowBuilder, explain_missing_mark
 from taizhang.web.assessments.scores.views.assessments import scheme_title
-from taizhang.web.duties.locked_periods import find_shown_day
 from taizhang.web.duties.lookups import find_chosen_or_past, find_chosen_organization
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.lists import may_rank
@@ -71,6 +70,7 @@ from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.locked_periods import find_shown_day
 from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import (
     PageRequest,

@@ -12,11 +12,11 @@ from taizhang.web.duties.ledger.grid.grid import Grid, Row, name_month
 from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.duties.ledger.grid.scope import MONTHS, GridFilter
 from taizhang.web.duties.ledger.ledger import VIEW
-from taizhang.web.duties.locked_periods import show_as_locked
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.lists.exports import mark_download, print_response, workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 

@@ -42,7 +42,7 @@ from taizhang.web.inspections.supervision.lookups import (
     may_set_supervision,
     parse_identifier,
 )
-from taizhang.web.reviews.batch_numbers import batch_moment, batch_number
+from taizhang.web.ui.batch_numbers import batch_moment, batch_number
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.filters import Selection
