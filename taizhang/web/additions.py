@@ -16,19 +16,20 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 from django.db.models.functions import JSONObject
+from django.urls import reverse
 from pydantic import TypeAdapter
 
 from taizhang.core.cache import ALL_FACTS, cached_parts, watch_tables
 from taizhang.core.statements import Statement, as_statement, fetch_each
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry, Register
-from taizhang.web.orgs.acts import Act
+from taizhang.kernel.periods import Period
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest, identify_reader
-from taizhang.web.years.office_year import OfficeYear
 
 Row = TypeVar("Row")
 Subject = TypeVar("Subject")
@@ -43,6 +44,14 @@ class Section(Enum):
     WAITING = auto()  # the to-do list
     SHORTCUT = auto()  # a link below the list
     REMARK = auto()  # a link in a branch's year, below the requirements that it `meets`
+
+
+@dataclass(frozen=True, slots=True)
+class Act:
+    """A button."""
+
+    label: str
+    url: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -121,6 +130,38 @@ class Slot(Generic[Subject]):
         """Ask all sources what they add for the subject of a page."""
         ordered = sorted(self.sources.values(), key=lambda entry: entry[0])
         return [addition for _order, source in ordered for addition in source(request, subject)]
+
+
+@dataclass(frozen=True, slots=True)
+class OfficeYear:
+    """A year, and the desk of the office that closes it."""
+
+    desk: Desk
+    year: int
+
+    @property
+    def period(self) -> Period:
+        """The year as a period."""
+        return Period.of_year(self.year)
+
+    @property
+    def new_year_on(self) -> date:
+        """The first day after it."""
+        return self.period.next.first
+
+    @property
+    def is_district(self) -> bool:
+        """Whether the office decides about rules and registers, assesses and locks."""
+        return self.desk.may(Permission.SCORES_CLOSE)
+
+    @property
+    def query(self) -> Mapping[str, str]:
+        """The parameters with which lists and forms open for this office and year."""
+        return {"organization": self.desk.code, "period": str(self.period)}
+
+    def build_url(self, route: str = "years:end", *args: object, anchor: str | None = None) -> str:
+        """Build an address of the year-end page, or of one of its actions, for this office and year."""
+        return reverse(route, args=args, query={"organization": self.desk.code, "year": self.year}, fragment=anchor)
 
 
 home_page: Slot[Desk] = Slot()

@@ -13,7 +13,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.models import Effort
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.plan import LATE_DAYS
-from taizhang.web.burden.forms import OPENING_SALT
+from taizhang.web.ui.form_opening import OPENING_SALT
 from tests.refusals.speech import everything, refused_in_chinese
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import browser_of, gathering

@@ -23,12 +23,11 @@ from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, find_own_elections, may
 from taizhang.modules.elections.models import Candidate, Election, Exclusion
 from taizhang.modules.elections.terms import is_due, with_terms
-from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.additions import Addition, Lookup, OfficeYear, ToDo
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, within
-from taizhang.web.years.office_year import OfficeYear
 
 ICON = "people"
 

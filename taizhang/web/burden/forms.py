@@ -1,19 +1,14 @@
-"""Forms for designing a collection form, and the signed time at which one was opened."""
+"""Forms for designing a collection form and for setting a cap."""
 
 import re
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
 from datetime import date
-from hashlib import blake2s
 from typing import Any
 
 from django import forms
-from django.core.signing import BadSignature, dumps, loads
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
-from taizhang.domain.burden.cost import limit_worked_seconds
 from taizhang.domain.burden.fields import KNOWN_FACTS
 from taizhang.domain.burden.models import CollectionForm, Frequency, Question
 from taizhang.domain.burden.rules import AUDIENCE_KINDS, MAX_QUESTIONS, FormEntry, QuestionEntry
@@ -25,7 +20,6 @@ from taizhang.web.ui.merging import Rows, Value, build_input
 
 EMPTY_LINES = 3  # lines offered beyond those filled
 _COMMAS = re.compile(r"[,，、;；]")
-OPENING_SALT = "taizhang.burden.opened"
 
 
 class HeadingForm(forms.Form):
@@ -136,24 +130,6 @@ class FormBuilder:
         return FormEntry(organization=owner, questions=tuple(line.entry for line in self.filled), **clean)
 
 
-@dataclass(frozen=True, slots=True)
-class FormOpening:
-    """The second at which a form was opened, and marks of what stood in it already."""
-
-    at: float
-    given: frozenset[str]
-
-    def made(self, values: Mapping[str, Sequence[Any]]) -> tuple[int, int]:
-        """Count the inputs made by hand, and those already given."""
-        marks = [_hash_value(name, value) for name, given in values.items() for value in given if str(value).strip()]
-        prefilled = sum(mark in self.given for mark in marks)
-        return len(marks) - prefilled, prefilled
-
-    def seconds(self, inputs: int, now: float) -> int:
-        """Return the seconds of work since, as they are counted."""
-        return limit_worked_seconds(now - self.at, inputs)
-
-
 class CapForm(forms.Form):
     """Another cap, from a day on."""
 
@@ -170,21 +146,6 @@ def list_design_inputs() -> list[Value]:
     return [*map(build_input, HeadingForm()), lines]
 
 
-def sign_opening(values: Mapping[str, Iterable[Any]], now: float) -> str:
-    """Sign what the form carries along, so that it cannot be forged."""
-    marks = [_hash_value(name, value) for name, held in values.items() for value in held if str(value).strip()]
-    return dumps([int(now), marks], salt=OPENING_SALT, compress=True)
-
-
-def read_opening(text: str) -> FormOpening | None:
-    """Read what a form carried along; None if it carried nothing, or something with a wrong signature."""
-    try:
-        at, marks = loads(text, salt=OPENING_SALT)
-    except (BadSignature, ValueError):
-        return None
-    return FormOpening(float(at), frozenset(marks))
-
-
 def _build_initial(data: QueryDict) -> dict[str, Any]:
     many = {"kinds", "categories"}
     return {name: data.getlist(name) if name in many else data.get(name, "") for name in data}
@@ -198,8 +159,3 @@ def _build_lines(data: QueryDict) -> list[QuestionForm]:
     filled = [line for line in lines if line.filled][: MAX_QUESTIONS + 1]
     following = max([line.number for line in filled], default=-1) + 1
     return [*filled, *(QuestionForm(QueryDict(), prefix=f"question-{following + more}") for more in range(EMPTY_LINES))]
-
-
-def _hash_value(name: str, value: Any) -> str:
-    text = str(value).replace("\r\n", "\n").strip()  # as browsers send it
-    return blake2s(f"{name}\0{text}".encode(), digest_size=5).hexdigest()

@@ -14,8 +14,9 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Post
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, join_periods
+from taizhang.web.additions import Act
 from taizhang.web.duties.labels import find_institution
-from taizhang.web.orgs.acts import Act, offer_call
+from taizhang.web.orgs.acts import offer_call
 
 REMINDED_STATES = ("undone", "open", "overdue")  # of the list of duties
 MOST_LISTED = 500  # duties; a longer list is no message

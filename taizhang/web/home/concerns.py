@@ -15,9 +15,10 @@ from taizhang.domain.orgs import names
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reviews.models import LATE_AFTER
 from taizhang.kernel.workflow import State
+from taizhang.web.additions import Act
 from taizhang.web.home.progress import MonthProgress, Part
 from taizhang.web.home.sources.reviews import is_reviewed_by
-from taizhang.web.orgs.acts import Act, offer_call, select_contact
+from taizhang.web.orgs.acts import offer_call, select_contact
 from taizhang.web.ui import clock
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day, format_number

@@ -10,11 +10,9 @@ from django.utils.translation import gettext
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import calculate_lights_of, list_current_duties
-from taizhang.web.additions import ToDo
+from taizhang.web.additions import Act, ToDo
 from taizhang.web.duties.labels import Backlog, DutyDetail, LightDetail, describe_duty, group_backlog
-from taizhang.web.home.sources.records import may_record
-from taizhang.web.orgs.acts import Act
-from taizhang.web.ui.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View, may_record
 from taizhang.web.ui.pages import PageRequest, cached_for_user
 
 ICON = "record"

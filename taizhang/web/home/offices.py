@@ -23,10 +23,11 @@ from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Light
+from taizhang.web.additions import Act
 from taizhang.web.home.concerns import describe_gaps, describe_queues, find_queues
 from taizhang.web.home.next_steps import has_no_duties, next_steps
 from taizhang.web.home.progress import MonthProgress, Part, build_trend_chart
-from taizhang.web.orgs.acts import Act, list_acts, select_act_columns
+from taizhang.web.orgs.acts import list_acts, select_act_columns
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 

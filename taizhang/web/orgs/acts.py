@@ -1,7 +1,6 @@
 """Offer what those above can do for an organisation: ring it, visit it, review its records."""
 
 import re
-from dataclasses import dataclass
 from datetime import date
 from typing import Any
 
@@ -19,20 +18,13 @@ from taizhang.domain.inspections.models import Plan
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Post
 from taizhang.domain.reviews.models import Submission
+from taizhang.web.additions import Act
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.pages import PageRequest
 
 FIRST_NUMBER = re.compile(r"\+?\d(?:[-() ]{0,2}\d){4,11}")  # before an extension or a second number
 NOT_DIALLED = re.compile(r"[^+\d]")
 ANSWERING_POSTS = (PostKind.OFFICE_STAFF, PostKind.SECRETARY)
-
-
-@dataclass(frozen=True, slots=True)
-class Act:
-    """A button."""
-
-    label: str
-    url: str
 
 
 def build_phone_url(phone: str) -> str:

@@ -4,12 +4,12 @@ import time
 
 from taizhang.domain.burden.cost import RECORDS_SOURCE, add_effort
 from taizhang.domain.records.models import Activity
-from taizhang.web.burden.forms import read_opening, sign_opening
 from taizhang.web.records.editing import DRAFT_BASELINE
 from taizhang.web.records.form_page import (
     FormPage,
 )
 from taizhang.web.ui.editing import BASELINE
+from taizhang.web.ui.form_opening import read_opening, sign_opening
 
 CARRIED = {"csrfmiddlewaretoken", "id", "organization", "roll_key", "opened", "seen"}  # not typed by the user
 

@@ -1,4 +1,4 @@
-"""Name reports, their states, fields and printouts on pages."""
+"""Name reports, their states and their fields on pages."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -48,11 +48,6 @@ def list_fields(of: Subject) -> list[dict[str, Any]]:
         }
         for code, group in find_groups(of).items()
     ]
-
-
-def list_printouts(of: Subject) -> list[tuple[str, str, str]]:
-    """List what can be printed of something: code, name, and description."""
-    return [(kind.code, in_words(kind.name), in_words(kind.about)) for kind in find_kinds(of).values()]
 
 
 def report_number(report: Report) -> str:

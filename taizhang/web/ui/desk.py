@@ -106,6 +106,11 @@ def chosen(request: PageRequest, found: list[Desk]) -> Desk | None:
     return next((each for each in found if each.code == remembered), found[0] if found else None)
 
 
+def may_record(request: PageRequest, desk: Desk) -> bool:
+    """Check whether the reader keeps the records of the desk; another day's page offers no act."""
+    return desk.may(Permission.RECORDS_WRITE) and request.on == request.today
+
+
 def _grouped(grants: Iterable[Held]) -> list[tuple[UUID, list[Held]]]:
     groups: dict[UUID, list[Held]] = {}
     for grant in grants:

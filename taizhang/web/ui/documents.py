@@ -1,9 +1,13 @@
-"""Offer a typeset document for download."""
+"""Offer typeset documents and the proofs of draws for download."""
 
 from django.http import HttpResponse
 
+from taizhang.core.language import in_words
+from taizhang.domain.reports.documents import find_kinds
+from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.typesetting.document import Document
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
+from taizhang.kernel.drawing import Proof
 from taizhang.web.ui.http import download_response
 from taizhang.web.ui.pages import PageRequest
 
@@ -12,3 +16,15 @@ def document_response(request: PageRequest, document: Document, ending: str, nam
     """Return a document as a .pdf or .docx file that was made today; its name is by default the title."""
     content = typeset(document, ending, made_on=request.today)
     return download_response(content, f"{name or document.title}.{ending}", CONTENT_TYPES[ending])
+
+
+def list_printouts(of: Subject) -> list[tuple[str, str, str]]:
+    """List what can be printed of something: code, name, and description."""
+    return [(kind.code, in_words(kind.name), in_words(kind.about)) for kind in find_kinds(of).values()]
+
+
+def serve_proof(proof: Proof, name: str) -> HttpResponse:
+    """Return the file of a draw as a download."""
+    response = HttpResponse(proof.text(), content_type="application/json; charset=utf-8")
+    response.headers["Content-Disposition"] = f'attachment; filename="{name}.json"'
+    return response

@@ -23,12 +23,11 @@ from taizhang.domain.policies.switches import Switch
 from taizhang.domain.registers.year_end import find_closing_year
 from taizhang.domain.years.facts import YearFacts, select_year_facts
 from taizhang.domain.years.steps import is_closed
-from taizhang.web.additions import FACTS, Addition, Lookup, Section, ToDo, home_page, year_end_page
+from taizhang.web.additions import FACTS, Addition, Lookup, OfficeYear, Section, ToDo, home_page, year_end_page
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.years.lookups import OFFICES
-from taizhang.web.years.office_year import OfficeYear
 
 MOST_NAMES = 10
 

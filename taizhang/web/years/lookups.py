@@ -6,9 +6,9 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.months import find_first_month
 from taizhang.domain.registers.year_end import find_closing_year
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.additions import OfficeYear
 from taizhang.web.ui import desk
 from taizhang.web.ui.pages import EARLIEST, PageRequest
-from taizhang.web.years.office_year import OfficeYear
 
 OFFICES = Permission.REPORTS_WRITE  # every office holds it, and nobody else
 

@@ -8,9 +8,8 @@ from django.db import models
 from django.utils.translation import gettext, pgettext_lazy
 
 from taizhang.domain.years.facts import DecisionRow
-from taizhang.web.additions import ToDo
+from taizhang.web.additions import OfficeYear, ToDo
 from taizhang.web.ui.formats import format_day
-from taizhang.web.years.office_year import OfficeYear
 
 
 class State(models.TextChoices):

@@ -12,8 +12,8 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.registers.year_end import find_closing_year
 from taizhang.domain.years.facts import YearFacts
 from taizhang.domain.years.successions import Succession, Version, list_successions
+from taizhang.web.additions import OfficeYear
 from taizhang.web.ui.formats import format_day
-from taizhang.web.years.office_year import OfficeYear
 from taizhang.web.years.rows import Button, Row, State, add_author, offer_revocation
 
 

@@ -15,9 +15,8 @@ from taizhang.domain.reports.states import ReportState
 from taizhang.domain.years.facts import AssessmentRow, YearFacts
 from taizhang.domain.years.models import Step, Subject
 from taizhang.domain.years.steps import REPORT_KINDS, build_lock_id, is_done
-from taizhang.web.additions import ToDo
+from taizhang.web.additions import OfficeYear, ToDo
 from taizhang.web.ui.formats import format_day
-from taizhang.web.years.office_year import OfficeYear
 from taizhang.web.years.rows import Button, Row, State, add_author, offer_revocation
 
 REPORT_NOTES = {

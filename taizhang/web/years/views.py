@@ -15,12 +15,11 @@ from taizhang.domain.years.facts import load_year_facts
 from taizhang.domain.years.models import Step, Subject, YearEndDecision
 from taizhang.domain.years.steps import STEPS_OF_EVERY_OFFICE, is_closed
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.additions import read_groups, year_end_page
+from taizhang.web.additions import OfficeYear, read_groups, year_end_page
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.years.lookups import OFFICES, find_office_year, list_office_desks, list_years
-from taizhang.web.years.office_year import OfficeYear
 from taizhang.web.years.rule_rows import list_rule_rows
 from taizhang.web.years.step_rows import StepRows
 from taizhang.web.years.waiting import list_waiting

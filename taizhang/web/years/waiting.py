@@ -11,7 +11,7 @@ from django.utils.translation import gettext
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.registers.year_end import find_closing_year
 from taizhang.kernel.workflow import State
-from taizhang.web.additions import Addition, Lookup, ToDo
+from taizhang.web.additions import Addition, Lookup, OfficeYear, ToDo
 from taizhang.web.assessments.scores.lookups import placed_objections
 from taizhang.web.duties.lists import DutyFilter, find_chosen_duties
 from taizhang.web.records.lists import find_records
@@ -19,7 +19,6 @@ from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, within
-from taizhang.web.years.office_year import OfficeYear
 
 
 @dataclass(frozen=True, slots=True)

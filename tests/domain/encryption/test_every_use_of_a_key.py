@@ -64,10 +64,10 @@ USES = {
     "it is not stored, and is issued again with the next page or sign-in": {
         "config/setup_code.py": "load_key",
         "web/access/lockout.py": "set_signed_cookie",
-        "web/burden/forms.py": "django.core.signing",
         "web/access/outside/providers/oidc.py": "salted_hmac",
         "web/records/views/drafts.py": "django.core.signing",
         "web/ui/editing.py": "django.core.signing salted_hmac",
+        "web/ui/form_opening.py": "django.core.signing",
     },
 }
 

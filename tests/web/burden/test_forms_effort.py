@@ -8,7 +8,7 @@ import pytest
 
 from taizhang.domain.burden.models import Effort
 from taizhang.kernel.ids import uuid7
-from taizhang.web.burden.forms import read_opening, sign_opening
+from taizhang.web.ui.form_opening import read_opening, sign_opening
 from tests.web.district import gathering
 
 NEW = "/records/new/?organization=HJ1"

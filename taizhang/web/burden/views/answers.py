@@ -19,9 +19,9 @@ from taizhang.domain.burden.values import is_word_for_none, read_value
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.errors import Refused
 from taizhang.web.burden import labels
-from taizhang.web.burden.forms import read_opening, sign_opening
 from taizhang.web.burden.lookups import FILL, VIEW, find_own_answer, find_sending, may_issue
 from taizhang.web.ui.editing import Edit, edits, is_autosave
+from taizhang.web.ui.form_opening import read_opening, sign_opening
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.paging import cap_rows

@@ -25,7 +25,7 @@ from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
 from taizhang.web.cases.samples.forms import QUESTIONS, ReadingForm
 from taizhang.web.duties.labels import short_names
-from taizhang.web.inspections.rounds.views.draws import serve_proof
+from taizhang.web.ui.documents import serve_proof
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import cap_rows
 from taizhang.web.ui.pages import PageRequest, page, render_page, within

@@ -18,8 +18,7 @@ from taizhang.domain.cases.kinds import CaseKind, CaseState
 from taizhang.domain.cases.models import TERMS, Case
 from taizhang.domain.orgs.models import Placement
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.sources.records import may_record
-from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.desk import Desk, may_record
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

@@ -15,8 +15,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.models import Duty
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.sources.records import may_record
-from taizhang.web.ui.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View, may_record
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest
 

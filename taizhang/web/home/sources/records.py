@@ -18,7 +18,7 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
-from taizhang.web.ui.desk import Desk, View
+from taizhang.web.ui.desk import Desk, View, may_record
 from taizhang.web.ui.formats import format_day, format_moment
 from taizhang.web.ui.pages import PageRequest
 
@@ -50,11 +50,6 @@ class Explained:
     """A duty that a branch cannot meet; those explained at one moment are answered at once."""
 
     at: datetime
-
-
-def may_record(request: PageRequest, desk: Desk) -> bool:
-    """Check whether the reader keeps the records of the desk; another day's page offers no act."""
-    return desk.may(Permission.RECORDS_WRITE) and request.on == request.today
 
 
 def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:

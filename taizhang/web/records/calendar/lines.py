@@ -14,10 +14,9 @@ from taizhang.domain.records.models import GatheringPlan
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Addition, Lookup, ToDo
-from taizhang.web.home.sources.records import may_record
 from taizhang.web.records.calendar.leaves import Absentee, describe_absentees, filter_expected, select_absentees
 from taizhang.web.records.calendar.plans import OFFERED_FOR, PlanSummary
-from taizhang.web.ui.desk import Desk
+from taizhang.web.ui.desk import Desk, may_record
 from taizhang.web.ui.pages import PageRequest
 
 

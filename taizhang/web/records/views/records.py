@@ -45,7 +45,7 @@ from taizhang.web.records.lookups import (
     read_id,
     record_not_found,
 )
-from taizhang.web.reports.labels import list_printouts
+from taizhang.web.ui.documents import list_printouts
 from taizhang.web.ui.editing import BASELINE, edits
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page

@@ -21,8 +21,7 @@ from taizhang.web.orgs.context import organization_heading
 from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.lookups import find_readable_record
-from taizhang.web.reports.labels import list_printouts
-from taizhang.web.ui.documents import document_response
+from taizhang.web.ui.documents import document_response, list_printouts
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.locked_periods import find_shown_day
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page

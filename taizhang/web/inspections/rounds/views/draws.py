@@ -23,7 +23,7 @@ from taizhang.domain.inspections.draws.sampling import (
 from taizhang.domain.inspections.models import Draw, Round
 from taizhang.domain.inspections.offices import office_name, office_names
 from taizhang.domain.orgs.kinds import Category, Level
-from taizhang.kernel.drawing import Frame, Proof
+from taizhang.kernel.drawing import Frame
 from taizhang.kernel.drawing.proof import SCRIPT
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -39,6 +39,7 @@ from taizhang.web.inspections.rounds.lookups import (
     may_plan,
 )
 from taizhang.web.ui import clock
+from taizhang.web.ui.documents import serve_proof
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.paging import CappedRows, cap_list
 from taizhang.web.ui.lists.views import render_list
@@ -55,13 +56,6 @@ class FrameOutlook:
 
     there: Mapping[str, int]
     out: CappedRows
-
-
-def serve_proof(proof: Proof, name: str) -> HttpResponse:
-    """Return the file of a draw as a download."""
-    response = HttpResponse(proof.text(), content_type="application/json; charset=utf-8")
-    response.headers["Content-Disposition"] = f'attachment; filename="{name}.json"'
-    return response
 
 
 @page(public=True)

@@ -28,7 +28,7 @@ from taizhang.web.orgs.people.lookups import find_person, permissions_over
 from taizhang.web.points.lists import find_balance_day
 from taizhang.web.points.member_scores import find_score
 from taizhang.web.registers.about_people import list_personal_entries
-from taizhang.web.reports.labels import list_printouts
+from taizhang.web.ui.documents import list_printouts
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.pages import PageRequest, page, render_page

@@ -1,0 +1,50 @@
+"""Sign when a form was opened and what it held, to measure the effort of filling it in."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from hashlib import blake2s
+from typing import Any
+
+from django.core.signing import BadSignature, dumps, loads
+
+from taizhang.domain.burden.cost import limit_worked_seconds
+
+OPENING_SALT = "taizhang.burden.opened"
+
+
+@dataclass(frozen=True, slots=True)
+class FormOpening:
+    """The second at which a form was opened, and marks of what stood in it already."""
+
+    at: float
+    given: frozenset[str]
+
+    def made(self, values: Mapping[str, Sequence[Any]]) -> tuple[int, int]:
+        """Count the inputs made by hand, and those already given."""
+        marks = [_hash_value(name, value) for name, given in values.items() for value in given if str(value).strip()]
+        prefilled = sum(mark in self.given for mark in marks)
+        return len(marks) - prefilled, prefilled
+
+    def seconds(self, inputs: int, now: float) -> int:
+        """Return the seconds of work since, as they are counted."""
+        return limit_worked_seconds(now - self.at, inputs)
+
+
+def sign_opening(values: Mapping[str, Iterable[Any]], now: float) -> str:
+    """Sign what the form carries along, so that it cannot be forged."""
+    marks = [_hash_value(name, value) for name, held in values.items() for value in held if str(value).strip()]
+    return dumps([int(now), marks], salt=OPENING_SALT, compress=True)
+
+
+def read_opening(text: str) -> FormOpening | None:
+    """Read what a form carried along; None if it carried nothing, or something with a wrong signature."""
+    try:
+        at, marks = loads(text, salt=OPENING_SALT)
+    except (BadSignature, ValueError):
+        return None
+    return FormOpening(float(at), frozenset(marks))
+
+
+def _hash_value(name: str, value: Any) -> str:
+    text = str(value).replace("\r\n", "\n").strip()  # as browsers send it
+    return blake2s(f"{name}\0{text}".encode(), digest_size=5).hexdigest()
