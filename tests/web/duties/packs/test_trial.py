@@ -4,6 +4,7 @@ import copy
 
 import pytest
 import yaml
+from django.core.cache import cache
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.core.models import AuditEntry
@@ -11,7 +12,8 @@ from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import from_content
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import load_pack_file
-from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file
+from taizhang.kernel.errors import Refused
+from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file, find_checked_file
 from tests.factories import schemes
 from tests.factories.duties import ERQI, fulfilment, pack_file
 from tests.web.district import browser_of
@@ -103,6 +105,15 @@ def test_without_a_scheme_there_is_nobody_to_judge(town):
     assert "/packs/trials/" not in page.content.decode()
     cache_checked_file(CheckedFile("next.yaml", "…", pack_file()))
     assert client.get(f"/packs/trials/{CheckedFile('', '…', pack_file()).key}/").status_code == 422
+
+
+def test_a_file_that_an_earlier_version_cached_must_be_checked_again():
+    """Up to version 0.9, its class lay in another module, and its key named none."""
+    checked_file = CheckedFile("next.yaml", "an earlier text", pack_file())
+    cache.set(f"pack-offer-{checked_file.key}", checked_file)
+    with pytest.raises(Refused) as refusal:
+        find_checked_file(checked_file.key)
+    assert refusal.value.code == "packs.offer.unknown"
 
 
 def test_the_page_costs_a_fixed_number_of_queries(officer, django_assert_max_num_queries):

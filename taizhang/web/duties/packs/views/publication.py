@@ -174,7 +174,8 @@ def restoration(request: PageRequest, key: str) -> HttpResponse:
 
 
 def _named(key: str) -> str:
-    return f"pack-offer-{key}"
+    # The cache outlives an upgrade, and an entry cannot be unpickled once its class has moved.
+    return f"pack-offer-{CheckedFile.__module__}-{key}"
 
 
 def _what_if(request: PageRequest, offer: CheckedFile, version: SchemeVersion, period: Period) -> WhatIf:
