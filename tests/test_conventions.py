@@ -14,6 +14,7 @@ import pytest
 from django.apps import apps
 
 from taizhang.domain.access.roles import Permission
+from taizhang.web import urls
 from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.ui import navigation
 from taizhang.web.ui.pages import PAGES
@@ -25,6 +26,11 @@ FOLDERS = [ROOT / name for name in ("taizhang", "bench", "bundle", "tests")]
 LINES = {".py": 500, ".html": 120, ".css": 250, ".js": 250}
 FUNCTION, PARAMETERS, CLASS, VIEW = 40, 6, 150, 25
 DRAWERS = {"utils", "util", "helpers", "helper", "common", "services", "service", "manager", "managers", "misc"}
+WEB = ROOT / "taizhang" / "web"
+# The packages of web/ that belong to no app of the domain: pages across subjects, and what all pages share.
+ACROSS_SUBJECTS = {
+    "api", "figures", "help", "history", "home", "kit", "me", "menu", "search", "setup", "summary", "ui", "wall",
+}  # fmt: skip
 
 # Pages that ask nothing of whoever comes: signing in and what surrounds it.
 PUBLIC = {
@@ -170,6 +176,18 @@ def test_nothing_lies_in_a_drawer():
     """It belongs to a noun: find the noun."""
     named = [path for path in files(".py", ".html", ".css", ".js") if {path.stem, *path.parts} & DRAWERS]
     assert [short(path) for path in named] == []
+
+
+def test_every_folder_of_web_is_named_after_a_domain_app_or_serves_all_subjects():
+    """A new page goes into the folder of its subject, as a subpackage if it is large."""
+    domain_apps = {path.parent.name for path in ROOT.glob("taizhang/domain/*/__init__.py")}
+    folders = {path.parent.name for path in WEB.glob("*/__init__.py")}
+    assert folders - domain_apps == ACROSS_SUBJECTS
+
+
+def test_the_routes_of_every_folder_of_web_are_included_once():
+    folders = [".".join(path.parent.relative_to(WEB).parts) for path in WEB.glob("*/**/urls.py")]
+    assert sorted(urls.FOLDERS) == sorted(folders)
 
 
 def test_every_model_has_a_factory():
