@@ -37,6 +37,7 @@ OTHERS = {
     ("tests/essential_tests.txt", "tests/mutations.yaml", "tests/slow_tests.txt"): ("tests/harness",),
     ("taizhang/core/migrations/",): ("tests/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
+    ("taizhang/web/templates/imports/",): ("tests/web/orgs/imports",),
     ("taizhang/packs/",): ("tests/domain/duties", "tests/domain/assessments", "tests/domain/registers"),
 }
 
