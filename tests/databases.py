@@ -10,21 +10,17 @@ import subprocess
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
-from hashlib import sha256
 from pathlib import Path
 
 import psycopg
 from django.conf import settings
 from django.db import connections
 
-from taizhang.config import schema
 from taizhang.config.postgres_binaries import find_binaries
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, SUPERUSER, PostgresServer, ensure_running
-from taizhang.config.schema import expected_state
 
 TEMPLATE = "migrated"
 FIRST_WITH_STRATEGIES = 150_000  # Earlier servers always copy a database file by file.
-KEPT = 8  # states that other branches of somebody's work may be in
 # Restoring moves the cast of an array to its items; PostgreSQL 18 names NOT NULL after the column's first name.
 RESPELLED = re.compile(r"::text(\[\])?|[()]| CONSTRAINT \w+(?= NOT NULL)")
 USED_TABLES = """
@@ -46,7 +42,7 @@ def start() -> None:
             connection.execute("SELECT pg_reload_conf()")
             connection.execute(f"DROP DATABASE IF EXISTS {TEMPLATE}_new")  # of a process that could not fill it
             connection.execute(f"CREATE DATABASE {TEMPLATE}_new OWNER {OWNER_ROLE}")
-            _fill(f"{TEMPLATE}_new")
+            fill(f"{TEMPLATE}_new")
             connection.execute(f"ALTER DATABASE {TEMPLATE}_new RENAME TO {TEMPLATE}")
 
 
@@ -87,42 +83,18 @@ def use(name: str) -> None:
     connections["default"].settings_dict["NAME"] = name
 
 
-def _fill(name: str) -> None:
-    """Migrates a database, or restores what another run migrated to the same state: a tenth of the time."""
-    state = sha256("\n".join([expected_state(), *sorted(schema.append_only_tables())]).encode()).hexdigest()[:16]
-    folder, major = Path.home() / ".cache" / "taizhang", find_binaries().major
-    kept = folder / f"migrated-{state}-{major}.sql"
-    folder.mkdir(parents=True, exist_ok=True)
-    with (folder / "migrating.lock").open("w") as lock:
-        fcntl.flock(lock, fcntl.LOCK_EX)  # A run beside this one may be migrating to the same state.
-        if not kept.exists():
-            _migrate(name)
-            _cache_dump(name, kept)
-            return
-    _client("psql", name, "--quiet", "--set=ON_ERROR_STOP=1", f"--file={kept}")
-
-
-def _cache_dump(name: str, kept: Path) -> None:
-    """Dumps a database into the cache, and removes the oldest dumps there."""
-    for old in sorted(kept.parent.glob("migrated-*.sql"), key=os.path.getmtime)[:-KEPT]:
-        old.unlink(missing_ok=True)
-    new = kept.with_suffix(f".{os.getpid()}")
-    _client("pg_dump", name, f"--file={new}")
-    new.replace(kept)
-
-
-def _client(program: str, name: str, *options: str) -> None:
-    """Runs one of the server's own programs on a database."""
-    address = server().dsn(SUPERUSER, name)
-    subprocess.run([find_binaries() / program, *options, address], check=True, stdout=subprocess.DEVNULL)
-
-
-def _migrate(name: str) -> None:
+def migrate(name: str, *options: str, **variables: str) -> None:
+    """Run `taizhang migrate` on a database of this server."""
     addresses = {"TAIZHANG_DATABASE_URL": SERVING_ROLE, "TAIZHANG_OWNER_URL": OWNER_ROLE}
     environment = {**os.environ, **{variable: server().dsn(role, name) for variable, role in addresses.items()}}
-    command = [sys.executable, "-m", "taizhang.config.cli", "migrate", "--quiet"]
-    done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
+    command = [sys.executable, "-m", "taizhang.config.cli", "migrate", "--quiet", *options]
+    done = subprocess.run(command, env=environment | variables, capture_output=True, text=True, check=False)
     assert done.returncode == 0, done.stdout + done.stderr
+
+
+def fill(name: str, *options: str) -> None:
+    """Make an empty database ready for tests; the options go to `taizhang migrate`."""
+    migrate(name, *options)
     with psycopg.connect(server().dsn(OWNER_ROLE, name)) as connection:
         # Only Django's clean-up after a test that commits needs this; the serving role has no such right.
         connection.execute(f"GRANT TRUNCATE ON ALL TABLES IN SCHEMA public TO {SERVING_ROLE}")

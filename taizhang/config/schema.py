@@ -17,6 +17,7 @@ from taizhang.config import database
 from taizhang.config.database import EXTENSIONS_SCHEMA, schema_name
 from taizhang.config.installed_apps import LIBRARY_APPS, PACKAGE
 from taizhang.config.messages import InstallationError, format_message
+from taizhang.config.schema_file import load_schema_file
 from taizhang.kernel.errors import N_
 
 EXTENSIONS = ("btree_gist", "pg_trgm")
@@ -33,7 +34,7 @@ class WrongLocale(InstallationError):
     """Chinese search would silently find nothing in this database."""
 
 
-def migrate(serving_role: str, *, verbosity: int = 1) -> None:
+def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = True) -> None:
     """Bring the district's schema up to date, as its owner, and grant the serving role its rights.
 
     A second process waits until the first has finished, and then finds nothing to do.
@@ -44,6 +45,8 @@ def migrate(serving_role: str, *, verbosity: int = 1) -> None:
         cursor.execute("SELECT pg_advisory_lock(%s)", [MIGRATING])  # ends with this connection
     _prepare()
     refuse_newer_data()
+    if use_schema_file:
+        load_schema_file()
     with track_migration():
         call_command("migrate", interactive=False, verbosity=verbosity)
     with connection.cursor() as cursor:

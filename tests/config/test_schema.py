@@ -63,7 +63,7 @@ def test_a_database_of_locale_c_is_refused(own_database: str) -> None:
 
 @pytest.mark.slow
 def test_two_districts_share_a_database_whose_ledgers_the_serving_role_may_not_empty(own_database: str) -> None:
-    """One test, since to migrate anew takes half a minute; the schema of the others has a right to truncate."""
+    """Use a new schema, since that of the other tests has a right to truncate."""
     owner, served = (databases.server().dsn(role, own_database) for role in (OWNER_ROLE, SERVING_ROLE))
     done = migrate(owner, TAIZHANG_DATABASE_URL=served, TAIZHANG_SCHEMA="d2")
     assert done.returncode == 0, done.stderr

@@ -89,7 +89,7 @@ def test_no_row_is_lost(district):
 
 
 def test_its_schema_and_rights_equal_those_of_a_new_installation(district):
-    """The release made it migration by migration; a new one is made by the squashed migrations."""
+    """The release made it migration by migration; a new one is loaded from the schema file."""
     assert databases.dump_schema(settings.DATABASES["default"]["NAME"]) == databases.dump_schema(databases.TEMPLATE)
 
 

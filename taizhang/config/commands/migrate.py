@@ -1,6 +1,6 @@
 """Update the database schema and grant the serving role the permissions it needs."""
 
-from argparse import ArgumentParser, Namespace
+from argparse import SUPPRESS, ArgumentParser, Namespace
 
 from taizhang.kernel.errors import N_
 
@@ -10,8 +10,9 @@ INTERRUPTED = N_("The schema update did not finish. No data was lost, and the ne
 
 
 def arguments(parser: ArgumentParser) -> None:
-    """Add the switch for less output."""
+    """Add the switch for less output, and the one with which the schema file is tested."""
     parser.add_argument("--quiet", action="store_true", help="do not show progress")
+    parser.add_argument("--no-schema-file", action="store_true", help=SUPPRESS)
 
 
 def run(options: Namespace) -> None:
@@ -22,6 +23,6 @@ def run(options: Namespace) -> None:
 
     processes.relax_garbage_collection()
     serving = database.database_settings(find_data_folder(), "app", pool=False)["USER"]
-    schema.migrate(serving, verbosity=0 if options.quiet else 1)
+    schema.migrate(serving, verbosity=0 if options.quiet else 1, use_schema_file=not options.no_schema_file)
     record_state()
     demo.mark_restored_demo(find_data_folder())

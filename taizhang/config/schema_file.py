@@ -1,0 +1,54 @@
+"""Create the tables of an empty schema from a generated file, in a fraction of the time that the migrations take.
+
+The file lists the migrations that it stands for, each with a hash, and has no rows. Its names have no schema, so they
+are created in the first one of the search path. `./dev fix` writes it.
+"""
+
+import hashlib
+import inspect
+import re
+from pathlib import Path
+
+from django.db import connection, transaction
+from django.db.migrations.loader import MigrationLoader
+from django.db.migrations.recorder import MigrationRecorder
+
+SCHEMA_FILE = Path(__file__).with_name("schema.sql")
+MIGRATION_LINE = re.compile(r"^-- Migration: (\w+)\.(\w+) (\w+)$", re.MULTILINE)
+
+MigrationHashes = dict[tuple[str, str], str]  # by app label and name
+
+
+def load_schema_file() -> None:
+    """Load the file and record its migrations as applied, all or nothing, if the schema is empty and the file fits."""
+    if connection.introspection.table_names():
+        return
+    text = SCHEMA_FILE.read_text("utf-8")
+    listed = read_listed_migrations(text)
+    if not can_skip(listed, MigrationLoader(None)):
+        return
+    with transaction.atomic(), connection.cursor() as cursor:
+        cursor.execute("SET LOCAL check_function_bodies TO off")  # Functions come before the tables that they use.
+        cursor.execute(text)
+        recorder = MigrationRecorder(connection)
+        for app_label, name in listed:
+            recorder.record_applied(app_label, name)
+
+
+def can_skip(listed: MigrationHashes, loader: MigrationLoader) -> bool:
+    """Check that the listed migrations are installed unchanged, and that no other one must run before any of them."""
+    if not listed or not listed.items() <= hash_migrations(loader).items():
+        return False
+    nodes = [node for key, node in loader.graph.node_map.items() if key in listed]
+    return all(parent.key in listed for node in nodes for parent in node.parents)
+
+
+def read_listed_migrations(text: str) -> MigrationHashes:
+    """Return the migrations that a schema file stands for."""
+    return {(app_label, name): value for app_label, name, value in MIGRATION_LINE.findall(text)}
+
+
+def hash_migrations(loader: MigrationLoader) -> MigrationHashes:
+    """Hash the source of each installed migration, including those that a squashed one replaces."""
+    paths = {key: Path(inspect.getfile(type(migration))) for key, migration in loader.disk_migrations.items()}
+    return {key: hashlib.sha256(path.read_bytes()).hexdigest()[:12] for key, path in sorted(paths.items())}
