@@ -9,9 +9,10 @@ import inspect
 import re
 from pathlib import Path
 
-from django.db import connection, transaction
+from django.db import OperationalError, connection, transaction
 from django.db.migrations.loader import MigrationLoader
 from django.db.migrations.recorder import MigrationRecorder
+from psycopg.errors import OutOfMemory
 
 SCHEMA_FILE = Path(__file__).with_name("schema.sql")
 MIGRATION_LINE = re.compile(r"^-- Migration: (\w+)\.(\w+) (\w+)$", re.MULTILINE)
@@ -27,6 +28,15 @@ def load_schema_file() -> None:
     listed = read_listed_migrations(text)
     if not can_skip(listed, MigrationLoader(None)):
         return
+    try:
+        _load(text, listed)
+    except OperationalError as error:
+        # One transaction locks some 3,600 objects, which a small or busy server has no room for. A migration locks few.
+        if not isinstance(error.__cause__, OutOfMemory):
+            raise
+
+
+def _load(text: str, listed: MigrationHashes) -> None:
     with transaction.atomic(), connection.cursor() as cursor:
         cursor.execute("SET LOCAL check_function_bodies TO off")  # Functions come before the tables that they use.
         cursor.execute(text)
