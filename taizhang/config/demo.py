@@ -113,8 +113,18 @@ def _load_first_part(folder: Path, show: Progress, *, again: bool) -> None:
     incomplete_demo_mark(folder).touch()
     mark_as_demo(folder)  # first: half a demo is a demo too, and must not be served to the world
     for share, step in import_module(SEEDS).load_first_part(analyze=partial(database.analyze, folder)):
+        unfinished.write_text(f"{share} {step}", "utf-8")
         _within(show, start, 1.0)(share, format_message(step))
     unfinished.unlink()
+
+
+def read_progress(folder: Path) -> tuple[float | None, str]:
+    """Return the share of the first part that another process has loaded, and its step; None if that is not known."""
+    try:
+        share, _space, step = unfinished_mark(folder).read_text("utf-8").partition(" ")
+        return float(share), step
+    except (OSError, ValueError):  # The load is about to begin, has just ended, or is writing the file.
+        return None, ""
 
 
 def progress_bar(width: int = 30) -> Progress:

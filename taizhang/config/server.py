@@ -23,8 +23,10 @@ from taizhang.config.machine import measure_machine
 from taizhang.config.messages import format_message
 from taizhang.config.metrics_folder import metrics_folder
 from taizhang.config.outages import renew_after_outages, wait_for_database
-from taizhang.config.postgres_server import ensure_running, keep_running
+from taizhang.config.postgres_server import PostgresServer, ensure_running, keep_running
 from taizhang.config.processes import exclusive_lock, run_alongside, run_taizhang
+from taizhang.config.progress_page import Progress
+from taizhang.config.progress_server import ProgressServer, bind_port
 from taizhang.config.schema import expected_state, recorded_state
 from taizhang.config.setup_code import describe_setup
 from taizhang.config.sizing import THREADS, count_workers, fit_workers_to_database
@@ -36,6 +38,7 @@ from taizhang.kernel.errors import N_
 LOOPBACK = {"127.0.0.1", "::1", "localhost"}
 EVERYWHERE = {"0.0.0.0", "::", ""}  # noqa: S104  # compared with, not listened on
 SERVING = {"DJANGO_SETTINGS_MODULE": "taizhang.config.settings", "TAIZHANG_POOL": "1"}
+LOADING_DEMO = N_("Loading the demo district …")
 PATIENCE = 10  # seconds for what is being answered when the server is stopped
 GUNICORN_SETTINGS = {
     "worker_class": "taizhang.config.web_worker.WebWorker",
@@ -47,6 +50,42 @@ GUNICORN_SETTINGS = {
     "graceful_timeout": PATIENCE,
     "control_socket_disable": True,
 }
+
+
+class ProgressDisplay:
+    """Names the long steps of a start in the terminal and, from the first of them on, at the site's address."""
+
+    def __init__(self, host: str, port: int, folder: Path) -> None:
+        self._host = host
+        self._port = port
+        self._folder = folder
+        self._step = ""
+        self._server: ProgressServer | None = None
+
+    def show(self, step: str) -> None:
+        """Name the step that begins now; it is a message of the catalogue."""
+        self._step = step
+        if not self._server:
+            self._server = ProgressServer(self._host, self._port, self._read_progress)
+            self._name_address()
+        _tell(step)
+
+    def finish(self) -> str:
+        """Stop showing the progress, and return what gunicorn is to listen on."""
+        return f"fd://{self._server.hand_over()}" if self._server else f"{_in_url(self._host)}:{self._port}"
+
+    def _read_progress(self) -> Progress:
+        if self._step != LOADING_DEMO:
+            return Progress(self._step)
+        share, detail = demo.read_progress(self._folder)
+        return Progress(self._step, detail, share)
+
+    def _name_address(self) -> None:
+        # Scripts take the first "http://" in the output for the sign that the site is ready.
+        scheme = "http://" if sys.stderr.isatty() else ""
+        name = next(iter(find_host_names(self._host)), _in_url(self._host))
+        sentence = N_("Open {address} in a browser to follow the progress.")
+        print(format_message(sentence, address=f"{scheme}{name}:{self._port}"), file=sys.stderr, flush=True)
 
 
 def find_host_names(host: str) -> list[str]:
@@ -71,23 +110,18 @@ def serve(host: str, port: int, *, empty: bool, allow_http: bool = False, jobs: 
     folder = find_data_folder()
     if empty:
         set_demo_aside(folder)
-    refusal = _explain_exposure(host, folder) or explain_unsafe_transport(host, allow_http=allow_http)
-    if refusal := refusal or _explain_busy_address(host, port):
+    if refusal := _explain_exposure(host, folder) or explain_unsafe_transport(host, allow_http=allow_http):
         print(refusal, file=sys.stderr)
         return 1
+    bind_port(host, port).close()  # A busy port is refused before the work, not after it.
+    display = ProgressDisplay(host, port, folder)
     create_data_folder(folder)
     if database.uses_external_server():
         wait_for_database(database.database_url(folder, "app"))
     with exclusive_lock(folder / "start.lock"):
-        if database.uses_external_server():
-            require_own_connections(database.database_url(folder, "app"))
-            require_suitable_server(database.database_url(folder, "app"))
-            close_data_folder(folder)
-        else:
-            take_over(folder)
-            with timed(N_("Starting PostgreSQL")):
-                ensure_running(folder)
-        _make_ready(folder, empty=empty or host not in LOOPBACK)
+        _open_database(folder, display)
+        _make_ready(folder, display, empty=empty or host not in LOOPBACK)
+        bind = display.finish()  # before another machine, which waits for the lock, can serve
     if refusal := _explain_exposure(host, folder):  # a demo may have come from a backup
         print(refusal, file=sys.stderr)
         return 1
@@ -97,7 +131,7 @@ def serve(host: str, port: int, *, empty: bool, allow_http: bool = False, jobs: 
         print(setup, flush=True)
     demo.complete_in_background(folder)
     _allow_host_names(host)
-    _gunicorn(host, port, folder, jobs=jobs)
+    _gunicorn(host, port, bind, folder, jobs=jobs)
     return 0
 
 
@@ -142,36 +176,38 @@ def _is_reached_by_others(host: str) -> bool:
     return any(name.strip("[]") not in LOOPBACK for name in (host, *names))
 
 
-def _explain_busy_address(host: str, port: int) -> str:
-    """Return why this address cannot be used, "" if it can."""
-    with socket.socket(socket.AF_INET6 if ":" in host else socket.AF_INET) as trial:
-        trial.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-        try:
-            trial.bind((host, port))
-        except OSError as trouble:
-            sentence = N_("Port {port} on {host} is not available ({why}). Choose another with --port.")
-            return format_message(sentence, port=port, host=host, why=trouble.strerror)
-    return ""
+def _open_database(folder: Path, display: ProgressDisplay) -> None:
+    """Check an external server, or start the embedded one."""
+    if database.uses_external_server():
+        require_own_connections(database.database_url(folder, "app"))
+        require_suitable_server(database.database_url(folder, "app"))
+        close_data_folder(folder)
+    else:
+        if not PostgresServer(folder).version:
+            display.show(N_("Creating the database …"))
+        take_over(folder)
+        with timed(N_("Starting PostgreSQL")):
+            ensure_running(folder)
 
 
-def _make_ready(folder: Path, *, empty: bool) -> None:
+def _make_ready(folder: Path, display: ProgressDisplay, *, empty: bool) -> None:
     """Migrates, collects static files and loads the demo, each in a process of its own and only when it is due."""
     state = current_static_state()
     if collected_static_state(folder) == state:
-        _prepare_data(folder, empty=empty)
+        _prepare_data(folder, display, empty=empty)
     else:
         _tell(N_("Collecting static files …"))
         with run_alongside("static"):  # one core each
-            _prepare_data(folder, empty=empty)
+            _prepare_data(folder, display, empty=empty)
         (folder / STAMP).write_text(state)
 
 
-def _prepare_data(folder: Path, *, empty: bool) -> None:
-    _migrate(folder)
+def _prepare_data(folder: Path, display: ProgressDisplay, *, empty: bool) -> None:
+    _migrate(folder, display)
     require_current_keys(folder)
     demo.mark_restored_demo(folder)
     if not empty and demo.available() and demo.may_load(folder):
-        _tell(N_("Loading the demo district …"))
+        display.show(LOADING_DEMO)
         demo.mark_as_demo(folder)  # before the settings are read
         with timed(N_("Demo data")), run_alongside("seed", "--first-part"):
             _preload_pages()
@@ -188,9 +224,9 @@ def _preload_pages() -> None:
     import_module("taizhang.config.warm_up").warm_up()
 
 
-def _migrate(folder: Path) -> None:
+def _migrate(folder: Path, display: ProgressDisplay) -> None:
     if recorded_state(database.database_url(folder, "app")) != expected_state():
-        _tell(N_("Updating the database schema …"))
+        display.show(N_("Updating the database schema …"))
         with timed(N_("Database schema")):
             run_taizhang("migrate", "--quiet")
 
@@ -237,7 +273,7 @@ def _watch_database(folder: Path) -> None:
     renew_after_outages(connection.pool, database.database_url(folder, "app"))  # type: ignore[attr-defined]
 
 
-def _gunicorn(host: str, port: int, folder: Path, *, jobs: bool) -> None:
+def _gunicorn(host: str, port: int, bind: str, folder: Path, *, jobs: bool) -> None:
     os.environ.update(SERVING)
     if not os.access(Path.cwd(), os.X_OK):  # gunicorn refuses a current folder that it cannot reach by its path
         os.chdir("/")
@@ -247,7 +283,7 @@ def _gunicorn(host: str, port: int, folder: Path, *, jobs: bool) -> None:
 
     logging.getLogger("gunicorn.error").addFilter(RequestFilter())
     settings = GUNICORN_SETTINGS | {
-        "bind": f"{_in_url(host)}:{port}",
+        "bind": bind,
         "workers": fit_workers_to_database(count_workers(measure_machine()), database.database_url(folder, "app")),
         "when_ready": lambda _arbiter: _announce(host, port),  # not before it listens
         "post_worker_init": lambda worker: _prepare_worker(worker, folder),  # gunicorn replaces one that dies

@@ -93,12 +93,21 @@ def test_told_to_stop_it_ends_well_and_the_last_takes_the_database_along(home: P
     assert not PostgresServer(home).answers()
 
 
-def test_it_ends_well_when_all_its_processes_are_told_at_once_as_systemd_does(own_home: Path) -> None:
+def follow_first_start(one: Served, home: Path) -> None:
+    """Check that the port stays open from the page of progress to the site, and that the database does not hold it."""
+    one.wait_for(503)
+    wait_until(lambda: one.ask("/healthz").status != 503)  # A refused or lost connection raises an error.
+    assert one.status() == 200
+    database = psutil.Process(int((home / "pg" / "postmaster.pid").read_text().split()[0]))
+    assert database.net_connections("tcp") == []
+
+
+def test_it_answers_while_it_starts_and_ends_well_when_systemd_stops_all_its_processes(own_home: Path) -> None:
     """The database then ends under the jobs that make up for the night: they may log that, but nothing stays."""
     home = own_home
     one = start(home)
     try:
-        one.wait_for(200)
+        follow_first_start(one, home)
         with psycopg.connect(PostgresServer(home).dsn(), autocommit=True) as connection:
             wait_until(lambda: connection.execute("SELECT 1 FROM procrastinate_workers").fetchone())
         main = psutil.Process(one.process.pid)

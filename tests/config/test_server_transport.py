@@ -1,5 +1,6 @@
 """Nothing crosses a network in clear unless the operator says so, and only the proxy speaks for others."""
 
+import io
 from ipaddress import ip_network
 
 import pytest
@@ -25,7 +26,9 @@ def serve(monkeypatch, tmp_path, capsys):
         return cli.main(["serve", *words]) == 0, capsys.readouterr().err
 
     monkeypatch.setenv("TAIZHANG_HOME", str(tmp_path))
-    for name in ("_explain_busy_address", "ensure_running", "_make_ready", "describe_setup", "_gunicorn"):
+    monkeypatch.setattr(server, "bind_port", lambda _host, _port: io.StringIO())
+    monkeypatch.setattr(server.ProgressDisplay, "show", lambda _display, _step: None)
+    for name in ("ensure_running", "_make_ready", "describe_setup", "_gunicorn"):
         monkeypatch.setattr(server, name, lambda *_arguments, **_options: "")
     return run
 
