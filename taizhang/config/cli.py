@@ -9,6 +9,7 @@ data only through actions does not need it.
 """
 
 import ast
+import gc
 import os
 import signal
 import sys
@@ -121,12 +122,23 @@ def prepare(role: str = "app", *, needs_database: bool = True, new: bool = False
     else:
         require_own_connections(database.database_url(folder, role))
         require_suitable_server(database.database_url(folder, role))
-    import django
-
-    django.setup()
+    _set_up_django()
     from django.utils import translation
 
     translation.activate(operator_language())
+
+
+def _set_up_django() -> None:
+    """Load the apps. They stay until the end, and searching them for garbage would take a third of a short command."""
+    import django
+    from django.apps import apps
+
+    if apps.ready:
+        return
+    gc.disable()
+    django.setup()
+    gc.freeze()
+    gc.enable()
 
 
 def _run(command: ModuleType, options: object) -> int:
