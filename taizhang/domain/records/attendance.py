@@ -192,6 +192,7 @@ class Rosters:
     exemptions: dict[UUID, list[Row]] = field(default_factory=dict)
     places: dict[UUID, list[Row]] = field(default_factory=dict)
     _made: dict[tuple[UUID, date, bool], Roll] = field(default_factory=dict)
+    _members_by_day: dict[tuple[UUID, date], dict[UUID, Row]] = field(default_factory=dict)
 
     @classmethod
     def load(cls, organization_ids: Iterable[UUID], first: date, last: date) -> "Rosters":
@@ -228,7 +229,8 @@ class Rosters:
 
     def _roll(self, organization_id: UUID, on: date, committee: bool) -> Roll:
         rows = self._committee(organization_id, on) if committee else self._members(organization_id, on)
-        groups = {name: sort_key(name, surname=False) for row in rows.values() if (name := row.get("group__name"))}
+        group_names = {row.get("group__name") for row in rows.values()}
+        groups = {name: sort_key(name, surname=False) for name in group_names if name}
         ordered = sorted(
             rows.values(), key=lambda row: (groups.get(row.get("group__name"), ""), row["person__sort_key"])
         )
@@ -236,7 +238,11 @@ class Rosters:
         return Roll(tuple(self._line(row, labels[row["person_id"]], on) for row in ordered))
 
     def _members(self, organization_id: UUID, on: date) -> dict[UUID, Row]:
-        return {row["person_id"]: row for row in self.members.get(organization_id, ()) if _holds(row, on)}
+        key = (organization_id, on)
+        if key not in self._members_by_day:  # `belongs` asks for each person that an entry names.
+            rows = self.members.get(organization_id, ())
+            self._members_by_day[key] = {row["person_id"]: row for row in rows if _holds(row, on)}
+        return self._members_by_day[key]
 
     def _committee(self, organization_id: UUID, on: date) -> dict[UUID, Row]:
         """Find the holders of committee posts; a person with two posts counts once."""
