@@ -62,6 +62,13 @@ def test_an_interrupted_start_is_begun_again(dev: ModuleType, monkeypatch: pytes
     assert done == [("-m", "venv")]
 
 
+def test_a_new_environment_gets_a_pip_of_its_own(dev: ModuleType) -> None:
+    dev.make_venv()
+    dev.get_pip()
+    said = subprocess.run([dev.BIN / "pip", "--version"], capture_output=True, text=True, check=True).stdout
+    assert f" from {dev.VENV}" in said
+
+
 def test_an_environment_of_another_python_is_made_anew(dev: ModuleType, monkeypatch: pytest.MonkeyPatch) -> None:
     done = []
     monkeypatch.setattr(dev, "call", lambda *command: done.append(command[1:4]) or 0)

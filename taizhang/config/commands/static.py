@@ -1,7 +1,6 @@
 """Collect and compress the static files."""
 
 from argparse import Namespace
-from importlib import import_module
 
 DATABASE = False
 
@@ -15,4 +14,3 @@ def run(options: Namespace) -> None:
 
     (settings.HOME / MANIFEST).unlink(missing_ok=True)  # Django would refuse to replace a damaged one
     call_command("collectstatic", interactive=False, verbosity=0, clear=True)
-    import_module("taizhang.config.urls")  # compiles the pages' code, for which the first start would wait
