@@ -3,7 +3,6 @@
 import os
 import sys
 from collections.abc import Callable
-from functools import partial
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
@@ -12,6 +11,7 @@ import psycopg
 from psycopg import sql
 
 from taizhang.config import database
+from taizhang.config.bulk_loading import SchemaOwner
 from taizhang.config.data_folder import demo_mark, find_data_folder, incomplete_demo_mark
 from taizhang.config.messages import format_message
 from taizhang.config.processes import exclusive_lock, run_taizhang, start_taizhang
@@ -112,7 +112,7 @@ def _load_first_part(folder: Path, show: Progress, *, again: bool) -> None:
     unfinished.touch()
     incomplete_demo_mark(folder).touch()
     mark_as_demo(folder)  # first: half a demo is a demo too, and must not be served to the world
-    for share, step in import_module(SEEDS).load_first_part(analyze=partial(database.analyze, folder)):
+    for share, step in import_module(SEEDS).load_first_part(SchemaOwner(database.database_url(folder, "owner"))):
         unfinished.write_text(f"{share} {step}", "utf-8")
         _within(show, start, 1.0)(share, format_message(step))
     unfinished.unlink()

@@ -4,10 +4,11 @@ import os
 import signal
 import traceback
 from collections.abc import Callable, Iterator, Sequence
+from contextlib import AbstractContextManager
 from datetime import date, datetime, time, timedelta
 from pathlib import Path
 from random import Random
-from typing import TypeVar
+from typing import Protocol, TypeVar
 
 import psycopg
 from django.db import InterfaceError, OperationalError, connection, connections
@@ -97,7 +98,23 @@ MONTHS = {
     4: (N_("April: records"), N_("April: reviews")),
     5: (N_("May: records"), N_("May: reviews")),
 }
+RECORD_TABLES = ("records_activity", "records_claim", "reviews_submission", "duties_fulfilment")
+LARGE_TABLES = (
+    *RECORD_TABLES,
+    *("points_pointentry", "records_attendance", "records_mention", "reviews_step", "duties_duty"),
+    *("orgs_membership", "audit_auditsubject"),
+)
 Steps = Iterator[tuple[float, str]]
+
+
+class Owner(Protocol):
+    """What the owner of the schema does for a load; see taizhang/config/bulk_loading.py."""
+
+    def analyze(self, tables: Sequence[str]) -> None:
+        """Update the query planner's statistics of some tables; without tables, of all."""
+
+    def postpone_foreign_keys(self, tables: Sequence[str]) -> AbstractContextManager[None]:
+        """Check the foreign keys of some tables only after the block."""
 
 
 class HalfMissing(RuntimeError):
@@ -229,40 +246,56 @@ def load_posts(
     by: Actor,
 ) -> None:
     """Posts, offices, accounts and grants."""
+    _appoint_officers(rosters, organizations, root, by)
+    _open_accounts(rosters, root, by)
+
+
+def _appoint_officers(
+    rosters: Sequence[BranchRoster],
+    organizations: dict[DemoOrganization, Organization],
+    root: DemoOrganization,
+    by: Actor,
+) -> None:
     of_branches = [post for roster in rosters for post in branch_posts(roster, SINCE)]
     appoint_people(entries=[*of_branches, *upper_posts(rosters, organizations, SINCE)], by=by)
     having = [body for body in organizations if body.kind in ("district", "street", "unit")]
     open_offices(entries=[OfficeEntry(organizations[body], f"{body.short}党建办", SINCE) for body in having], by=by)
-    signing_in = list(list_officers(rosters, root))
-    open_accounts(entries=list(build_accounts(signing_in, [rosters[0].people[-1]])), by=by)
-    give_grants(entries=list(build_grants(signing_in, organizations, SINCE)), by=by)
+    give_grants(entries=list(build_grants(list(list_officers(rosters, root)), organizations, SINCE)), by=by)
 
 
-def load_first_part(*, analyze: Callable[[], None]) -> Steps:
-    """Build what the first pages show; before each step, yield the share of the time that has passed and its name.
+def _open_accounts(rosters: Sequence[BranchRoster], root: DemoOrganization, by: Actor) -> None:
+    open_accounts(entries=list(build_accounts(list(list_officers(rosters, root)), [rosters[0].people[-1]])), by=by)
 
-    `analyze` updates the statistics of the database's query planner, and is called after each bulk load.
-    """
+
+def load_first_part(owner: Owner) -> Steps:
+    """Build what the first pages show; before each step, yield the share of the time that has passed and its name."""
     _hurry()
     random, by = Random(SEED), BEFORE
     yield 0.0, N_("Rules and calendar")
     load_rules(by, study_groups.CODE)
-    yield 0.005, N_("Organisations")
+    yield 0.01, N_("Organisations")
     root = build_district(random)
     organizations = load_organizations(root, by)
-    yield 0.02, N_("Members")
-    rosters = load_people(root, organizations, random, by, register=_register_in_halves)
-    yield 0.14, N_("Posts and accounts")
-    load_posts(rosters, organizations, root, by)
-    groups = study_groups.list_study_groups(rosters, organizations)
-    study_groups.appoint_groups(groups, SINCE, by)
-    yield 0.18, N_("Duties")
-    for month in ACTIVITY_DAYS:
-        owed(month)
-    yield 0.22, N_("Gatherings")
-    analyze()
-    yield from run_in_parallel(*_build_halves(rosters, random, by.at))
-    analyze()
+    with owner.postpone_foreign_keys(LARGE_TABLES):
+        yield 0.03, N_("Members")
+        rosters = load_people(root, organizations, random, by, register=_register_in_halves)
+        yield 0.16, N_("Posts and accounts")
+        _appoint_officers(rosters, organizations, root, by)
+        groups = study_groups.list_study_groups(rosters, organizations)
+        study_groups.appoint_groups(groups, SINCE, by)
+        yield 0.2, N_("Duties")
+        owner.analyze(())
+
+        def prepare_months() -> Iterator[tuple[Steps, Steps]]:
+            _hurry()
+            _open_accounts(rosters, root, by)
+            study_groups.admit_clerk(groups, SINCE, by)
+            owner.analyze(["access_account"])
+            yield _build_halves(rosters, random, by.at, owner)
+
+        [halves] = run_in_parallel(prepare_months(), _issue_all_duties(owner))
+        yield from run_in_parallel(*halves)
+        owner.analyze(())
     study_groups.record_sessions(groups, rosters)
     yield from run_in_parallel(_create_assessed_data(), _create_other_data())  # the first takes longer
     read_notices()
@@ -333,41 +366,50 @@ def planned(rosters: Sequence[BranchRoster], random: Random) -> tuple[dict[Group
     return branches, gatherings
 
 
-def _build_halves(rosters: Sequence[BranchRoster], random: Random, at: datetime) -> tuple[Steps, Steps]:
+def _issue_all_duties(owner: Owner) -> Iterator[None]:
+    _hurry()
+    for month in ACTIVITY_DAYS:
+        yield owed(month)
+    owner.analyze(["duties_duty"])
+
+
+def _build_halves(rosters: Sequence[BranchRoster], random: Random, at: datetime, owner: Owner) -> tuple[Steps, Steps]:
     """Build the months of both halves, with their recorders and reviewers."""
     branches, gatherings = planned(rosters, random)
     reviewers = list_reviewers(rosters, at)
     parts = split_in_halves(gatherings, key=lambda gathering: branches[gathering.branch].body.reviewer)
     lives = [BranchLife(branches, reviewers, Random(random.random())) for _part in parts]
-    first, second = (_months(life, part) for life, part in zip(lives, parts, strict=True))
+    first, second = (_months(life, part, owner) for life, part in zip(lives, parts, strict=True))
     return first, second
 
 
-def _months(life: BranchLife, gatherings: Sequence[Gathering]) -> Steps:
+def _months(life: BranchLife, gatherings: Sequence[Gathering], owner: Owner) -> Steps:
     """Record and review month by month, as it was learnt."""
     _hurry()
     for month in ACTIVITY_DAYS:
-        share = 0.25 + 0.108 * (month - 1)
+        share = 0.28 + 0.085 * (month - 1)
         yield share, MONTHS[month][0]
         life.record([gathering for gathering in gatherings if gathering.recorded_at.month == month])
-        yield share + 0.05, MONTHS[month][1]
+        yield share + 0.04, MONTHS[month][1]
         last = Period.parse(f"2018-M{month:02d}").last
         life.review(LAST_REVIEW if month == 5 else last + timedelta(days=3))
-    yield 0.78, N_("Closures and explanations")
+        if month == 1:  # The planner would go on taking these tables for empty, and choose nested loops.
+            owner.analyze(RECORD_TABLES)
+    yield 0.7, N_("Closures and explanations")
     settle_decisions(life, gatherings, Random(SEED))
 
 
 def _create_assessed_data() -> Steps:
     """Create visits and the assessed first quarter; numpy is loaded here."""
     _hurry()
-    yield 0.85, N_("Visits")
+    yield 0.83, N_("Visits")
     visits.furnish()
     by_lot()
     furnish_inspections()
     findings.furnish()
-    yield 0.94, N_("Anomalies")
+    yield 0.95, N_("Anomalies")
     furnish_anomalies()
-    yield 0.96, N_("Quarterly assessment")
+    yield 0.97, N_("Quarterly assessment")
     assessments.furnish()
 
 

@@ -64,12 +64,13 @@ def list_study_groups(
 
 
 def appoint_groups(groups: Sequence[StudyGroup], since: date, by: Actor) -> None:
-    """Appoint the leading bodies, and make one clerk the recorder of the committee."""
+    """Appoint the leading bodies."""
     appoint_people(entries=list(_list_posts(groups, since)), by=by)
-    _admit_clerk(groups[SHOWN], since, by)
 
 
-def _admit_clerk(group: StudyGroup, since: date, by: Actor) -> None:
+def admit_clerk(groups: Sequence[StudyGroup], since: date, by: Actor) -> None:
+    """Make one clerk the recorder of the committee."""
+    group = groups[SHOWN]
     open_accounts(entries=list(build_accounts([], [group.clerk])), by=by)
     give_grants(entries=[GrantEntry(group.clerk, Role.RECORDER, group.organization, Reach.OWN, since)], by=by)
 
