@@ -407,14 +407,13 @@ def _create_assessed_data() -> Steps:
     by_lot()
     furnish_inspections()
     findings.furnish()
-    yield 0.95, N_("Anomalies")
-    furnish_anomalies()
     yield 0.97, N_("Quarterly assessment")
     assessments.furnish()
 
 
 def _create_other_data() -> Iterator[None]:
-    """Create questions with answers, circulars and review meetings; none of it is assessed."""
+    """Create questions with answers, circulars, review meetings and anomalies; none of it is assessed."""
     _hurry()
     for furnish in (cases.furnish, consult, furnish_notices, furnish_supervision, furnish_review_meetings):
         yield furnish()
+    yield furnish_anomalies()
