@@ -369,7 +369,8 @@ def planned(rosters: Sequence[BranchRoster], random: Random) -> tuple[dict[Group
 def _issue_all_duties(owner: Owner) -> Iterator[None]:
     _hurry()
     for month in ACTIVITY_DAYS:
-        yield owed(month)
+        owed(month)
+        yield
     owner.analyze(["duties_duty"])
 
 
@@ -416,4 +417,4 @@ def _create_other_data() -> Iterator[None]:
     _hurry()
     for furnish in (cases.furnish, consult, furnish_notices, furnish_supervision, furnish_review_meetings):
         yield furnish()
-    yield furnish_anomalies()
+    furnish_anomalies()
