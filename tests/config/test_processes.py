@@ -66,3 +66,22 @@ with exclusive_lock(Path({str(lock)!r})) as waited:
         assert second.stderr.readline()
         assert second.poll() is None
     assert second.communicate(timeout=20)[0] == "True\n"
+
+
+def test_two_signals_at_once_end_a_command_without_a_traceback() -> None:
+    script = """
+import os, signal
+from taizhang.config.processes import exit_on_signals
+signal.signal(signal.SIGINT, signal.default_int_handler)
+exit_on_signals()
+both = {signal.SIGINT, signal.SIGTERM}
+signal.pthread_sigmask(signal.SIG_BLOCK, both)
+for number in both:
+    os.kill(os.getpid(), number)
+try:
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, both)
+finally:
+    signal.pthread_sigmask(signal.SIG_UNBLOCK, both)  # This runs the handler of the second signal.
+"""
+    done = subprocess.run([sys.executable, "-c", script], capture_output=True, text=True)
+    assert (done.returncode, done.stderr) == (130, "")
