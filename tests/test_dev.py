@@ -242,6 +242,27 @@ def test_two_pips_share_a_lock_and_leave_nothing_out(dev: ModuleType, monkeypatc
     assert sorted("".join(parts).splitlines()) == sorted(lock.read_text().splitlines())
 
 
+@pytest.mark.parametrize(
+    ("settings", "failing", "programs", "installed"),
+    [
+        ("", "", ["python", "python", "uv", "uv"], True),
+        ("", "uv", ["python", "python", "uv"], False),
+        ("global.index-url='a mirror'", "", ["python"], False),
+    ],
+)
+def test_uv_installs_unless_it_fails_or_pip_has_a_mirror(settings, failing, programs, installed, dev, monkeypatch):
+    ran = []
+
+    def capture(command: list) -> subprocess.CompletedProcess:
+        ran.append(command[0].name)
+        assert {"config", "--require-hashes", "-e"} & set(command)
+        return subprocess.CompletedProcess(command, int(ran[-1] == failing), settings)
+
+    monkeypatch.setattr(dev.shutil, "which", lambda name: None)
+    monkeypatch.setattr(dev, "capture", capture)
+    assert (dev.install_with_own_uv(ROOT / "requirements" / "base.txt"), ran) == (installed, programs)
+
+
 def test_the_lowest_versions_are_tried_in_an_environment_of_their_own(dev: ModuleType, monkeypatch: pytest.MonkeyPatch):
     called, place = [], dev.VENV / "lowest"
     place.mkdir(parents=True)
