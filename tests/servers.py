@@ -12,8 +12,6 @@ from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPResponse
 from pathlib import Path
 
-import psutil
-
 from taizhang.config.postgres_server import PostgresServer
 
 ENOUGH = 240  # seconds on a busy machine; it takes some ten
@@ -47,12 +45,6 @@ class Served:
             assert time.monotonic() < deadline, found
             time.sleep(0.2)
 
-    def replace_workers(self) -> None:
-        """Have gunicorn start new workers, which hold no connections and no cache, and wait until one answers."""
-        for worker in psutil.Process(self.process.pid).children():
-            worker.kill()
-        self.wait_for(200)
-
     def stop(self) -> None:
         """End it with its workers; those of a killed one would start the database again while its folder is removed."""
         self.process.terminate()
@@ -60,9 +52,9 @@ class Served:
 
 
 @contextmanager
-def empty_folder() -> Iterator[Path]:
+def empty_folder(parent: Path | None = None) -> Iterator[Path]:
     """An empty data folder with a short path that an unprivileged database can reach too."""
-    with tempfile.TemporaryDirectory(prefix="tz-", ignore_cleanup_errors=True) as folder:
+    with tempfile.TemporaryDirectory(prefix="tz-", dir=parent, ignore_cleanup_errors=True) as folder:
         Path(folder).chmod(0o755)
         yield Path(folder)
         PostgresServer(Path(folder)).halt()

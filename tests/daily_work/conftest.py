@@ -1,4 +1,4 @@
-"""The demo district is loaded and served once, and every task gets a fresh copy of its rows.
+"""The demo district is loaded and served once, and is restored after every task that changes it.
 
 TAIZHANG_DEMO_URL names a demo that runs already. The tasks then change that demo.
 """
@@ -13,6 +13,7 @@ from playwright.sync_api import Browser
 
 from taizhang.config.postgres_server import DATABASE, OWNER_ROLE, SUPERUSER, PostgresServer, ensure_running
 from taizhang.core.witness_files import list_witness_files
+from tests import databases
 from tests.daily_work.hand import Hand
 from tests.servers import Served, empty_folder, reserve_port, start_taizhang
 
@@ -31,7 +32,7 @@ def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
 @pytest.fixture(scope="package")
 def demo_folder() -> Iterator[Path]:
     """A data folder with the whole demo district, and a copy of its database that no task changes."""
-    with empty_folder() as folder:
+    with empty_folder(databases.HOME.parent) as folder:  # in memory, if the other test databases are
         ensure_running(folder, durable=False)
         assert start_taizhang(folder, "seed").wait() == 0
         copy_database(folder, DATABASE, TEMPLATE)
@@ -39,9 +40,15 @@ def demo_folder() -> Iterator[Path]:
 
 
 @pytest.fixture(scope="package")
+def untouched_witnesses(demo_folder: Path) -> dict[Path, bytes]:
+    """The files that vouch for the audit trail of the copy, before the first task signs in."""
+    return {path: path.read_bytes() for path in list_witness_files(demo_folder)}
+
+
+@pytest.fixture(scope="package")
 def demo_server(demo_folder: Path) -> Iterator[Served]:
     port = reserve_port()
-    server = Served(start_taizhang(demo_folder, "serve", "--port", str(port)), port)
+    server = Served(start_taizhang(demo_folder, "serve", "--workers=1", "--no-jobs", f"--port={port}"), port)
     try:
         server.wait_for(200)
         yield server
@@ -51,18 +58,21 @@ def demo_server(demo_folder: Path) -> Iterator[Served]:
 
 @pytest.fixture
 def demo(request: pytest.FixtureRequest) -> Iterator[str]:
-    """The address of the demo district, whose rows are restored after the task."""
+    """The address of the demo district, whose rows are restored if the task has done more than sign in and read."""
     if address := os.environ.get("TAIZHANG_DEMO_URL"):
         yield address.rstrip("/")
         return
     folder = request.getfixturevalue("demo_folder")
     server = request.getfixturevalue("demo_server")
-    witnesses = {path: path.read_bytes() for path in list_witness_files(folder)}
+    witnesses = request.getfixturevalue("untouched_witnesses")
+    changes = count_changes(folder)
     yield f"http://127.0.0.1:{server.port}"
+    if count_changes(folder) == changes:
+        return
     copy_database(folder, TEMPLATE, DATABASE)
     for path, content in witnesses.items():
         path.write_bytes(content)
-    server.replace_workers()
+    server.wait_for(200)  # It connects again by itself, and its cached values expire with the audit trail.
 
 
 @pytest.fixture
@@ -72,6 +82,12 @@ def hand(browser: Browser, demo: str) -> Iterator[Hand]:
     yield hand
     hand.leave()
     assert not hand.errors
+
+
+def count_changes(folder: Path) -> int:
+    """Count the audit entries apart from sign-ins; every action leaves one."""
+    with psycopg.connect(PostgresServer(folder).dsn(SUPERUSER)) as connection:
+        return connection.execute("SELECT count(*) FROM audit_auditentry WHERE verb <> 'access.sign-in'").fetchone()[0]
 
 
 def copy_database(folder: Path, source: str, target: str) -> None:
