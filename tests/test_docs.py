@@ -2,6 +2,7 @@
 
 import os
 import re
+from functools import cache
 from pathlib import Path
 from urllib.parse import unquote
 
@@ -169,6 +170,7 @@ def test_every_command_of_dev_that_is_named_exists(path):
     assert set(re.findall(r"\./dev ([a-z]+)", path.read_text("utf-8"))) <= known
 
 
+@cache
 def variables() -> set[str]:
     """Return the environment variables that the code reads, however it spells them."""
     text = "".join(path.read_text("utf-8") for path in CODE)
