@@ -51,7 +51,12 @@ from taizhang.kernel.stack import call_with_room
 from tests import databases, programs
 from tests.chromium import CHROMIUM, FLAGS
 
-pytest_plugins = ["tests.harness.file_readers", "tests.harness.repeatable", "tests.harness.selection"]
+pytest_plugins = [
+    "tests.harness.durations",
+    "tests.harness.file_readers",
+    "tests.harness.repeatable",
+    "tests.harness.selection",
+]
 PAGE_TESTS = ("tests/browser/", "tests/modules/", "tests/web/")
 NUMBERS = count(1)
 SHARED_DATABASE = "test_" + os.environ.get("PYTEST_XDIST_WORKER", "main")

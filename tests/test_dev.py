@@ -10,9 +10,12 @@ from types import ModuleType, SimpleNamespace
 
 import pytest
 
+from bundle import runtime
 from taizhang.config.postgres_binaries import OLDEST_POSTGRES
 
 ROOT = Path(__file__).resolve().parents[1]
+# A word or variable of each command of a release run: the variables choose Spark and the oldest PostgreSQL.
+PARTS = ["mypy", "--part=default", "--part=rest", "--part=release", "PYTHONPATH", "TAIZHANG_PG_BIN"]
 
 
 @pytest.fixture
@@ -36,6 +39,10 @@ def test_says_what_it_can_do(words: list[str], code: int) -> None:
 
 def test_the_oldest_postgresql_of_the_tests_is_the_oldest_supported_one(dev: ModuleType) -> None:
     assert dev.OLDEST_POSTGRES == OLDEST_POSTGRES
+
+
+def test_the_tests_get_the_postgresql_that_the_bundle_ships(dev: ModuleType) -> None:
+    assert f"postgresql={dev.NEWEST_POSTGRES}" in runtime.PACKAGES
 
 
 def test_needs_nothing_but_the_standard_library() -> None:
@@ -195,6 +202,7 @@ def commands(dev: ModuleType, monkeypatch: pytest.MonkeyPatch) -> SimpleNamespac
         return int(record.failing in words)
 
     monkeypatch.setattr(dev, "get_conda_database", lambda folder, major: True)
+    monkeypatch.setattr(dev, "get_spark", lambda: dev.VENV)
     monkeypatch.setattr(dev, "get_packages", lambda packages: None)
     monkeypatch.setattr(dev, "install", lambda lock: None)
     monkeypatch.setattr(dev, "call", call)
@@ -204,24 +212,30 @@ def commands(dev: ModuleType, monkeypatch: pytest.MonkeyPatch) -> SimpleNamespac
 
 @pytest.mark.parametrize(
     ("words", "parts"),
-    [
-        ([], ["mypy", "--part=default"]),
-        (["--rest"], ["--part=rest", "TAIZHANG_PG_BIN"]),
-        (["--whole"], ["mypy", "--part=default", "--part=rest", "TAIZHANG_PG_BIN"]),
-    ],
+    [([], PARTS[:2]), (["--rest"], PARTS[2:3]), (["--whole"], PARTS[:3]), (["--release"], PARTS)],
 )
-@pytest.mark.parametrize("failing", [None, "mypy", "--part=default", "--part=rest", "TAIZHANG_PG_BIN"])
+@pytest.mark.parametrize("failing", [None, *PARTS])
 def test_a_run_does_all_its_parts_and_fails_when_one_does(words, parts, failing, dev: ModuleType, commands) -> None:
     commands.failing = failing
     assert dev.test(words) == (failing in parts)
-    assert all(any(part in command for command in commands.ran) for part in parts)
+    assert [part for part in PARTS if any(part in command for command in commands.ran)] == parts
 
 
-def test_without_the_oldest_postgresql_the_rest_ignores_no_folder(dev: ModuleType, commands, monkeypatch) -> None:
+@pytest.mark.parametrize(("mode", "is_one_screen"), [("--whole", True), ("--release", False)])
+def test_only_a_release_run_repeats_procedures_on_a_second_screen(mode, is_one_screen, dev, commands) -> None:
+    dev.test([mode])
+    [rest] = [command for command in commands.ran if "--part=rest" in command]
+    assert ("--one-screen" in rest) == is_one_screen
+
+
+def test_a_release_run_does_not_pass_without_the_oldest_postgresql(dev: ModuleType, commands, monkeypatch) -> None:
     monkeypatch.setattr(dev, "get_conda_database", lambda folder, major: False)
-    assert dev.test(["--rest"]) == 0
-    [command] = [command for command in commands.ran if command[0] == "pytest"]
-    assert command[-1] == "--part=rest"
+    with pytest.raises(dev.Stop, match="micromamba"):
+        dev.test(["--release"])
+
+
+def test_every_test_that_the_script_names_exists(dev: ModuleType) -> None:
+    assert [name for name in (*dev.STORAGE_TESTS, dev.SPARK_TESTS) if not (ROOT / name).exists()] == []
 
 
 @pytest.mark.parametrize(("cores", "processes"), [(1, 1), (2, 2), (64, 4)])

@@ -8,17 +8,16 @@ from taizhang.domain.access.actions.grants import GrantEntry, give_grants
 from taizhang.domain.access.roles import Reach, Role
 from tests.authorization import cheap_requests
 from tests.authorization.matrix import ROWS
+from tests.authorization.matrix_requests import DENIED, build_request, routes, send_request
 from tests.authorization.rights import BELOW
-from tests.authorization.test_matrix import DENIED, _asked, _request, routes
 from tests.authorization.world import world
 from tests.factories.orgs import FOUNDED, SEED
 from tests.web.district import browser_of, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 POSTS = ((Role.SECRETARY, "second"), (Role.OFFICE, "other_street"), (Role.DISTRICT_OFFICE, "other_street"))
 
 
-@pytest.mark.slow
 def test_posts_elsewhere_open_no_route_of_a_branch_that_a_leader_only_views(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there = world()
@@ -32,8 +31,8 @@ def test_posts_elsewhere_open_no_route_of_a_branch_that_a_leader_only_views(sett
         row = ROWS[route.name]
         if row.right.over != "place" or row.right.allows("L", BELOW):
             continue
-        asked = _request(route, row, there, "first")
+        asked = build_request(route, row, there, "first")
         for method in route.gate.methods if route.gate else ("GET",):
-            if (status := _asked(client, method, *asked, json=row.json)) not in DENIED:
+            if (status := send_request(client, method, *asked, json=row.json)) not in DENIED:
                 opened.append(f"{route.name} {method}: {status}")
     assert opened == []

@@ -13,6 +13,7 @@ from tests.site_routes import Address, addresses
 from tests.surface import UUID
 from tests.web.district import browser_of, seen_lately
 
+pytestmark = pytest.mark.slow
 MOVED_ON = date(2018, 1, 15)  # before everything that the matrix records
 EARLIER = "on=2018-01-10"
 
@@ -24,7 +25,6 @@ def list_viewing_routes() -> list[Address]:
     return [route for route in readable if route.gate.permission is None or route.gate.permission.endswith(".view")]
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("db")
 def test_no_earlier_day_opens_or_lists_a_later_record_of_a_branch_that_has_left(settings, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, DAY

@@ -24,6 +24,7 @@ from tests.snapshots import once_built
 from tests.surface import UUID
 from tests.web.district import browser_of, seen_lately
 
+pytestmark = pytest.mark.slow
 enter()
 ON = f"on={EARLIER}"
 PERIODS = ("period=2018-M04", "year=2017")
@@ -121,7 +122,6 @@ def test_the_former_branch_reads_the_member_as_of_an_earlier_day_and_nothing_tha
     assert [read(client, address.format(key=get_mover(there).pk)) for address in CHOSEN[-3:]] == [""] * 3
 
 
-@pytest.mark.slow
 def test_no_route_tells_the_former_branch_what_the_new_one_recorded(there):
     asked = [
         *(build_address(there, route, there.cast.first) for route in list_readable_routes()),
@@ -139,7 +139,6 @@ def test_no_route_tells_the_former_branch_what_the_new_one_recorded(there):
     assert not leaks, "\n".join(leaks)
 
 
-@pytest.mark.slow
 def test_no_route_tells_the_new_branch_what_the_former_one_keeps_to_itself(there):
     moved_member.move(there)
     moved_member.record_in_new_branch(there)

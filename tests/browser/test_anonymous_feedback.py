@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from taizhang.domain.cases.models import Case
 from tests.web.district import enter
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
 
 

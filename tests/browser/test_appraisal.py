@@ -6,10 +6,9 @@ from playwright.sync_api import Page, expect
 from tests.factories.appraisal import appraisal
 from tests.web.district import enter, gathering
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 
 
-@pytest.mark.essential
 def test_a_member_reads_an_appraisal(district, live: str, screen: Page, photograph):
     sheet = appraisal(gathering(district, "L07"))
     enter(screen, live, district.secretary)

@@ -12,7 +12,7 @@ from tests.factories.inspections import plan
 from tests.web.axe import too_small, violations
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 DRAWN_ON = date(2018, 5, 19)
 
 

@@ -9,7 +9,7 @@ from taizhang.modules.dues.accounts import load_accounts
 from tests.web.axe import too_small, violations
 from tests.web.district import enter
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 MEMBERS = (("周建华", "employed", "5,001"), ("王师傅", "retired", "２４６９元"), ("李小川", "student", ""))
 TOTAL = "976.74"  # 12 × 75.02 + 6 × 12.35 + 12 × 0.20
 

@@ -12,7 +12,7 @@ from tests.factories.orgs import SEED
 from tests.web.axe import violations
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 VOTES = {"丁一": 16, "马兰": 14, "王宁": 11, "周建华": 10}
 
 

@@ -11,7 +11,7 @@ from tests.browser.pages import every_page
 from tests.browser.personal_pages import furnish
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.release]
 PARTS = 4
 
 

@@ -12,7 +12,7 @@ from tests.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read
 from tests.factories.registers import entry, register
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 class Mouse:

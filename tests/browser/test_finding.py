@@ -10,7 +10,7 @@ from tests.browser.test_first_record import enter
 from tests.factories.inspections import assignment, observation, visited
 from tests.web.axe import violations
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 WRONG = "两次党员大会没有写明表决结果"
 
 

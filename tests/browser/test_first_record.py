@@ -6,7 +6,7 @@ from playwright.sync_api import Locator, Page, expect
 from taizhang.domain.duties.models import Duty
 from tests.people import PASSWORD
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 MOST_INPUTS = 12  # typed or tapped beyond what is prefilled
 MOST_CLICKS = 3  # to review one record
 
@@ -112,7 +112,6 @@ def test_what_was_typed_without_a_connection_comes_back(district, live, screen, 
     expect(another.locator("[data-draft-status]")).to_contain_text("已保存")
 
 
-@pytest.mark.essential
 def test_how_many_a_vote_takes_follows_what_is_typed_and_tapped(district, live, screen, photograph):
     enter(screen, live, "zhou")
     screen.goto(f"{live}/records/new/")

@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 from taizhang.domain.burden.models import Answer, CollectionForm
 from tests.web.district import enter
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["page"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["page"], indirect=True), pytest.mark.slow]
 
 
 def test_a_form_is_designed_registered_sent_filled_and_withdrawn(district, live: str, screen: Page, photograph):

@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from tests.web.district import enter, gathering
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 MOST = 300  # more stops than any page has
 
 # Whether the ring is drawn around what has the focus, or around the label or box that holds it.
@@ -73,7 +73,6 @@ def test_rows_to_choose_and_tabs_are_passed_like_all_else(district, live, still:
         assert_passed(still, live + address)
 
 
-@pytest.mark.essential
 def test_what_is_wrong_in_a_form_leads_to_its_field(district, live, still: Page):
     enter(still, live, district.street_officer)
     still.goto(live + "/visits/plans/new/", wait_until="networkidle")
@@ -82,7 +81,6 @@ def test_what_is_wrong_in_a_form_leads_to_its_field(district, live, still: Page)
     expect(still.locator("[aria-invalid=true]").first).to_be_focused()
 
 
-@pytest.mark.essential
 def test_the_first_stop_leads_past_the_menu_and_escape_closes_what_is_open(district, live, still: Page):
     enter(still, live, district.secretary)
     still.goto(live + "/ledger/", wait_until="networkidle")

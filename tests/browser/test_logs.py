@@ -14,7 +14,7 @@ from tests.factories.registers import entry, log_row, register
 from tests.web.district import actor, enter
 from tests.web.registers.test_periods import APRIL, month, projects
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 PASTE = """(cell, text) => {
   const clipboardData = new DataTransfer();

@@ -10,7 +10,7 @@ from tests.browser.page_checks import seen
 from tests.web.axe import violations
 from tests.web.first_day import Slips, fill_set_up, finish_set_up, sign_in
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 MORE = ["/help/", "/schemes/shipped/", "/organizations/410882/", "/packs/national/1/", "/packs/national/1/L05/"]
 OTHERS = re.compile(r"二七|(?<!社)区[委直级里]|全区|本区(?!划)")  # another district, or a 区 where there is a 市
 

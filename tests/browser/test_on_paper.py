@@ -10,7 +10,7 @@ from tests.browser.pages import doors
 from tests.browser.personal_pages import furnish
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 COLOURS = """() => [...document.querySelectorAll("main, main *")].map(one => {
   const {color, backgroundColor} = getComputedStyle(one)
   return `${one.className} ${color} ${backgroundColor}`

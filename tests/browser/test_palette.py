@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 from tests.web.axe import too_small, violations
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 @pytest.fixture

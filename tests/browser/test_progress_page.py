@@ -6,6 +6,7 @@ from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.config.progress_page import Progress
@@ -13,6 +14,7 @@ from taizhang.config.progress_server import ProgressServer
 from tests.servers import reserve_port
 from tests.web.axe import violations
 
+pytestmark = pytest.mark.slow
 AXE = Path(__file__).parents[1] / "web" / "vendor" / "axe.min.js"
 HOST = "127.0.0.1"
 LOADING = "Loading the demo district …"

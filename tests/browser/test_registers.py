@@ -12,7 +12,7 @@ from taizhang.domain.registers.models import Entry
 from tests.factories.registers import entry, log_row, register, step_taken
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 def press(screen: Page, name: str) -> None:

@@ -11,7 +11,7 @@ from tests.browser.test_first_record import enter
 from tests.web.axe import violations
 from tests.web.district import actor
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 PASTE = """([plain, rich]) => {
   const clipboardData = new DataTransfer();
   clipboardData.setData("text/plain", plain);

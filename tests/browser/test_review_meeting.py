@@ -14,7 +14,7 @@ from tests.domain.registers.offices import colleague
 from tests.web.axe import too_small, violations
 from tests.web.district import enter
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
 DAY = date(2018, 5, 18)
 

@@ -10,7 +10,7 @@ from tests.browser.test_logs import paste
 from tests.factories.registers import entry, register
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 def test_arrows_and_enter_move_changes_are_counted_and_undone(district, live, page):

@@ -13,7 +13,7 @@ from tests.factories.orgs import SEED
 from tests.web.cast import hold, plant, someone
 from tests.web.second_step import pass_second_step
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 CODES, PASSWORD = "/accounts/2fa/", "绿水青山2018"
 
 

@@ -11,7 +11,6 @@ pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], 
 GRADES = ("满意", "比较满意", "一般", "不满意", "不了解")
 
 
-@pytest.mark.essential
 def test_a_resident_answers_a_survey_on_a_phone(district, live: str, screen: Page, photograph):
     screen.goto(f"{live}/survey/{surveys.opened(district.first).link}/")
     for number, grade in enumerate(GRADES):

@@ -9,7 +9,7 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.duties.models import Duty
 from tests.web.district import enter, gathering
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 REASON = "请补充学习的主要内容"
 
 

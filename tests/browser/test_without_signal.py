@@ -15,7 +15,7 @@ from tests.factories.orgs import SEED
 from tests.people import PASSWORD
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 TODAY = date(2018, 5, 18)
 PATIENCE = 30_000  # milliseconds: what is sent waits a moment for more
 BEFORE = SEED.later(datetime(2018, 5, 16, 9, tzinfo=SEED.at.tzinfo))

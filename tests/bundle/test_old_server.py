@@ -21,7 +21,7 @@ from bundle.commands import REPOSITORY, run
 from tests import programs
 from tests.bundle.old_server import BUSYBOX_PACKAGE, HOME, OldServer, boot_old_server
 
-pytestmark = [pytest.mark.slow, pytest.mark.real_clock, pytest.mark.xdist_group("bundle")]
+pytestmark = [pytest.mark.real_clock, pytest.mark.xdist_group("bundle"), pytest.mark.release]
 TOP = "/opt/党建 台账/taizhang-moved"
 TAIZHANG = "/bin/taizhang"  # a link to the launcher
 RELEASE = REPOSITORY / "tests" / "releases" / "17d7f1f9"  # It has the stored format of commit 15b4815f.

@@ -166,7 +166,6 @@ def test_an_anonymous_case_is_not_identified_and_its_arrival_tells_no_time(db, u
     assert len(list_due_entries(beginning, by.at)) == 2
 
 
-@pytest.mark.slow
 def test_a_command_sends_its_entries_and_does_not_wait_for_a_stalled_receiver(own_database, udp, settings, monkeypatch):
     server, settings.AUDIT_SYSLOG = udp
     monkeypatch.setattr(sending, "COMMAND_PATIENCE", None)

@@ -33,6 +33,7 @@ from taizhang.domain.records.evidence import store
 from tests.factories import orgs
 from tests.releases.servers import name_database, read_contents
 
+pytestmark = pytest.mark.slow
 OTHER_KEYS = {name: bytes(length) for name, length in KEY_LENGTHS.items()}
 # What the code keeps in the data folder beside the database, and why a backup can do without it.
 BACKED_UP = {"files", "evidence"}
@@ -147,7 +148,6 @@ def test_a_backup_overwrites_nothing_and_a_failed_one_leaves_nothing(here, tmp_p
         here.back_up()
 
 
-@pytest.mark.slow
 def test_a_backup_needs_no_space_in_the_data_folder(here: Installation, monkeypatch, capsys) -> None:
     def refuse_in_home(usual):
         def call(path: Path, *arguments: object, **options: object) -> object:
@@ -165,7 +165,6 @@ def test_a_backup_needs_no_space_in_the_data_folder(here: Installation, monkeypa
     assert "cannot be noted" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_a_backup_removes_what_killed_commands_left_but_not_what_a_restore_uses(here, tmp_path: Path) -> None:
     schema, exists = name_restoring_schema(), "SELECT FROM pg_namespace WHERE nspname = %s"
     for folder in (here.home / "backup.new", here.home / "restore.new", tmp_path / "out"):
@@ -183,7 +182,6 @@ def test_a_backup_removes_what_killed_commands_left_but_not_what_a_restore_uses(
         assert not (here.home / "restore.new").exists() and not restore.execute(exists, [schema]).rowcount
 
 
-@pytest.mark.slow
 def test_keys_of_the_environment_stay_there(here: Installation, tmp_path: Path, monkeypatch) -> None:
     for name, key in read_key_folder(here.home).items():
         monkeypatch.setenv(VARIABLES[name], key.hex())
@@ -195,7 +193,6 @@ def test_keys_of_the_environment_stay_there(here: Installation, tmp_path: Path, 
     assert not (new / "keys").exists() and not demo_mark(new).exists()
 
 
-@pytest.mark.slow
 def test_a_restore_that_is_refused_or_fails_changes_nothing(here, monkeypatch, without_migrating) -> None:
     backup = here.back_up()
     orgs.person()
@@ -225,7 +222,6 @@ def test_a_restore_that_is_refused_or_fails_changes_nothing(here, monkeypatch, w
     assert [path.read_text() for path in here.home.glob("keys.until-*/field")] == [OTHER_KEYS["field"].hex()]
 
 
-@pytest.mark.slow
 def test_a_backup_of_a_newer_version_is_not_restored(here: Installation, capfd) -> None:
     with connection.cursor() as cursor:
         cursor.execute("INSERT INTO django_migrations (app, name, applied) VALUES ('orgs', '0999_later', now())")

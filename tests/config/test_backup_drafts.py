@@ -16,6 +16,7 @@ from taizhang.config.backups.spool import Spool
 from taizhang.config.postgres_server import OWNER_ROLE, PostgresServer
 from tests.servers import empty_folder
 
+pytestmark = pytest.mark.slow
 HOUR = 3600
 
 
@@ -66,7 +67,6 @@ def test_a_dump_is_not_in_the_clear_while_it_waits() -> None:
         assert "王秀英".encode() not in file.read()
 
 
-@pytest.mark.slow
 def test_a_database_that_cannot_start_in_its_folder_is_read_from_a_copy(monkeypatch: pytest.MonkeyPatch) -> None:
     def refuse(_folder: Path) -> None:
         raise OSError(errno.EROFS, "Read-only file system")

@@ -21,6 +21,7 @@ from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.config.dumps import count_dumped_rows, extract_schema
 from taizhang.config.messages import InstallationError
 
+pytestmark = pytest.mark.slow
 KEYS = {name: bytes(range(length)) for name, length in KEY_LENGTHS.items()}
 MANIFEST = Manifest("2018-05-31T08:00:00+00:00", "0.1.0", 15, "public", None, {})
 RELEASE = Path(__file__).parents[1] / "releases" / "904d05f"

@@ -8,6 +8,7 @@ from taizhang.config.postgres_server import OWNER_ROLE
 from taizhang.seeds.demo import LARGE_TABLES
 from tests import databases
 
+pytestmark = pytest.mark.slow
 CONSTRAINTS = "SELECT conrelid::regclass::text, conname, pg_get_constraintdef(oid) FROM pg_constraint"
 ORPHAN = "INSERT INTO records_claim (id, activity_id, duty_id) SELECT id, id, id FROM gen_random_uuid() id"
 

@@ -15,6 +15,8 @@ from taizhang.config.commands import django
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.kernel.drawing import Frame, Proof, Unit
 
+pytestmark = pytest.mark.slow
+
 
 def taizhang(*words: str, **environment: str) -> "subprocess.CompletedProcess[str]":
     command = [sys.executable, "-m", "taizhang.config.cli", *words]

@@ -29,6 +29,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 from tests.factories import access, audit, records
 
+pytestmark = pytest.mark.slow
 TODAY, WRONG_DAY = date(2018, 5, 31), date(2019, 4, 10)
 NIGHT = (jobs.issue_duties, jobs.end_lapsed_roles, jobs.deduct_misses, jobs.offer_help, jobs.clear_what_is_due)
 
@@ -74,7 +75,6 @@ def undo(capsys, *, dry_run: bool) -> str:
     return capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_a_night_under_a_wrongly_confirmed_date_is_named_undone_and_repeated_on_its_real_day(
     own_database, settings, capsys
 ):
@@ -103,7 +103,6 @@ def test_a_night_under_a_wrongly_confirmed_date_is_named_undone_and_repeated_on_
     assert read_state() == damaged
 
 
-@pytest.mark.slow
 def test_a_mistyped_month_is_undone_with_its_keys_and_sessions_and_duties_that_have_begun_stay(db, settings, capsys):
     build_district()
     Duty.objects.all().delete()

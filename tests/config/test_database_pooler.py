@@ -20,6 +20,7 @@ from taizhang.config.postgres_server import PORT as embedded_PORT
 from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, choose_account, socket_folder
 from tests import databases
 
+pytestmark = pytest.mark.release
 PROGRAM = shutil.which("pgbouncer") or "/usr/sbin/pgbouncer"
 DOCUMENTED = (Path(__file__).parents[2] / "docs" / "operating" / "databases.md").read_text("utf-8")
 LINES = re.findall(r"^    (pool_mode = .+|ignore_startup_parameters = .+)$", DOCUMENTED, re.MULTILINE)

@@ -18,6 +18,8 @@ from taizhang.kernel.errors import Refused
 from taizhang.seeds import TODAY
 from tests import databases
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def district(own_database: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> str:
@@ -43,7 +45,6 @@ def test_the_refusal_is_said_in_chinese(district: str) -> None:
     assert "演示区只能装入空数据库" in done.stderr
 
 
-@pytest.mark.slow
 def test_an_interrupted_load_is_due_again_and_starts_from_nothing(district: str, tmp_path: Path) -> None:
     assert not demo.may_load(tmp_path)
     (tmp_path / "demo.unfinished").touch()

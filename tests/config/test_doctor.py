@@ -32,6 +32,7 @@ from taizhang.config.schema import append_only_tables
 from tests import databases
 from tests.factories import duties, orgs
 
+pytestmark = pytest.mark.slow
 NOW = datetime(2018, 5, 31, 8, tzinfo=UTC)
 PO = 'msgid ""\nmsgstr "Content-Type: text/plain; charset=UTF-8\\n"\n\nmsgid "Ledger"\nmsgstr "台账"\n'
 

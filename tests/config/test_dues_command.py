@@ -10,6 +10,8 @@ import pytest
 from taizhang.config.commands import dues
 from taizhang.kernel.errors import Refused
 
+pytestmark = pytest.mark.slow
+
 
 def test_it_prints_amount_and_sum_and_needs_no_data(tmp_path):
     plain = {name: value for name, value in os.environ.items() if not name.startswith(("TAIZHANG_", "DJANGO_"))}

@@ -8,6 +8,8 @@ from django.core.files.storage import storages
 from django.db import OperationalError, connection
 from django.test import Client
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.django_db
 def test_the_health_check_asks_the_database(client: Client) -> None:

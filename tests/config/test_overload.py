@@ -16,6 +16,7 @@ from taizhang.domain.records.models import Activity
 from tests.servers import wait_until
 from tests.web.district import browser_of, district, enter
 
+pytestmark = pytest.mark.slow
 TYPED = '第一行 "<script>"\r\n  第二行 &amp;'
 
 

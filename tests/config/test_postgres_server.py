@@ -29,6 +29,7 @@ from taizhang.config.postgres_server import (
     socket_folder,
 )
 
+pytestmark = pytest.mark.slow
 ROOT_ONLY = pytest.mark.skipif(os.geteuid() != 0, reason="only root changes who it is")
 
 
@@ -203,7 +204,6 @@ def test_a_path_that_cannot_name_a_socket_gets_another_one(name: str) -> None:
     assert socket_folder(Path("/srv", name)).parent == Path("/tmp")
 
 
-@pytest.mark.slow
 def test_another_locale_is_taken_where_the_preferred_one_is_missing(home: Path, monkeypatch) -> None:
     """The second is C.UTF-8 under another spelling, because no other locale is on every machine."""
     monkeypatch.setattr(postgres_server, "DATABASE_LOCALES", ("xx_XX.UTF-8", "C.utf8"))

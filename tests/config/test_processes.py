@@ -10,6 +10,7 @@ import pytest
 
 from taizhang.config.processes import call_taizhang, exclusive_lock, leave_unusable_folder
 
+pytestmark = pytest.mark.slow
 PARENT = """
 import signal, sys
 from taizhang.config import processes
@@ -32,7 +33,6 @@ def test_a_command_ends_with_the_one_that_runs_it(number: signal.Signals):
         os.kill(child, 0)
 
 
-@pytest.mark.slow
 def test_a_child_runs_the_code_of_its_parent_in_the_folder_of_another_checkout(tmp_path: Path, monkeypatch):
     (tmp_path / "taizhang").mkdir()
     (tmp_path / "taizhang" / "__init__.py").write_text("raise SystemExit(7)")

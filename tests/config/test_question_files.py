@@ -14,6 +14,7 @@ from taizhang.config.question_files import run_import
 from taizhang.modules.exams.models import Bank
 from tests.factories import orgs
 
+pytestmark = pytest.mark.slow
 PAPER = (
     *("一、单选题", "1．支部书记由谁选举（ B ）。", "A．上级　　B．党员大会"),
     *("二、判断题", "1．党龄从转正之日算起。（√）"),

@@ -9,6 +9,8 @@ from taizhang.config import rehearsal
 from taizhang.core.statements.writing import find_writer
 from tests.web.district import district
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def cast(own_database, settings, monkeypatch):
@@ -19,7 +21,6 @@ def cast(own_database, settings, monkeypatch):
     return cast
 
 
-@pytest.mark.slow
 def test_the_statements_are_written_by_reading_alone(cast, monkeypatch, caplog):
     monkeypatch.setattr(rehearsal, "FEWEST_USERS", 1)
     connection.cursor().execute("SET default_transaction_read_only = on")

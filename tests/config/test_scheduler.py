@@ -32,6 +32,7 @@ from taizhang.kernel.periods import Period, Span
 from taizhang.web.ui import clock
 from tests.factories import access, audit, duties, records
 
+pytestmark = pytest.mark.slow
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 FOUNDED, LAST_DAY = date(2018, 12, 3), date(2019, 4, 3)
 OUTAGES = (
@@ -105,7 +106,6 @@ def days_on() -> Iterator[date]:
     return (day for day in days if day.weekday() == 0 or day.day == 1 or day in restarts)
 
 
-@pytest.mark.slow
 def test_four_months_with_three_outages_leave_nothing_out_and_do_nothing_twice(machine, branch):
     digests = set()
     for day in days_on():
@@ -143,7 +143,6 @@ def test_two_workers_do_nothing_twice_and_keep_the_order(machine, branch):
     assert machine.run(FOUNDED, minute=24) == [jobs.deliver_messages.name, jobs.clear_uploads.name]
 
 
-@pytest.mark.slow
 def test_after_a_jump_all_jobs_wait_until_the_clock_is_right_or_the_day_is_confirmed(machine, branch):
     machine.run(FOUNDED)
     issued = Duty.objects.count()
@@ -158,7 +157,6 @@ def test_after_a_jump_all_jobs_wait_until_the_clock_is_right_or_the_day_is_confi
     assert Duty.objects.count() > issued
 
 
-@pytest.mark.slow
 def test_jobs_that_were_queued_before_a_jump_do_not_run_either(machine, settings):
     audit.trusted_day(FOUNDED)
     machine.run(FOUNDED)
@@ -169,7 +167,6 @@ def test_jobs_that_were_queued_before_a_jump_do_not_run_either(machine, settings
     assert set(ProcrastinateJob.objects.values_list("status", flat=True)) == {"aborted"}
 
 
-@pytest.mark.slow
 def test_what_a_wrong_clock_left_in_the_queue_neither_blocks_the_jobs_nor_counts_as_done(machine):
     machine.run(FOUNDED + timedelta(days=3))
     with connection.cursor() as cursor:

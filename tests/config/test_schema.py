@@ -16,6 +16,7 @@ from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.config.schema import TABLE, expected_state
 from tests import databases
 
+pytestmark = pytest.mark.slow
 LEDGERS = sorted(schema.append_only_tables())
 
 
@@ -61,7 +62,6 @@ def test_a_database_of_locale_c_is_refused(own_database: str) -> None:
     assert "C.UTF-8" in done.stderr and "Traceback" not in done.stderr
 
 
-@pytest.mark.slow
 def test_two_districts_share_a_database_whose_ledgers_the_serving_role_may_not_empty(own_database: str) -> None:
     """Use a new schema, since that of the other tests has a right to truncate."""
     owner, served = (databases.server().dsn(role, own_database) for role in (OWNER_ROLE, SERVING_ROLE))

@@ -13,6 +13,7 @@ from taizhang.config.postgres_server import SERVING_ROLE, SUPERUSER, PostgresSer
 from tests import databases
 from tests.servers import empty_folder
 
+pytestmark = pytest.mark.slow
 GIGABYTE = 1024**3
 VERSION_1 = "4:memory:/box\n2:cpu,cpuacct:/box\n"
 
@@ -75,7 +76,6 @@ def test_a_database_with_few_connections_gets_fewer_workers_and_a_warning(own_da
     assert ("max_connections" in capsys.readouterr().err) == (workers < 4)
 
 
-@pytest.mark.slow
 def test_an_existing_database_follows_a_larger_machine(monkeypatch):
     with empty_folder() as home:
         first = PostgresServer(home, durable=False)

@@ -12,6 +12,7 @@ import pytest
 from taizhang.config.postgres_server import SERVING_ROLE
 from tests import databases
 
+pytestmark = pytest.mark.slow
 SESSIONS = "FROM pg_stat_activity WHERE datname = %s AND usename = %s"
 
 

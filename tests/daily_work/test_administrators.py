@@ -1,8 +1,11 @@
 """The administrators confirm what the register already says."""
 
+import pytest
 from playwright.sync_api import Locator
 
 from tests.daily_work.hand import Hand
+
+pytestmark = pytest.mark.slow
 
 
 def first_line(hand: Hand, card: str) -> tuple[str, Locator]:

@@ -2,8 +2,10 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
+pytestmark = pytest.mark.slow
 PHONE = {"width": 390, "height": 844}
 
 

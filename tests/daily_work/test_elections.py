@@ -2,6 +2,10 @@
 
 import re
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 
 def test_a_committee_that_is_elected_again_keeps_its_posts(hand):
     hand.become("liuzhen")

@@ -6,7 +6,7 @@ from io import BytesIO
 import pytest
 from docx import Document
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 LINES = ("1.支部党员大会一般多久召开一次？（B）", "A.每月 B.每季度", "2.党费按月交纳。（√）")
 
 

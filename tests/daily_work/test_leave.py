@@ -2,6 +2,10 @@
 
 import re
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 
 def test_the_secretary_reads_who_has_asked_for_leave(hand):
     hand.become("tianyulin")

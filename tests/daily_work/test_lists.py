@@ -2,6 +2,10 @@
 
 import re
 
+import pytest
+
+pytestmark = pytest.mark.slow
+
 
 def test_the_auditor_sees_who_changed_what(hand):
     hand.become("sundelin")

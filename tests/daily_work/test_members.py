@@ -3,8 +3,11 @@
 import re
 from io import BytesIO
 
+import pytest
 from PIL import Image
 from playwright.sync_api import expect
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_theme_day_with_a_lecture_two_away_a_decision_and_a_photo(hand):

@@ -7,6 +7,7 @@ from lxml import html
 
 from tests.daily_work.hand import Hand
 
+pytestmark = pytest.mark.slow
 BRANCH_POSTS = ("liuzhen", "wuyuli", "hanxiaofei", "liuqiuhuan")
 ENTRIES = "//ul[@class='tz-nav']//a/@href | //nav[@class='tz-tabbar']/a[not(@class)]/@href"
 TABS = "//nav[@class='tz-subject-tabs']//a/@href"
@@ -40,7 +41,6 @@ def sign_in_as_each_post(hand: Hand) -> Iterator[str]:
             yield username
 
 
-@pytest.mark.slow
 def test_every_menu_is_short_and_leads_to_no_empty_page(hand):
     empty, seen = [], set()
     for username in sign_in_as_each_post(hand):

@@ -2,10 +2,12 @@
 
 import re
 
+import pytest
 from playwright.sync_api import expect
 
 from tests.daily_work.hand import Hand
 
+pytestmark = pytest.mark.slow
 TITLE, DECISION = "商量活动室维修", "更换活动室的灯管"
 
 

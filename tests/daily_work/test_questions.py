@@ -5,6 +5,8 @@ from lxml import html
 
 from tests.daily_work.hand import Hand
 
+pytestmark = pytest.mark.slow
+
 
 def list_answered(hand: Hand, question: str) -> set[str]:
     """List the names in the answer to a question."""
@@ -12,7 +14,6 @@ def list_answered(hand: Hand, question: str) -> set[str]:
     return set(page.xpath("//*[@id='hits']//li/a[not(starts-with(@href, '/search/'))]/text()"))
 
 
-@pytest.mark.slow
 def test_neither_month_means_both_and_a_threshold_divides_the_scores(hand):
     hand.become("liangdong")
     march, april, both = (

@@ -4,7 +4,7 @@ import pytest
 
 from tests.daily_work.hand import Hand
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 def send(hand: Hand, name: str, text: str) -> None:

@@ -17,6 +17,7 @@ from tests.deploy.test_guides import read_page
 from tests.deploy.test_units import ANALYZE, PROGRAM
 from tests.servers import reserve_port, wait_until
 
+pytestmark = pytest.mark.slow
 CLUSTER = DEPLOY / "cluster"
 DISTRICTS, MACHINES_OF_A_DISTRICT = 12, 2  # of the city in docs/operating/sizing.md
 
@@ -59,7 +60,6 @@ def test_django_is_given_all_database_machines_and_keeps_one_witness(tmp_path, m
     assert find_witness_file(tmp_path, database) == find_witness_file(tmp_path, database | {"HOST": "192.0.2.22"})
 
 
-@pytest.mark.slow
 def test_systemd_has_no_remark_on_the_units_of_several_machines(tmp_path):
     programs.require("systemd", ANALYZE)
     units = {path.name: path.read_text() for path in CLUSTER.glob("pgbackrest-backup.*")}
@@ -109,14 +109,12 @@ def post_through_nginx(folder, path: str, *web_ports: int) -> int:
             process.kill()
 
 
-@pytest.mark.slow
 def test_a_form_for_a_stopped_machine_goes_to_the_next(tmp_path, web):
     assert post_through_nginx(tmp_path, "/form", reserve_port(), web.server_port) == 204
     assert web.saved == ["/form"]
     assert "Connection refused" in (tmp_path / "error.log").read_text()
 
 
-@pytest.mark.slow
 def test_a_form_that_a_machine_has_received_is_not_sent_to_another(tmp_path, web):
     assert post_through_nginx(tmp_path, "/crash", web.server_port, web.server_port) == 502
     assert web.saved == ["/crash"]

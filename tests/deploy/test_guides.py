@@ -11,6 +11,7 @@ from taizhang.config import cli
 from tests.deploy.sites import DEPLOY
 from tests.update_messages import CATALOGUE
 
+pytestmark = pytest.mark.slow
 DOCS = DEPLOY.parent / "docs"
 CHINESE = "operations.zh-CN.md"
 GUIDES = ["operations.md", CHINESE]

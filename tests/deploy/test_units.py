@@ -15,6 +15,7 @@ from taizhang.config.postgres_server import socket_folder
 from tests import programs
 from tests.deploy.sites import DEPLOY, read_example_settings
 
+pytestmark = pytest.mark.slow
 ANALYZE = "/usr/bin/systemd-analyze"
 PROGRAM = "/opt/taizhang/taizhang"
 SERVICES = ["taizhang.service", "taizhang-backup.service"]
@@ -26,7 +27,6 @@ def read_option(unit: str, name: str) -> str:
     return value
 
 
-@pytest.mark.slow
 def test_systemd_has_no_remark_on_the_units(tmp_path):
     programs.require("systemd", ANALYZE)
     for unit in (*SERVICES, "taizhang-backup.timer"):

@@ -11,6 +11,7 @@ import pytest
 from tests.deploy.sites import DEPLOY
 from tests.servers import empty_folder
 
+pytestmark = pytest.mark.slow
 IS_ROOT = os.geteuid() == 0
 ACCOUNT = "nobody" if IS_ROOT else getpass.getuser()
 # In place of Taizhang, this prints what it was given.

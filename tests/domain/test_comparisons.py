@@ -31,6 +31,7 @@ from tests.factories.audit import accept_factory_rows
 from tests.factories.records import Upload
 from tests.people import Cast, assemble
 
+pytestmark = pytest.mark.slow
 # Which row, which column, what it becomes; and what is said of it: of what, and which part.
 FIRST_ACTIVITY = "title = '学习党的十九大精神'"
 CHANGES = (

@@ -9,6 +9,7 @@ import pytest
 
 import taizhang
 
+pytestmark = pytest.mark.slow
 HOUSE = Path(taizhang.__file__).parent
 ROOMS = sorted(path.parent for path in HOUSE.glob("domain/*/apps.py"))
 MARKS = {"_", "N_", "gettext"}

@@ -34,7 +34,7 @@ OTHERS = {
     ("docs/", "README", "CONTRIBUTING", "SECURITY", "CHANGELOG"): ("tests/test_docs.py", "tests/test_wording.py"),
     ("bench/",): ("tests/test_bench.py",),
     ("tests/external_assumptions.yaml",): ("tests/test_external_assumptions.py",),
-    ("tests/essential_tests.txt", "tests/mutations.yaml", "tests/slow_tests.txt"): ("tests/harness",),
+    ("tests/durations.txt", "tests/mutations.yaml"): ("tests/harness",),
     ("taizhang/core/migrations/",): ("tests/releases",),
     ("taizhang/locale/",): ("tests/web/languages",),
     ("taizhang/web/templates/imports/",): ("tests/web/orgs/imports",),

@@ -29,14 +29,7 @@ class SharedData:
     """The progress of this process in building data that several tests share."""
 
     clock: float = SHARED_DATA_MOMENT.timestamp()  # Each build continues where the previous one ended.
-    seconds: float = 0.0
     is_building: bool = False
-
-    def take_seconds(self) -> float:
-        """Return the time that building has taken since the last call."""
-        seconds = self.seconds
-        self.seconds = 0.0
-        return seconds
 
 
 shared_data = SharedData()
@@ -68,14 +61,12 @@ def building_shared_data(name: str) -> Iterator[None]:
         with seeded_randomness(name):
             yield
         return
-    started = time.monotonic()
     shared_data.is_building = True
     with clock_at(shared_data.clock), seeded_randomness(name):
         try:
             yield
         finally:
             shared_data.clock = time.time()
-            shared_data.seconds += time.monotonic() - started
             shared_data.is_building = False
 
 

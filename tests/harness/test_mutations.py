@@ -3,12 +3,12 @@
 import pytest
 
 from tests.harness.mutations import ROOT, load_mutations
-from tests.harness.slow_list import function_exists, name_function, read_slow_list
+from tests.harness.selection import DEFAULT, find_part
 
 
 @pytest.mark.parametrize("mutation", load_mutations(), ids=lambda mutation: mutation.fault)
 def test_a_recorded_mutation_changes_one_place_and_names_a_fast_test(mutation):
     assert (ROOT / mutation.file).read_text("utf-8").count(mutation.old) == 1
-    function = name_function(mutation.test)
-    assert function_exists(function)
-    assert function not in read_slow_list()
+    file, _separator, function = mutation.test.partition("::")
+    assert f"def {function}(" in (ROOT / file).read_text("utf-8")
+    assert find_part(ROOT / file) == DEFAULT

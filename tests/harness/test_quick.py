@@ -18,7 +18,7 @@ from tests.harness.quick import ALL_APPS, MATRIX, OTHERS, ROOT, choose_tests, li
         (["tests/test_dev.py", "tests/test_removed.py", "LICENSE"], ["tests/test_dev.py"]),
         (
             ["tests/harness/quick.py", "dev"],
-            ["tests/authorization/test_matrix.py", "tests/harness", "tests/test_dev.py"],
+            ["tests/harness", "tests/test_dev.py"],
         ),
     ],
 )

@@ -1,100 +1,81 @@
-"""The default run and the rest are together all tests, and committed files alone decide which is which."""
+"""Each test file belongs to exactly one part, and its own text decides which."""
 
-from types import SimpleNamespace
+import re
+import subprocess
+import sys
 
 import pytest
 
-from tests.harness import selection
-from tests.harness.slow_list import (
-    MOST_SECONDS_A_CASE,
-    MOST_SECONDS_A_FUNCTION,
-    function_exists,
-    name_function,
-    read_essential_list,
-    update_slow_list,
-)
+from tests.harness.selection import DEFAULT, FILE_MARKS, RELEASE, REST, ROOT, find_part, list_test_files
 
-LISTED = "tests/web/test_a.py::test_listed"
-
-
-def make_item(test_id: str, *marks: str, fixtures: tuple[str, ...] = ()) -> SimpleNamespace:
-    markers = {mark.partition(":")[0]: SimpleNamespace(args=[mark.partition(":")[2]]) for mark in marks}
-    return SimpleNamespace(nodeid=test_id, fixturenames=fixtures, get_closest_marker=markers.get)
-
-
-DEFAULT = [
-    make_item("tests/web/test_a.py::test_new"),
-    make_item(f"{LISTED}[newest]", "essential"),
-    make_item("tests/modules/dues/test_a.py::test_listed"),
-    make_item("tests/authorization/test_matrix.py::test_rows[dues]", "rows_of:taizhang.modules.dues"),
-    make_item("tests/domain/test_a.py::test_needed[1]", "slow"),
-    make_item("tests/browser/test_a.py::test_chosen", "essential", fixtures=("browser",)),
-]
-REST = [
-    make_item(f"{LISTED}[older]@group"),
-    make_item("tests/domain/test_a.py::test_marked", "slow"),
-    make_item("tests/modules/dues/test_a.py::test_in_a_browser", fixtures=("browser",)),
-]
+MARK = "pytest.mark."
+PLUGIN = """
+import pathlib, tests.harness.selection as selection
+selection.ROOT = pathlib.Path(__file__).parent
+pytest_plugins = ["tests.harness.selection"]
+"""
+FILES = {
+    "a/test_fast.py": "",
+    "a/test_slow.py": f"pytestmark = {MARK}slow",
+    "a/test_release.py": f"pytestmark = {MARK}release",
+    "b/test_also_slow.py": f"pytestmark = {MARK}slow",
+    "b/test_desk.py": f"pytestmark = [{MARK}slow, {MARK}second_screen]",
+    "b/test_rows.py": f"pytestmark = {MARK}rows_of('taizhang.modules.dues')",
+}
 
 
 @pytest.fixture
-def select(monkeypatch):
-    """Return a function that gives the tests which some options choose, and pytest's configuration afterwards."""
-    monkeypatch.setattr(selection, "read_slow_list", lambda: {LISTED, "tests/modules/dues/test_a.py::test_listed"})
-    monkeypatch.setattr(selection, "read_essential_list", lambda: {"tests/domain/test_a.py::test_needed"})
+def collect(tmp_path, monkeypatch):
+    """Return a function that names the files of a small suite which pytest collects with some arguments."""
+    monkeypatch.setenv("PYTHONPATH", str(ROOT))
+    monkeypatch.setenv("PYTEST_DISABLE_PLUGIN_AUTOLOAD", "1")
+    (tmp_path / "conftest.py").write_text(PLUGIN)
+    for name, marks in FILES.items():
+        (tmp_path / name).parent.mkdir(exist_ok=True)
+        (tmp_path / name).write_text(f"import pytest\n{marks}\ndef test_it(): ...\n")
 
-    def choose(**options):
-        option = SimpleNamespace(**{"part": None, "with_slow": [], "rows_of": None, **options})
-        config = SimpleNamespace(option=option, stash={}, hook=SimpleNamespace(pytest_deselected=lambda items: None))
-        items = [*DEFAULT, *REST]
-        selection.pytest_collection_modifyitems(config, items)
-        return items, config
+    def run(arguments: str) -> set[str]:
+        command = [sys.executable, "-m", "pytest", "--collect-only", "-q", "--disable-warnings", *arguments.split()]
+        output = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True).stdout
+        return set(re.findall(r"/test_(\w+)\.py::", output))
 
-    return choose
-
-
-@pytest.mark.parametrize(("part", "items"), [("default", DEFAULT), ("rest", REST), (None, DEFAULT + REST)])
-def test_each_test_is_in_exactly_one_part(select, part, items):
-    assert select(part=part)[0] == items
-
-
-def test_the_default_run_says_how_many_tests_it_left_out_and_how_to_run_them(select, capsys):
-    selection.pytest_unconfigure(select(part="default")[1])
-    assert "left out 3 tests. Run them with ./dev test --rest" in capsys.readouterr().out
-
-
-def test_the_slow_tests_of_one_folder_can_be_added(select):
-    assert select(part="default", with_slow=["tests/domain"])[0] == [*DEFAULT, REST[1]]
+    return run
 
 
 @pytest.mark.parametrize(
-    ("app", "runs"), [("taizhang.modules.dues", True), ("taizhang", True), ("taizhang.mod", False)]
+    ("arguments", "files"),
+    [
+        ("", "fast slow release also_slow desk rows"),
+        ("--part=default", "fast rows"),
+        ("--part=rest", "slow also_slow desk"),
+        ("--part=rest --one-screen", "slow also_slow"),
+        ("--part=release", "release"),
+        ("--part=default a/test_fast.py a/test_slow.py", "fast"),
+        ("--part=default --with-slow=a", "fast slow release rows"),
+        ("--part=default --rows-of=taizhang.modules", "fast rows"),
+        ("--part=default --rows-of=taizhang.mod", "fast"),
+    ],
 )
-def test_the_rows_of_one_app_can_be_chosen(select, app, runs):
-    assert (DEFAULT[3] in select(rows_of=[app])[0]) is runs
+def test_the_options_choose_whole_files(collect, arguments, files):
+    assert collect(arguments) == set(files.split())
 
 
-def test_every_essential_test_exists():
-    assert [function for function in read_essential_list() if not function_exists(function)] == []
+@pytest.mark.parametrize(
+    ("source", "part"),
+    [
+        (f"pytestmark = [{MARK}django_db, {MARK}slow]\n", REST),
+        (f"pytestmark = [\n    {MARK}parametrize('screen', ['phone']),\n    {MARK}release,\n]\n", RELEASE),
+        (f"pytestmark = {MARK}django_db\nOTHER = [\n    {MARK}slow,\n]\n", DEFAULT),
+        (f"pytestmark = {MARK}slowly\n", DEFAULT),
+    ],
+)
+def test_the_part_is_read_from_the_marks_of_the_file(tmp_path, source, part):
+    path = tmp_path / "test_it.py"
+    path.write_text(source)
+    assert find_part(path) == part
 
 
-def test_a_function_is_named_without_its_parameters():
-    assert name_function("tests/test_a.py::test_b[x@y-[1]]@tests/test_a.py") == "tests/test_a.py::test_b"
-
-
-def test_the_list_gains_slow_functions_and_loses_only_clearly_fast_ones():
-    near = MOST_SECONDS_A_CASE * 0.9
-    seconds = {
-        "slow": [MOST_SECONDS_A_CASE * 1.1],
-        "many cases": [MOST_SECONDS_A_FUNCTION / 99] * 100,
-        "near the limit": [near],
-        "listed and near the limit": [near],
-        "listed and fast": [MOST_SECONDS_A_CASE * 0.4],
-    }
-    listed = {"listed and near the limit", "listed and fast", "listed and not run"}
-    assert update_slow_list(listed, seconds) == {
-        "slow",
-        "many cases",
-        "listed and near the limit",
-        "listed and not run",
-    }
+def test_no_single_test_is_marked_for_a_part():
+    """Such a mark would have no effect: mark the file, or move the test to a file that has the mark."""
+    sources = {path: FILE_MARKS.sub("", path.read_text("utf-8")) for path in list_test_files()}
+    assert [path for path, source in sources.items() if re.search(r"pytest\.mark\.(slow|release)\b", source)] == []

@@ -24,7 +24,7 @@ from taizhang.kernel.tables import workbooks
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.modules.exams.files import read_questions
 
-pytestmark = pytest.mark.child_process
+pytestmark = [pytest.mark.child_process, pytest.mark.slow]
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
 MB = 1024 * 1024
 CODE = "a" * 64

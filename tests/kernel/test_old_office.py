@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.kernel.old_office import detect_old_office_format
 
-pytestmark = [pytest.mark.slow, pytest.mark.child_process]
+pytestmark = pytest.mark.child_process
 END, FREE = -2, -1
 
 

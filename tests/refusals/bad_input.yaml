@@ -76,7 +76,7 @@
   - test_a_full_disk_is_a_sentence_and_leaves_no_part_of_the_file
   - test_a_disk_that_takes_no_more_leaves_nothing_half_written
 'Fuzzed API':
-  - test_openapi_schema.py
+  - test_generated_requests.py
   - test_bad_input.py
 'Forged ids':
   - test_forged_identifiers.py
@@ -154,7 +154,7 @@
   - test_parents_that_were_dragged_down_are_one_sentence_that_names_the_column
 'What programs send: broken JSON, signs, ids, versions':
   - test_bad_input.py
-  - test_openapi_schema.py
+  - test_generated_requests.py
   - test_concurrency.py
   - test_changing.py
 'Keys forged, expired, revoked, narrower than their person':

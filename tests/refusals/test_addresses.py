@@ -8,6 +8,7 @@ from tests.refusals.speech import everything, is_said_in_chinese
 from tests.refusals.test_personal_data import business_pages
 from tests.web.district import browser_of, gathering
 
+pytestmark = pytest.mark.slow
 ODD = (
     "q=%00",
     "subject=" + "x" * 36,
@@ -22,7 +23,6 @@ ODD = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("query", ODD)
 @pytest.mark.parametrize(("who", "also"), [("district_officer", ()), ("audit_admin", ("/audit/",))])
 def test_no_address_makes_a_page_fail(cast, who, also, query):

@@ -14,6 +14,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from tests.web.cast import hold, someone
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 ON = date(2018, 5, 17)
 DAY = date(2018, 5, 16)
 

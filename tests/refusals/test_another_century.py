@@ -2,6 +2,8 @@
 
 from datetime import UTC, date, datetime
 
+import pytest
+
 from taizhang.core.actor import Actor
 from taizhang.domain.access.actions.grants import GrantEntry, end_grant, give_grants
 from taizhang.domain.access.models import Grant
@@ -28,6 +30,7 @@ from tests.factories.orgs import FOUNDED
 from tests.refusals.speech import refused_in_chinese
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 BY = Actor("区委党建办", datetime(2018, 5, 17, 1, tzinfo=UTC))
 MAY = date(2018, 5, 16)
 FAR = date(2118, 5, 16)

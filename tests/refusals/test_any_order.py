@@ -26,6 +26,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Entry, calculate_balance
 from tests.factories import records
 
+pytestmark = pytest.mark.slow
 WHY = "核对有误"
 HELD = (date(2018, 5, 16), date(2018, 5, 15), date(2018, 5, 17))
 MOVES = (
@@ -128,7 +129,6 @@ def the_trail_is_whole() -> None:
         assert submission.round == 1 + sum(one.move == "reopen" for one in steps)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("needed", [1, 2])
 @settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck), derandomize=True)
 @given(steps=STEPS)

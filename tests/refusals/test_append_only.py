@@ -24,6 +24,7 @@ from taizhang.modules.appraisal.models import GradeCorrection, MemberMark
 from tests import databases
 from tests.factories import appraisal, assessments, audit, encryption, inspections, oddities, points, reports, reviews
 
+pytestmark = pytest.mark.slow
 LEDGERS = (
     *(AuditEntry, AuditSubject, PointEntry, Reversal, Step, FrozenFacts, Result, SchemeVersion),
     *(Observation, Recount, Draw, DrawResult, Anomaly, Clarification, ReportStep, AuditDigest),

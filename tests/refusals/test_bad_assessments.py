@@ -37,6 +37,8 @@ from tests.domain.assessments.quarter import (
 from tests.domain.assessments.reviewed import G, voting
 from tests.refusals.speech import refused_in_chinese
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def cast(db: None):

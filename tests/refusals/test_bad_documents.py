@@ -20,6 +20,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import reports as make
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 LONG = "阿卜杜热合曼·买买提依明江·玉素甫艾山尼亚孜库尔班吐尔逊江托合提麦合木提阿布都拉"
 
 
@@ -42,7 +43,6 @@ def test_a_name_of_forty_signs_stands_whole_in_its_cell():
     assert Opened(BytesIO(to_docx(document))).tables[0].rows[1].cells[1].text == LONG
 
 
-@pytest.mark.slow
 def test_a_table_of_four_thousand_rows_is_there_to_the_last_with_its_head_on_each_page():
     document = listed(*(f"党员{number:04}" for number in range(4000)))
     found = pages(to_pdf(document))

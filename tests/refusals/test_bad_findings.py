@@ -25,6 +25,7 @@ from tests.domain.inspections.supervision import AFTER, LAST, by, handed_in, rai
 from tests.factories.inspections import visited
 from tests.refusals.speech import refused_in_chinese
 
+pytestmark = pytest.mark.slow
 LATER = AFTER + timedelta(days=14)
 
 

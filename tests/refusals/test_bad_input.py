@@ -36,6 +36,7 @@ from tests.refusals.speech import everything, is_said_in_chinese, refused_in_chi
 from tests.web.api.programs import program_of
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 NOW = datetime(2018, 5, 17, 1, tzinfo=UTC)
 BY = Actor("区委党建办", NOW)
 FAR = date(2118, 5, 16)

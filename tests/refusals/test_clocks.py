@@ -18,6 +18,7 @@ from tests.refusals.speech import everything, refused_in_chinese
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import browser_of, gathering
 
+pytestmark = pytest.mark.slow
 LAST_MINUTE = datetime(2018, 5, 17, 15, 59, 59, tzinfo=UTC)  # a second before midnight in Shanghai
 FIRST_MINUTE = LAST_MINUTE + timedelta(seconds=1)  # the 18th there, still the 17th in Greenwich
 NO_DAYS = ("2018-02-30", "2018-13-01", "2018-05-32", "0000-01-01", "10000-01-01", "2018-5", "昨天")

@@ -28,6 +28,7 @@ from tests.refusals.speech import refused_in_chinese
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 16)
 
 

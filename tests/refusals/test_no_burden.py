@@ -26,6 +26,7 @@ from tests.factories.records import Upload
 from tests.refusals.speech import refused_in_chinese
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 16)
 STATIC = Path(__file__).resolve().parents[2] / "taizhang" / "web" / "static"
 CODES = tuple(f"L{number:02d}" for number in range(1, 20))

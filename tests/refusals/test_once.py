@@ -20,6 +20,7 @@ from tests.domain.refusals import refused
 from tests.factories import records
 from tests.factories.duties import actor
 
+pytestmark = pytest.mark.slow
 WHY = "核对有误"
 
 

@@ -30,6 +30,7 @@ from tests.factories.orgs import id_number
 from tests.refusals.speech import refused_in_chinese
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 ID, PHONE = id_number(321), "12912345678"
 REAL = "11010519491231002X"  # the example of GB 11643
 ADMINS = ("system_admin", "security_admin", "audit_admin")

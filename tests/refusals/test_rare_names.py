@@ -22,6 +22,7 @@ from tests.refusals.speech import everything, is_said_in_chinese, refused_in_chi
 from tests.web.api.programs import program_of
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 # Beyond the basic plane, of newer blocks, with the dot of Uyghur names, of more than twenty signs, Latin, Mongolian.
 RARE = [
     "𠮷㛃",

@@ -16,6 +16,7 @@ from tests.refusals.speech import everything, is_said_in_chinese, refused_in_chi
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import browser_of, gathering
 
+pytestmark = pytest.mark.slow
 NOTE = "a" * 10_500_000
 LONG = "长" * 300_000  # what a form can carry and no record keeps
 FORM = {"institutions": ["L05"], "title": "学习", "held_on": "2018-05-16"}

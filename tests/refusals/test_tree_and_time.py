@@ -30,6 +30,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import orgs
 from tests.factories.duties import MAY, actor, claimed, fulfil, pack, pack_file, waiver
 
+pytestmark = pytest.mark.slow
 YEAR = Period.of_year(2018)
 MOVED_ON = date(2018, 6, 11)
 JULY = date(2018, 7, 31)

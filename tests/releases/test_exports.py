@@ -19,7 +19,7 @@ from tests.authorization.routes import enter
 from tests.authorization.world import World, world
 from tests.web.district import browser_of, district
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 enter()
 FIRST, LATER = (
     json.loads((Path(__file__).parent / release / "exports.json").read_text("utf-8"))
@@ -27,7 +27,6 @@ FIRST, LATER = (
 )
 
 
-@pytest.mark.slow
 def test_every_export_has_the_names_of_each_release(settings, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there = world()

@@ -20,6 +20,7 @@ from tests.factories import notices
 from tests.web.api.programs import key_of
 from tests.web.district import district
 
+pytestmark = pytest.mark.slow
 ROOT = Path(__file__).resolve().parents[2]
 RELEASE = "tests.releases.904d05f"
 EMPTY_CONDITIONS = {
@@ -30,7 +31,6 @@ EMPTY_CONDITIONS = {
 }
 
 
-@pytest.mark.slow
 def test_the_client_reads_and_hands_in(live, settings):
     settings.TODAY = date(2018, 5, 18)
     cast = district()
@@ -47,7 +47,6 @@ def test_the_client_reads_and_hands_in(live, settings):
         assert client.call(f"/api/v1/activities?{wrong}")[2]["code"] == "api.parameter"
 
 
-@pytest.mark.slow
 def test_the_module_is_installed_by_its_folder_and_works(own_database, tmp_path):
     package = shutil.copytree(ROOT / "taizhang", tmp_path / "taizhang")
     shutil.copytree(ROOT / RELEASE.replace(".", "/") / "honours", package / "modules" / "honours")

@@ -42,7 +42,7 @@ class District:
     rows: dict[str, int]
 
 
-@pytest.fixture(scope="module", params=[*RELEASES[:-1], pytest.param(RELEASES[-1], marks=pytest.mark.essential)])
+@pytest.fixture(scope="module", params=RELEASES)
 def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[District]:
     """The district of a release, restored with its files and keys and brought up to date."""
     kept, home = HERE / request.param, tmp_path_factory.mktemp("home")

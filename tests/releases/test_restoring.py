@@ -26,8 +26,8 @@ OLD_SERVER = DEBIAN / str(DEBIAN_POSTGRES) / "bin"
 ON_OLDEST = {"TAIZHANG_PG_BIN": str(OLD_SERVER)}
 OPENSSL = "/usr/bin/openssl"
 pytestmark = [
-    pytest.mark.slow,
     pytest.mark.skipif(not OLD_SERVER.exists(), reason=f"PostgreSQL {DEBIAN_POSTGRES} is not installed"),
+    pytest.mark.release,
 ]
 
 

@@ -1,5 +1,7 @@
 """The demo's first quarter went through the whole cycle but the lock, and is computed again to the same bytes."""
 
+import pytest
+
 from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.calculation import recalculate_results, stored_results
 from taizhang.domain.assessments.models import Assessment, Objection, Result, SchemeVersion, Stage
@@ -9,6 +11,8 @@ from taizhang.seeds import assessments
 from tests.domain.assessments.quarter import owed
 from tests.factories import access, orgs
 from tests.people import assemble
+
+pytestmark = pytest.mark.slow
 
 
 def test_the_first_quarter_was_previewed_objected_to_answered_and_published(db):

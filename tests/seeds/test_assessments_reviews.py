@@ -1,5 +1,7 @@
 """The demo's street heard three branches on 2017 and prepares the meeting on 2018."""
 
+import pytest
+
 from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.models import ReviewMeeting
 from taizhang.domain.assessments.review_meetings import ReviewVotes, find_review_votes
@@ -8,6 +10,8 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.seeds.assessments import furnish_review_meetings
 from tests.factories import access, orgs
 from tests.people import assemble
+
+pytestmark = pytest.mark.slow
 
 
 def test_one_meeting_is_counted_and_one_is_prepared(db):

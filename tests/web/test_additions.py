@@ -11,6 +11,8 @@ from taizhang.web import additions
 from taizhang.web.additions import Lookup, ToDo, read_lines
 from tests.web.district import gathering
 
+pytestmark = pytest.mark.slow
+
 
 @dataclass
 class Named:

@@ -11,6 +11,7 @@ from taizhang.web.ui.errors import server_error
 from tests.web.district import browser_of, enter
 from tests.web.test_templates import TEMPLATES
 
+pytestmark = pytest.mark.slow
 TOO_OLD, DOWNLOAD_HINT = "浏览器版本过低", "在浏览器打开"
 CHROMIUM = "Mozilla/5.0 (X11; Linux aarch64) AppleWebKit/537.36 (KHTML, like Gecko) Chrome/{}.0.5005.200 Safari/537.36"
 FIREFOX = "Mozilla/5.0 (X11; Linux x86_64; rv:{0}.0) Gecko/20100101 Firefox/{0}.0"

@@ -28,6 +28,7 @@ from tests.web.district import actor, browser_of, district, gathering, seen_late
 from tests.web.registers.test_sealed import HARDSHIP
 from tests.web.test_query_counts import grow
 
+pytestmark = pytest.mark.slow
 LISTS = ("/people/", "/organizations/", "/records/", "/duties/", "/ledger/", "/findings/", "/visits/", "/summary/", "/",
          "/scores/results/", "/reviews/", "/reports/", "/people/?sort=-name", "/ledger/?state=unfinished", "/calendar/",
          "/duties/?state=done", "/duties/?organization=HJ1", "/records/?state=approved", "/ledger/?on=2018-04-30",
@@ -51,7 +52,6 @@ def tables_of(queries) -> set[str]:
     return {table for query in queries for table in TABLE.findall(query["sql"])}
 
 
-@pytest.mark.slow
 def test_readers_see_their_own_whoever_came_before_and_whatever_changed(own_database, demo_day, settings, caching):
     cast = district()
     record = gathering(cast, held_on=date(2018, 5, 16))

@@ -10,6 +10,8 @@ from taizhang.web.ui.gallery import PARTS
 from tests.web import shown
 from tests.web.axe import too_small, violations
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("part", PARTS)
 def test_axe_finds_nothing_in_light_or_dark(page: Page, part: str) -> None:

@@ -6,7 +6,7 @@ from django.urls import reverse
 from taizhang.domain.access.roles import Role
 from tests.web.cast import browser_of, hold, someone, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PLACES = "/organizations/"
 
 

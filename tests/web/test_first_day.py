@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.web.axe import too_small, violations
 from tests.web.first_day import fill_set_up, finish_set_up, sign_in
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 COMMITTEE = {"name": "中共二七区委", "short_name": "二七区委", "code": "410103"}
 
 

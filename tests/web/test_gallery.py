@@ -12,6 +12,7 @@ from taizhang.web.ui.gallery import PARTS as gallery_PARTS
 from taizhang.web.ui.gallery import __file__, context
 from taizhang.web.ui.templating import language_tag
 
+pytestmark = pytest.mark.slow
 PARTS = [(part, language) for part in gallery_PARTS for language in ("zh-hans", "zh-hant", "en")]
 
 

@@ -12,7 +12,7 @@ from taizhang.web.ui.lists.exports import write_workbook
 from taizhang.web.ui.lists.tables import Column, Table
 from tests.web.test_exports import AT, Row
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PLACES = "/organizations/"
 
 

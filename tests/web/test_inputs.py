@@ -48,6 +48,7 @@ from tests.factories.records import gathering_plan
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 16)
 VOTERS = 9  # of the cast's first branch
 RECORD = {"organization": "HJ1", "institutions": ["L05"], "title": "学习", "held_on": DAY.isoformat()}

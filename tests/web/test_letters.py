@@ -9,6 +9,7 @@ from playwright.sync_api import Page
 
 from tests.web import shown
 
+pytestmark = pytest.mark.slow
 SHEETS = Path(__file__).parents[2] / "taizhang/web/static/css"
 SMALLEST = {"px": 14, "rem": 0.875, "em": 0.875, "%": 87.5, "pt": 10.5}
 FOR_PAPER = re.compile(r"^@media print \{$.*?^\}$", re.DOTALL | re.MULTILINE)

@@ -25,6 +25,7 @@ from tests.factories import inspections, surveys
 from tests.web.cast import hold
 from tests.web.district import browser_of, district, enter
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 OFFICE = "今天 审核 台账 支部 党员 党费 日历 走访整改 考核 专项台账 报告 制度标准"
 POSTS = {  # the row of a desk, and the bar of a phone, where nothing has happened yet
@@ -97,7 +98,6 @@ def test_a_branch_has_elections_from_six_months_before_the_end_of_its_term(cast,
     assert "换届" not in entries(cast.other_secretary)
 
 
-@pytest.mark.slow
 def test_a_tab_appears_with_the_first_row_that_concerns_the_branch(cast):
     assert tabs(cast.secretary, "/findings/") == {}
     assert list(tabs(cast.secretary, "/ledger/")) == ["组织生活", "统计图表"]
@@ -122,7 +122,6 @@ def test_the_scores_of_the_top_begin_with_the_level_below(cast):
     assert "本级得分" not in tabs(cast.leader, "/scores/below/")
 
 
-@pytest.mark.slow
 def test_the_footer_leads_to_the_pages_that_the_menu_does_not_offer(cast):
     page = browser_of(cast.secretary).get("/site-map/").text
     listed, footer = page.split("<main")[1].split("</main>")
@@ -154,7 +153,6 @@ def test_a_concern_reads_only_the_tables_whose_change_renews_it(cast):
             assert read <= set(concern.tables) <= tracked_tables().keys(), name
 
 
-@pytest.mark.slow
 def test_a_warm_menu_costs_no_query_and_follows_the_next_action(own_database, settings, django_assert_num_queries):
     counts = {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "LOCATION": own_database}
     settings.TODAY, settings.CACHES = DAY, {**settings.CACHES, "counts": counts}

@@ -16,6 +16,7 @@ from taizhang.domain.reports.typesetting.charts import COLOURS, chart_to_svg
 from taizhang.kernel.periods import Period
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 MID_MAY = date(2018, 5, 18)
 
 
@@ -50,7 +51,6 @@ def report(cast, period: str, *parts: str) -> tuple[int, ...]:
     return tuple(int(fields[part].text) for part in parts)
 
 
-@pytest.mark.slow
 def test_the_year_is_counted_alike_everywhere(office, cast):
     owed, met, overdue = report(cast, "2018", "owed", "met", "overdue")
     for by in ("institution", "child", "month"):
@@ -65,7 +65,6 @@ def test_the_year_is_counted_alike_everywhere(office, cast):
     assert read(office, "/duties/?period=2018&also=month", r"全部 (\d+) .*?已完成 (\d+)") == (owed, met)
 
 
-@pytest.mark.slow
 def test_the_running_month_is_counted_alike_everywhere(office, cast):
     owed, met = report(cast, "2018-M05", "owed", "met")
     assert read(office, "/", r"5月该办 (\d+) 项。已办成 (\d+) 项") == (owed, met)
@@ -75,7 +74,6 @@ def test_the_running_month_is_counted_alike_everywhere(office, cast):
     assert read(office, "/ledger/table/?institution=all", r"合计 – – – \d+/\d+\D.*? (\d+)/(\d+)") == (met, owed)
 
 
-@pytest.mark.slow
 def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):
     held = (int(count_gatherings(build_scope(cast, "2018-M05"))["held"].text),)
     assert read(office, "/wall/", r"5月的活动，已登记(\d+)场") == held
@@ -84,7 +82,6 @@ def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):
     assert read(office, "/summary/?period=2018-M05", r"绿灯 (\d+)") == green
 
 
-@pytest.mark.slow
 def test_the_chart_of_a_report_has_green_bars_with_the_values_of_its_text(office, cast):
     scope = build_scope(cast, "2018-M05")
     drawing = chart_to_svg(duties_by_month(scope)["completion"].option)

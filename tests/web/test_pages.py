@@ -52,7 +52,7 @@ urlpatterns = [
     path("t/organizations/<code>/", organization),
     *site,
 ]
-pytestmark = [pytest.mark.django_db, pytest.mark.urls("tests.web.test_pages")]
+pytestmark = [pytest.mark.django_db, pytest.mark.urls("tests.web.test_pages"), pytest.mark.slow]
 
 
 def test_a_stranger_is_led_to_the_sign_in_page_and_back(tree):

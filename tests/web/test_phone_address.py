@@ -14,6 +14,7 @@ from tests.factories import exams, policies, registers, surveys
 from tests.web.district import actor, browser_of
 from tests.web.records.test_checkin import begun
 
+pytestmark = pytest.mark.slow
 OFFICE, PHONES = "https://taizhang.example.cn", "https://phones.example.cn:8443"
 
 

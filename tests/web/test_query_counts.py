@@ -23,7 +23,7 @@ from tests.people import Cast
 from tests.site_routes import addresses
 from tests.web.district import browser_of, district, gathering, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ENDS = frozenset({200, 302, 422})
 EACH = 3  # members of a new branch
 MAY = Period.parse("2018-M05")
@@ -109,7 +109,6 @@ def assert_asked_no_more_often(cast: Cast, seen: dict[str, Account], ends: froze
     assert {page: (before[page], after[page]) for page in seen if after[page] > before[page]} == {}
 
 
-@pytest.mark.slow
 def test_no_page_asks_more_often_when_there_is_ten_times_as_much(demo_day):
     cast = district()
     grow(cast, "甲", branches=3)

@@ -32,13 +32,12 @@ from tests.factories.orgs import SEED
 from tests.site_routes import Address, addresses
 from tests.web.district import browser_of, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 enter()
 READERS = {"D": BELOW, "S": OWN, "A": BELOW, "C": BELOW, "Y": BELOW}  # roles, and where the first branch is for them
 SHEET = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
 
-@pytest.mark.slow
 def test_no_exported_list_is_misread(settings, caplog, monkeypatch, tmp_path):
     settings.MEDIA_ROOT, settings.TODAY = tmp_path, date(2018, 5, 18)
     there, wrong, lists = world(), [], 0

@@ -17,7 +17,7 @@ from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.web.ui import clock
 from tests.web.cast import someone
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ROLES = ("system_admin", "security_admin", "audit_admin", "district_office")
 NAMES = ("何建", "刘玉", "刘宇", "李佳")
 

@@ -10,6 +10,7 @@ from taizhang.web.ui.assets import COMBINED_SHEET, SCRIPT_MODULES, STYLES
 from taizhang.web.ui.gallery import icon_names
 from taizhang.web.ui.subjects import BRANCH_MENU, MEMBER_MENU, OFFICE_MENU
 
+pytestmark = pytest.mark.slow
 WEB = Path(__file__).parents[2] / "taizhang" / "web"
 TEMPLATES = sorted(Path(WEB.parent).glob("**/templates/**/*.html"))
 EARLY = {"js/start.js", "js/theme-first.js"}

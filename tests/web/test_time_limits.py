@@ -19,7 +19,7 @@ from taizhang.core.workbooks import create_workbook
 from taizhang.domain.orgs.models import Person
 from tests.factories import orgs
 
-pytestmark = pytest.mark.urls(__name__)
+pytestmark = [pytest.mark.urls(__name__), pytest.mark.slow]
 ENOUGH = 120  # seconds after which a test gives up
 STOPPED = "处理时间过长，已停止。"
 

@@ -19,6 +19,7 @@ from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
 from taizhang.domain.reports.statistics.tables import Subject, load_return_form
 from tests.factories import orgs
 
+pytestmark = pytest.mark.slow
 SEED, YEARS, TODAY = 40, (2016, 2017), orgs.DAY
 REASON = {"because": "组织调整", "by": orgs.SEED}
 EVENTS = {"admit": 6, "arrive": 3, "transfer": 8, "end": 8, "readmit": 3, "found": 2, "move": 7, "merge": 2}
@@ -120,7 +121,6 @@ def count_rows(place: Placement, year: int, codes: set[str]) -> dict[str, dict[s
     return counted
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 def test_stocks_and_changes_balance_at_every_level_and_each_number_has_its_rows():
     life, columns = live(Random(SEED)), load_return_form().columns

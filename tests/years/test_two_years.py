@@ -37,6 +37,7 @@ from tests.years.district import FIRST_DAY, District, found_district, open_reade
 from tests.years.events import EVENTS, Event, merge_duplicate
 from tests.years.model import list_days
 
+pytestmark = pytest.mark.release
 SEED, LAST_DAY = 38, date(2019, 12, 31)
 CLOSING, POSTPONED, LOCKING, GATHERING, COLLECTING = 2, 10, 15, 16, 25  # days of a month without a random event
 LOCKED = {(2018, 7): "2018-Q2", (2019, 1): "2018"}  # by the month of the lock
@@ -168,7 +169,6 @@ def draw_events(random: Random) -> Iterator[tuple[date, Event]]:
         yield from zip(random.sample(free, len(events)), events, strict=True)
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 def test_members_dues_and_hours_follow_two_years_of_events_and_locked_periods_stay_as_printed(settings):
     random = Random(SEED)

@@ -19,6 +19,8 @@ from tests.factories import orgs
 from tests.factories.access import actor
 from tests.people import PASSWORD
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_system_administrator_opens_an_account_that_signs_in(cast):
     person = orgs.person(cast.second)

@@ -15,6 +15,7 @@ from tests.factories.access import actor
 from tests.factories.orgs import DAY, NOW, SEED
 from tests.people import Cast
 
+pytestmark = pytest.mark.slow
 ADMINS = [Role.SYSTEM_ADMIN, Role.SECURITY_ADMIN, Role.AUDIT_ADMIN]
 
 

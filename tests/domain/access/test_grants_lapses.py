@@ -25,6 +25,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import access, orgs
 from tests.web.signed import browser_of
 
+pytestmark = pytest.mark.slow
 BY, DAY = orgs.SEED, timedelta(days=1)
 TODAY = BY.on
 

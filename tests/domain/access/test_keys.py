@@ -15,7 +15,7 @@ from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.kernel.errors import Refused
 from tests.factories import access, orgs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 VIEW, WRITE = Permission.ORGS_VIEW, Permission.RECORDS_WRITE
 DAY = orgs.NOW.date()
 

@@ -10,7 +10,7 @@ from taizhang.domain.orgs.names import placement
 from tests import people
 from tests.factories.orgs import DAY, SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

@@ -27,6 +27,7 @@ from tests.factories.orgs import SEED, organization
 from tests.pdfa import find_violations
 from tests.web.district import actor, district, gathering
 
+pytestmark = pytest.mark.slow
 LATER = SEED.later(JANUARY)
 
 
@@ -41,7 +42,6 @@ def read_outcome(build: building.Build) -> tuple[str, str, bool]:
     return archive.state, archive.failure, storage.get_folder(archive.pk).exists()
 
 
-@pytest.mark.slow
 def test_outside_programs_unpack_and_verify_what_the_command_writes(cast, tmp_path, monkeypatch, capsys):
     monkeypatch.setattr(cli, "prepare", lambda *_role, **_more: None)
     gathering(cast)
@@ -64,7 +64,6 @@ def test_outside_programs_unpack_and_verify_what_the_command_writes(cast, tmp_pa
     assert "文件已被改动：一本账.pdf" in capsys.readouterr().out
 
 
-@pytest.mark.slow
 def test_other_processes_read_a_large_archive(own_database, monkeypatch):
     cast = district()
     gathering(cast)
@@ -137,7 +136,6 @@ class TestWithoutContent:
         assert archive_files(JANUARY + timedelta(days=8)) == 1
         assert storage.list_keys() == [] and find_latest_archive(cast.first, 2018) == archive
 
-    @pytest.mark.slow
     def test_a_role_that_moved_with_its_committee_still_covers_a_branch_that_had_ended(self, cast):
         merge_organizations(organization=cast.second, into=cast.first, on=date(2018, 9, 1), because="合并", by=LATER)
         street = organization(Kind.STREET, cast.district)

@@ -29,7 +29,7 @@ from tests.factories import access, assessments, duties, orgs, registers, report
 from tests.factories.records import Upload
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.usefixtures("as_text")
+pytestmark = [pytest.mark.usefixtures("as_text"), pytest.mark.slow]
 LATER = orgs.SEED.later(JANUARY)
 
 
@@ -45,7 +45,6 @@ def read_top(organization, account) -> dict[str, Item | Omission]:
     return {item.name: item for _part, item in read_folder(plan.top)}
 
 
-@pytest.mark.slow
 def test_a_street_gets_all_books_with_the_members_of_31_december(cast):
     record_with_file(cast)
     merge_organizations(organization=cast.second, into=cast.first, on=date(2018, 9, 1), because="合并", by=LATER)
@@ -98,7 +97,6 @@ def test_a_branch_that_moved_during_the_year_is_named_but_filed_with_its_new_off
     assert cast.joint.pk in plan_archive(cast.unit, 2018, by).top.subtree
 
 
-@pytest.mark.slow
 def test_a_role_for_the_street_alone_learns_only_how_many_are_below(cast):
     move_organization(organization=cast.joint, under=cast.unit, on=date(2018, 7, 1), because="调整", by=LATER)
     account = access.account()
@@ -107,14 +105,12 @@ def test_a_role_for_the_street_alone_learns_only_how_many_are_below(cast):
     assert (len(plan.folders), plan.hidden, plan.moved_away) == (1, 3, [])
 
 
-@pytest.mark.slow
 def test_a_year_without_rules_has_a_roster_and_names_the_missing_year_book(cast):
     plan = plan_archive(cast.street, 2017, actor(cast.street_officer, JANUARY))
     content = {item.name: type(item) for _part, item in read_folder(plan.top)}
     assert (content["党员名册.pdf"], content["一本账"]) == (Item, Omission)
 
 
-@pytest.mark.slow
 def test_registers_are_shown_as_of_the_last_day_of_the_year(cast):
     entry = registers.entry(organization=cast.street)
     take_step(entry=entry, step="signed", on=orgs.SEED.on, words="见档案", by=orgs.SEED)
@@ -132,7 +128,6 @@ def test_nothing_is_planned_outside_the_readers_roles_or_the_organisations_years
         plan_archive(getattr(cast, part), year, actor(cast.secretary, JANUARY))
 
 
-@pytest.mark.slow
 def test_a_missing_file_is_named_and_the_rest_is_archived(cast):
     file = record_with_file(cast)
     store.place(file.sha256).unlink()
@@ -167,7 +162,6 @@ def test_only_published_results_of_the_year_are_listed(cast):
     assert [name[:9] for name, item in content.items() if isinstance(item, Omission)] == ["2018年第2季度"]
 
 
-@pytest.mark.slow
 def test_signed_reports_registers_and_their_files_are_included(cast):
     drafts = [
         draft_report(kind="monthly-report", office=cast.street, period=Period.parse(month), by=reports.hand())

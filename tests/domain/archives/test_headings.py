@@ -17,7 +17,6 @@ PROMISED = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("as_text")
 def test_the_catalogue_and_the_results_have_the_promised_headings(cast):
     published = assessments.assessment(organization=cast.district, scheme=schemes.published(), stage=Stage.PUBLISHED)

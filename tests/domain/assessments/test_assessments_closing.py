@@ -25,6 +25,8 @@ from taizhang.kernel.scoring import POINT
 from tests.domain.assessments.quarter import CLOSING, Q1, WINDOW, by, closed, joined, result, scheme, set_up
 from tests.factories.orgs import branch
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_closed_period_has_a_result_for_everybody_below_and_says_until_when_one_may_object(cast):
     assessment = closed(cast)

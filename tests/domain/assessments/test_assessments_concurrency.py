@@ -4,6 +4,7 @@ from collections.abc import Callable
 from threading import Thread
 from time import monotonic, sleep
 
+import pytest
 from django.db import connection, transaction
 
 from taizhang.domain.assessments.actions.assessments import close_period, lock_results
@@ -19,6 +20,7 @@ from tests.domain.assessments.quarter import AFTER, Q1, answered, by, closed, ob
 from tests.domain.duties.test_actions_concurrency import at_once
 from tests.people import assemble
 
+pytestmark = pytest.mark.slow
 WAITING = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted"
 
 

@@ -48,6 +48,8 @@ from tests.domain.assessments.quarter import (
 from tests.factories import audit, schemes
 from tests.factories.orgs import NOW
 
+pytestmark = pytest.mark.slow
+
 
 def remarked(cast, marked: int = 95) -> None:
     """The visit is marked anew: once more by whoever visited."""

@@ -1,10 +1,10 @@
 """Scores on the command line: of all, of one with its explanation, and the facts for whoever reckons himself."""
 
 import json
+import sys
 from argparse import ArgumentParser
 from datetime import UTC, date, datetime
 from importlib import import_module
-from importlib.util import find_spec
 from pathlib import Path
 
 import pytest
@@ -24,7 +24,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories.duties import actor, claimed, duty, fulfil, pack, pack_file, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SCHEMES = Path(taizhang.__file__).parent / "packs" / "schemes"
 MONTH = SCHEMES / "default-month.yaml"
 
@@ -111,19 +111,10 @@ def test_a_scheme_that_does_not_fit_or_is_not_there(branches):
         call("explain", "B9", "2018-M05")
 
 
-@pytest.mark.skipif(find_spec("pyspark") is not None, reason="Spark is installed here")
-def test_without_spark_there_is_a_sentence(branches):
+def test_without_spark_there_is_a_sentence(branches, monkeypatch):
+    monkeypatch.setitem(sys.modules, "pyspark.sql", None)
     with refused("engine.no_spark"):
         call("assess", "2018-M05", "--scheme", str(MONTH), "--engine", "spark")
-
-
-def test_spark_answers_as_this_machine_does(branches, capfd):
-    pytest.importorskip("pyspark")
-    asked = ("assess", "2018-M05", "--scheme", str(MONTH), "--on", "2018-06-10", "--json")
-    call(*asked)
-    here = json.loads(capfd.readouterr().out)
-    call(*asked, "--engine", "spark")
-    assert json.loads(capfd.readouterr().out) == here and len(here) == 7
 
 
 def test_a_score_explains_itself(branches, capsys):

@@ -17,6 +17,8 @@ from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import AFTER, CLOSING, Q1, SMALL, by, closed, scheme
 from tests.factories import assessments, orgs
 
+pytestmark = pytest.mark.slow
+
 
 def entry(cast, **more) -> MarkEntry:
     return replace(MarkEntry(cast.first, Q1, "mark:visit", 85, 100, "现场查看"), **{"id": uuid7()} | more)

@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
@@ -50,7 +49,6 @@ def before_the_upgrade() -> Iterator:
             loader.get_migration(*MOVING).apply(state, editor)
 
 
-@pytest.mark.slow
 def test_codes_that_were_handed_out_vote_once_and_earlier_votes_count(own_database):
     cast = assemble()
     review = voting(cast)

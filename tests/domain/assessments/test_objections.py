@@ -20,6 +20,8 @@ from tests.domain.assessments.quarter import AFTER, CLOSING, WINDOW, answered, b
 from tests.factories import assessments, inspections
 from tests.factories.orgs import SEED, branch
 
+pytestmark = pytest.mark.slow
+
 
 def refused(act) -> str:
     with pytest.raises(Refused) as refusal:

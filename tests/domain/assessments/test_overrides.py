@@ -34,6 +34,7 @@ from tests.domain.assessments.quarter import AFTER, Q1, SMALL, by, closed, joine
 from tests.factories import assessments, schemes
 from tests.factories.orgs import NOW
 
+pytestmark = pytest.mark.slow
 WHY = "上级纪检机关通报后集体研究决定"
 
 

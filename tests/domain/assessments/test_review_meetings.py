@@ -27,7 +27,7 @@ from tests.domain.assessments.reviewed import OFFICER, PRINTER, called, prepared
 from tests.domain.refusals import refused
 from tests.factories.orgs import DAY, SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 class TestCalling:

@@ -27,7 +27,7 @@ from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stor
 from tests.domain.refusals import refused
 from tests.factories.orgs import DAY
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def all_vote(review):

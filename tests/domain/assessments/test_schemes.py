@@ -17,7 +17,7 @@ from tests.domain.refusals import refused
 from tests.factories.assessments import assessment
 from tests.factories.duties import actor, pack
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)

@@ -21,7 +21,7 @@ from tests.domain.assessments.test_schemes import published
 from tests.domain.refusals import refused
 from tests.factories.duties import claimed, pack, pack_file
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NEW_YEAR = date(2019, 1, 1)
 
 
@@ -82,7 +82,6 @@ def test_a_requirement_that_the_pack_added_is_listed_and_own_weights_stay():
     assert version.valid_to is None
 
 
-@pytest.mark.slow
 def test_a_requirement_that_a_later_pack_switches_off_costs_no_points(cast):
     published("default-month")
     rules = [rule | {"active": rule["code"] != "L05"} for rule in pack_file().content["institutions"]]
@@ -99,7 +98,6 @@ def test_a_version_for_next_year_does_not_reopen_the_running_one():
     assert str(list_starts(content, date(2019, 12, 1))[0].period) == "2020"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_pack_first", [True, False])
 def test_a_new_pack_and_a_new_scheme_judge_january_and_last_year_keeps_its_own(cast, is_pack_first):
     old_month, old_year, december = published("default-month"), published("default-year"), on("2018-12-16")

@@ -12,6 +12,8 @@ from taizhang.kernel.errors import Refused
 from tests.domain.assessments.quarter import AFTER, by, closed, locked, published, result, second
 from tests.factories.orgs import NOW
 
+pytestmark = pytest.mark.slow
+
 
 def entry(of, **more) -> UseEntry:
     values = {"purpose": Purpose.AWARD, "what": "推荐为先进基层党组织", "on": AFTER, **more}

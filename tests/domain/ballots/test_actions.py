@@ -24,7 +24,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import ballots as make
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CHOICES = {"work": Choice(("good",)), "seats": Choice(("a",), ("丁一",))}
 PAPERS = PaperCount(5, 4, 1, {"work": Marks({"good": 3}), "seats": Marks({"a": 3}, {"丁一": 3})})
 

@@ -16,7 +16,7 @@ from tests.domain.refusals import refused
 from tests.factories import burden, orgs, policies
 from tests.factories.burden import BY, DAY
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def ask(*labels: str) -> tuple[QuestionEntry, ...]:

@@ -22,6 +22,8 @@ from tests.domain.refusals import refused
 from tests.factories import burden, orgs
 from tests.factories.burden import DAY
 
+pytestmark = pytest.mark.slow
+
 
 @given(st.floats(-1e9, 1e9), st.integers(0, 500))
 def test_nobody_works_longer_than_passed_nor_more_than_two_minutes_an_input_or_half_an_hour(elapsed, inputs):

@@ -21,7 +21,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
 from tests.factories import cases, orgs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = cases.AT + timedelta(days=2)
 
 

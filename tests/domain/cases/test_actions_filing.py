@@ -17,6 +17,7 @@ from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.kernel.errors import Refused
 from tests.factories import cases, orgs
 
+pytestmark = pytest.mark.slow
 DB = pytest.mark.django_db
 
 

@@ -23,7 +23,7 @@ from tests.factories import orgs
 from tests.factories.orgs import FOUNDED, SEED
 from tests.web.district import actor, district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 APRIL = Period.parse("2018-M04")
 AT = datetime(2018, 5, 6, 2, tzinfo=UTC)
 YES = ReadingEntry(clear=True, concrete=False, genuine=True, remark="决议可以再具体些")

@@ -23,7 +23,7 @@ from taizhang.domain.records.models import Draft, Evidence
 from taizhang.kernel.errors import Refused
 from tests.factories import access, assessments, cases, feeds, orgs, preferences, records
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = timedelta(days=1)
 
 

@@ -21,7 +21,7 @@ from taizhang.kernel.measures import Light
 from tests.factories.duties import claimed, fulfil, pack, pack_file
 from tests.web.district import actor, district
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 29)
 
 

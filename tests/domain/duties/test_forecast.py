@@ -12,6 +12,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from tests.factories import duties
 
+pytestmark = pytest.mark.slow
 TODAY, JUNE, YEAR = date(2018, 5, 31), Period.parse("2018-M06"), Period.parse("2018")
 COLUMNS = ("organization_id", "institution", "occurrence", "needed", "first_on", "last_on")
 DAYS = ("starts_on", "warn_on", "due_on", "grace_until", "closes_on")

@@ -13,7 +13,7 @@ from taizhang.kernel.ids import uuid7
 from tests.domain.refusals import refused
 from tests.factories.duties import DAY, actor, claimed, decision_duty, duty, fulfilment, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_a_claim_meets_its_duty_and_says_by_what_and_when():

@@ -15,7 +15,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories.duties import FOUNDED, MAY, actor, pack, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 COMMITTEE = (PostKind.SECRETARY, PostKind.ORGANIZATION, PostKind.PUBLICITY)
 
 

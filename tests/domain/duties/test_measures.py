@@ -14,7 +14,7 @@ from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.factories.duties import MAY, actor, claimed, decision_duty, fulfil, pack, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 END_OF_MAY = date(2018, 5, 31)
 YEAR = Period.of_year(2018)
 

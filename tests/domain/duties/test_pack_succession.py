@@ -29,6 +29,7 @@ from taizhang.kernel.workdays import Calendar
 from tests.domain.refusals import refused
 from tests.factories.duties import actor, pack, pack_file, stand, waiver
 
+pytestmark = pytest.mark.slow
 BRANCH = ObligedOrganization(UUID(int=1), date(2010, 1, 1), None, OrganizationFacts("A", "S", "branch").values())
 DECEMBER = actor(at=datetime(2018, 12, 10, 2, tzinfo=UTC))
 JANUARY = actor(at=datetime(2019, 1, 8, 2, tzinfo=UTC))

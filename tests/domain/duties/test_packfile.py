@@ -14,6 +14,7 @@ from taizhang.domain.duties.packfile.pack import PackRefused, build_pack, check_
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Kind
 
+pytestmark = pytest.mark.slow
 SMALL = Path(__file__).with_name("small.yaml").read_text(encoding="utf-8")
 BRANCH = {"level": "S", "category": "A", "members": 21}
 

@@ -14,7 +14,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories.duties import actor, duty, pack, pack_file, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_publishing_writes_the_standards_and_the_programme():

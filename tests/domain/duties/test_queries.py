@@ -20,7 +20,7 @@ from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.factories.duties import actor, claimed, decision_duty, duty, fulfil, fulfilment, pack, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 END_OF_MAY = date(2018, 5, 31)
 
 

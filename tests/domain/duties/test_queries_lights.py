@@ -12,7 +12,7 @@ from taizhang.kernel.measures import Light
 from tests.factories.duties import decision_duty
 from tests.factories.records import DAY, branch
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = date(2018, 7, 20)  # all that was owed in May is over
 MORNING = datetime.combine(LATER, time(1), UTC)
 

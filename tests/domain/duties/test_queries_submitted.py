@@ -14,7 +14,7 @@ from taizhang.kernel.periods import Period
 from tests.factories.duties import people, stand
 from tests.factories.records import DAY, branch
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")
 
 

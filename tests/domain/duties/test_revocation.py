@@ -13,7 +13,7 @@ from taizhang.domain.duties.queries import find_standing_rows
 from taizhang.kernel.measures import Measure
 from tests.factories.duties import MAY, actor, claimed, duty, fulfil, fulfilment, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BEFORE, THEN, LAST, UNDONE = (date(2018, 5, day) for day in (16, 17, 20, 21))
 
 

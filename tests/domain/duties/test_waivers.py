@@ -12,7 +12,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories.duties import actor, duty, fulfilment, seal, stand, waiver
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_a_waived_duty_is_no_longer_owed():

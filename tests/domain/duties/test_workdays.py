@@ -15,7 +15,7 @@ from taizhang.domain.orgs.calendar import DayEntry
 from taizhang.packs import DEFAULT
 from tests.factories import duties
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIXED = date(2018, 5, 16)
 BEFORE = duties.actor(at=duties.MOMENT - timedelta(days=12))  # on 8 May
 

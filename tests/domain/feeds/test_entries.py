@@ -23,7 +23,7 @@ from tests.factories.inspections import visit
 from tests.factories.orgs import SEED
 from tests.web.district import MOMENT, actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EAST = timezone(timedelta(hours=8))
 STAMP = datetime(2018, 5, 1, 16, 30, tzinfo=EAST)
 

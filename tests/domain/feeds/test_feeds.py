@@ -22,7 +22,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories.feeds import feed, feed_and_secret
 from tests.factories.orgs import DAY, SEED, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = timedelta(days=366)
 
 

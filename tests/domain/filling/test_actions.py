@@ -17,6 +17,7 @@ from tests.factories.filling import blank_form, read_rows
 from tests.factories.orgs import SEED, id_number
 from tests.factories.registers import entry, register
 
+pytestmark = pytest.mark.slow
 NUMBERS = blank_form(["姓名", "身份证号"], [["王师傅"]])
 CARE = """
 register: care

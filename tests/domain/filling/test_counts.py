@@ -15,6 +15,7 @@ from tests.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read
 from tests.factories.registers import entry, register
 from tests.libreoffice import recalculate
 
+pytestmark = pytest.mark.slow
 DAYS = [date(2018, 2, 28), date(2018, 3, 1), date(2018, 4, 15), date(2018, 5, 31)]
 HIGHER = ("大专", "本科", "在职研究生")
 
@@ -75,7 +76,6 @@ def test_every_filled_number_equals_a_naive_count(town, seed):
         assert [row[1:] for row in desk.answer({"day": str(day)}).rows()] == expected, day
 
 
-@pytest.mark.slow
 def test_libreoffice_opens_the_results_and_adds_up_the_inserted_rows(town, tmp_path):
     projects = register()
     for name, yuan in (("甲", 12_345_600), ("乙", 50_000), ("丙", 7_000_000)):

@@ -15,6 +15,7 @@ from tests.factories.filling import PROJECTS, blank_form
 from tests.factories.registers import entry, log_row, register
 from tests.web.district import gathering
 
+pytestmark = pytest.mark.slow
 COUNTS = ("党支部", "党员总数")
 MONTHLY = """
 register: allowances

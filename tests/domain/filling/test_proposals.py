@@ -1,11 +1,14 @@
 """A source is proposed only where a heading leaves no doubt."""
 
+import pytest
+
 from taizhang.domain.filling.phrases import Phrases
 from taizhang.domain.filling.proposals import Proposer
 from tests.domain.filling.clerks import Desk
 from tests.factories.filling import blank_form
 from tests.factories.registers import register
 
+pytestmark = pytest.mark.slow
 CERTAIN = {
     "branches": {
         "党员总数（人）": "members",

@@ -27,7 +27,7 @@ from tests.factories.duties import pack
 from tests.factories.inspections import draw, draw_result, inspector, plan, round, visit
 from tests.factories.orgs import DAY, SEED, branch, person, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = SEED.later(SEED.at + timedelta(hours=1))
 AUGUST = SEED.later(SEED.at + timedelta(days=70))
 TWO = DrawRequest({"A": 2}, each=0)

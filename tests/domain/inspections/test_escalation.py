@@ -27,6 +27,8 @@ from tests.domain.inspections.supervision import AFTER, LAST, by, handed_in, rai
 from tests.domain.refusals import refused
 from tests.factories import duties
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def ruled(cast):

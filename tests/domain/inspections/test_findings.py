@@ -22,6 +22,8 @@ from tests.domain.refusals import refused
 from tests.factories import duties
 from tests.factories.inspections import cancellation, observation, visited
 
+pytestmark = pytest.mark.slow
+
 
 def entry(*observations, due_on: date = LAST, **more) -> FindingEntry:
     return FindingEntry(words="缺表决记录", due_on=due_on, observations=tuple(observations), **more)

@@ -16,7 +16,7 @@ from tests.domain.refusals import refused
 from tests.factories import duties, inspections
 from tests.factories.orgs import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 THERE = datetime(2018, 6, 12, 2, tzinfo=UTC)  # ten in the morning, local time
 
 

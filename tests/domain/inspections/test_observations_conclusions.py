@@ -14,7 +14,7 @@ from tests.factories import duties
 from tests.factories.inspections import JUNE, assignment, cancellation, observation, visit
 from tests.factories.orgs import SEED, person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AFTERWARDS = Actor("检查组", SEED.at.replace(year=2018, month=6, day=13), None, Channel.SEED)
 
 

@@ -16,7 +16,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories import duties, inspections
 from tests.factories.orgs import branch, person, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.release]
 PHONES, SYNCS = 100, 30
 THERE = datetime(2018, 6, 12, 2, tzinfo=UTC)
 ITEMS, ANSWERS = ("K1.1", "K1.3", "K2.1", "K2.2"), ("met", "partly", "unmet")
@@ -65,7 +65,6 @@ class Phone:
             self.queue = [entry for entry in self.queue if entry.id not in heard]
 
 
-@pytest.mark.slow
 def test_a_hundred_phones_with_cuts_and_repeats_come_to_exactly_what_was_answered():
     duties.pack()
     random, plan, under, home = Random(20180612), inspections.plan(), street(), branch()

@@ -18,7 +18,7 @@ from tests.domain.refusals import refused
 from tests.factories import duties, inspections
 from tests.factories.records import Upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)

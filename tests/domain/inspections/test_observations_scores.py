@@ -12,6 +12,7 @@ from taizhang.domain.inspections.models import Seen
 from taizhang.domain.inspections.visits.observations import WHOLE, calculate_score
 from taizhang.kernel.errors import Refused
 
+pytestmark = pytest.mark.slow
 WORDS = Wording("条目", "item")
 BETTER = (Seen.UNMET, Seen.PARTLY, Seen.MET)
 

@@ -19,7 +19,7 @@ from tests.factories import records
 from tests.factories.inspections import recount, recounter, visit
 from tests.factories.orgs import DAY, SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WHY = "两人晚到，未在签到表上"
 MAY, QUARTER = Period.parse("2018-M05"), Period.parse("2018-Q2")
 

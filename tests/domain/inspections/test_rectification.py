@@ -28,6 +28,7 @@ from taizhang.domain.reviews.models import Submission
 from tests.domain.inspections.supervision import AFTER, LAST, MAY, by, handed_in, raised, undertaken
 from tests.domain.refusals import refused
 
+pytestmark = pytest.mark.slow
 SOON = date(2018, 8, 31)
 
 

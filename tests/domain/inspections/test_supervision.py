@@ -36,7 +36,7 @@ from tests.factories import duties
 from tests.factories.inspections import charge, coverage, supervision_group
 from tests.factories.orgs import DAY, SEED, branch, district, organization, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 1)
 
 

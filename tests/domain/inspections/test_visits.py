@@ -22,7 +22,7 @@ from tests.factories import duties
 from tests.factories.inspections import JUNE, cancellation, conclusion, plan, round, visit
 from tests.factories.orgs import DAY, SEED, branch, district, organization, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

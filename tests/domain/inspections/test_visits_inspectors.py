@@ -14,7 +14,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories.inspections import conclusion, inspector, observation, plan, visit
 from tests.factories.orgs import FOUNDED, SEED, branch, district, person, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def refused(code: str, act, **values) -> Refused:

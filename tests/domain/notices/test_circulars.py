@@ -17,7 +17,7 @@ from tests import people
 from tests.factories import access
 from tests.factories.orgs import NOW, SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EVERYONE = Audience(posts=(PostKind.SECRETARY,))
 TEXT = "请各支部按计划开展5月主题党日，记录一次即可。"
 

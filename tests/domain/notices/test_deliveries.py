@@ -18,7 +18,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories import access, notices, orgs
 from tests.factories.orgs import SEED, set_day
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MORNING = datetime(2018, 5, 31, 10, tzinfo=ZoneInfo("Asia/Shanghai"))
 NIGHT = MORNING.replace(hour=23)
 

@@ -20,7 +20,7 @@ from taizhang.kernel.errors import N_
 from tests.factories import access, notices, orgs
 from tests.factories.orgs import set_day
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 MONDAY = datetime(2018, 5, 28, 9, 5, tzinfo=SHANGHAI)
 

@@ -18,6 +18,7 @@ from tests.domain.notices.test_deliveries import MORNING, waiting
 from tests.factories import notices
 from tests.factories.orgs import SEED
 
+pytestmark = pytest.mark.slow
 STAGES = ("greeting", "AUTH", "MAIL", "RCPT", "DATA", "text")
 FOR_ALL_MAIL = (
     "550 Ip frequency limited",

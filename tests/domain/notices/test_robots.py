@@ -16,7 +16,7 @@ from tests.domain.notices.sinks import RobotSink, running
 from tests.domain.notices.test_deliveries import MORNING, waiting
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SECRET = "SEC0123456789"
 
 

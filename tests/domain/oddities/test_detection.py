@@ -16,7 +16,7 @@ from tests.factories import records
 from tests.factories.oddities import APRIL, MAY, MINUTES, look, photo, pictured, sheet
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HALL, VILLAGE = "二楼会议室", "村部会议室"
 
 

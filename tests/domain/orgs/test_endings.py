@@ -27,6 +27,7 @@ from tests.domain.refusals import refused
 from tests.factories import access, orgs
 from tests.factories.orgs import DAY, FOUNDED, SEED
 
+pytestmark = pytest.mark.slow
 MARCH, APRIL, MAY = date(2018, 3, 1), date(2018, 4, 1), date(2018, 5, 1)
 REASON = {"because": "据支部报告", "by": SEED}
 

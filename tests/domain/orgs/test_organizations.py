@@ -20,6 +20,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories import orgs
 from tests.factories.orgs import DAY, FOUNDED, SEED
 
+pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)
 FEBRUARY = date(2018, 2, 1)
 

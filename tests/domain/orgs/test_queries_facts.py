@@ -19,6 +19,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import orgs
 from tests.factories.orgs import DAY, FOUNDED, SEED
 
+pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)
 
 

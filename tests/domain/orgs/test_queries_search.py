@@ -16,6 +16,8 @@ from taizhang.domain.orgs.spelling import search_text, sort_key
 from tests.factories import orgs
 from tests.factories.orgs import DAY
 
+pytestmark = pytest.mark.slow
+
 
 def search(words: str, **options) -> list:
     return [*search_organizations(words, **options), *search_people(words, **options)]

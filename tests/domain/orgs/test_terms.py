@@ -20,7 +20,7 @@ from tests.domain.registers.test_entries import at
 from tests.factories.duties import pack, pack_file
 from tests.factories.orgs import DAY, SEED, branch, organization, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ELECTED = {"elected_on": date(2015, 6, 15)}
 VILLAGE = "中共刘庄村支部委员会"
 

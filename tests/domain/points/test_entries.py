@@ -16,7 +16,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories import duties, records
 from tests.factories.reviews import person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 10)
 BY = person("孙丽", datetime(2018, 5, 20, 2, tzinfo=UTC))
 

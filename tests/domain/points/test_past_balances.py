@@ -22,7 +22,6 @@ def approved(db):
     return cast, submission_id
 
 
-@pytest.mark.slow
 def test_a_new_pack_counts_only_from_its_first_day(approved):
     cast, _submission_id = approved
     points = duties.pack_file().content["points"]

@@ -22,7 +22,7 @@ from tests.factories.audit import trusted_day
 from tests.factories.orgs import district
 from tests.factories.preferences import saved_filter
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def keep(of, name="逾期", query="state=overdue", **more):

@@ -21,6 +21,8 @@ from taizhang.kernel.errors import Refused
 from tests.factories import records
 from tests.factories.records import NEXT_DAY
 
+pytestmark = pytest.mark.slow
+
 
 def at_once(*acts: Callable[[], object]) -> list[str]:
     """Do things at the same moment; what each came to, "done" or the code of its refusal."""

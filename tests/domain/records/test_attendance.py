@@ -16,7 +16,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import records
 from tests.factories.duties import pack_file
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_a_talk_counts_for_the_two_who_talked():

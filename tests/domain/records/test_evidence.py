@@ -23,7 +23,7 @@ from tests.domain.refusals import refused
 from tests.factories import records
 from tests.factories.records import Upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GPS = 0x8825
 FILES = Path(__file__).with_name("files")
 

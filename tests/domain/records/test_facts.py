@@ -20,7 +20,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
 from tests.factories import records
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAID_ON, PAID_LATE = date(2018, 5, 10), date(2018, 7, 2)
 POINTS = 2  # for the dues of a month, in the pack of the tests
 

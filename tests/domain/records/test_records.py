@@ -16,7 +16,7 @@ from taizhang.kernel.workflow import State
 from tests.factories import duties, records
 from tests.factories.records import DAY, EVENING
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_everybody_is_present_unless_named():

@@ -15,7 +15,7 @@ from tests.domain.refusals import refused
 from tests.factories import records
 from tests.factories.records import DAY, EVENING
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

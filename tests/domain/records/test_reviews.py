@@ -26,7 +26,7 @@ from tests.factories import duties, records
 from tests.factories.records import EVENING, NEXT_DAY
 from tests.factories.reviews import submission
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BECAUSE = "到会人数有误"
 
 

@@ -23,7 +23,6 @@ from tests.web.district import actor, gathering
 CODE, FIRST, LAST = "L20", date(2018, 4, 1), date(2018, 5, 31)
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 def test_a_session_meets_the_duty_of_its_committee_and_is_no_organisational_life():
     cast, content = assemble(), duties.pack_file().content

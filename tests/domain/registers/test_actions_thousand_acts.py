@@ -19,7 +19,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.trees import ROOT
 from tests.domain.registers.offices import Offices, acting, standing
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.release]
 RATIO = {"A": Decimal("0.75"), "B": Decimal("0.60"), "C": Decimal("0.50")}
 CAP = {"community": 2_000_000, "non_public": 500_000}
 FIRST, ACTS, A_DAY = date(2018, 5, 31), 1000, 100

@@ -36,7 +36,7 @@ from tests.factories.access import account, actor, grant
 from tests.factories.audit import accept_factory_rows
 from tests.factories.orgs import DAY, SEED, branch, district, person, post, street
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 ROOMS = """
 register: rooms

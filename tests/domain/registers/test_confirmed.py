@@ -17,7 +17,7 @@ from tests.domain.registers.test_entries import state
 from tests.factories.orgs import DAY
 from tests.factories.registers import entry, register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 5)
 GRANTS = """
 register: grants

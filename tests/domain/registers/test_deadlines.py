@@ -16,7 +16,7 @@ from tests.domain.registers.test_entries import at, state
 from tests.factories.orgs import DAY, SEED, street
 from tests.factories.registers import entry, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 2)
 PROBLEMS = """
 register: problems

@@ -28,6 +28,7 @@ from tests.domain.registers.imports.offering import workbook
 from tests.factories.office_files import OfficeList
 from tests.factories.office_lists import IDS, LISTS, PETITIONS
 
+pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
 ADDED = ("xu_hao", "section")  # running numbers with gaps, and the lines above the rows
 
@@ -335,7 +336,6 @@ def test_a_draft_takes_no_name_that_forms_or_workbooks_use():
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_unit_that_a_column_does_not_state_is_asked_before_anything_is_published(cast):
     heads = ["村名", "经营性收入", "上年同期", "同比增减", "户数"]
     run = preview_draft(
@@ -353,7 +353,6 @@ def test_a_unit_that_a_column_does_not_state_is_asked_before_anything_is_publish
 
 @pytest.mark.django_db
 @pytest.mark.parametrize(("answer", "stored"), [("万元", "120000"), ("none", "12"), ("-", "12")])
-@pytest.mark.slow
 def test_all_amounts_of_a_file_without_any_unit_are_one_question(cast, answer, stored):
     run = preview_draft(workbook(["项目", "总投资", "已付资金", "层数"], ["产业园", 12, 5, 3]))
     assert [question["key"] for question in run.questions] == ["unit"]
@@ -362,7 +361,6 @@ def test_all_amounts_of_a_file_without_any_unit_are_one_question(cast, answer, s
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_sheet_for_each_month_is_stored_whole(cast):
     sheets = {f"2018年{month}月": [["姓名", "天数"], ["甲", month], ["乙", 9]] for month in (3, 4)}
     rows = print_rows(convert(workbook(**sheets)))
@@ -381,7 +379,6 @@ def test_lines_above_rows_that_name_no_organisation_are_stored_and_a_running_num
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_new_register_needs_a_document_and_a_free_code(cast):
     rows = ["物资名称", "数量"], ["沙袋", 50]
     assert [question["key"] for question in preview_draft(workbook(*rows), {"document": ""}).questions] == ["document"]
@@ -391,7 +388,6 @@ def test_a_new_register_needs_a_document_and_a_free_code(cast):
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_draft_says_what_it_leaves_out_and_takes_floors_for_no_money(cast):
     rows = [["2018年楼院经费表"], ["单位：万元"], ["楼院", "楼层", "一月", "二月"]]
     rows += [["甲院", 6, 1, 2], ["乙院", 7, 1, 2], ["丙院", 5, 1, 2], ["合计", "", 3, 4]]
@@ -411,7 +407,6 @@ def test_any_headings_become_different_labels_and_codes_that_are_no_values():
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_column_that_the_system_knows_already_is_a_fault_until_it_is_left_out(cast):
     run = preview_draft(workbook(["党支部名称", "党员数", "阵地面积"], ["甲支部", 12, 50], ["乙支部", 31, 70]))
     assert ["改为不存" in fault["message"] for fault in run.refused] == [True]

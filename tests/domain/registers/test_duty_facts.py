@@ -17,7 +17,7 @@ from tests.factories import duties, records
 from tests.factories.orgs import SEED
 from tests.factories.registers import entry, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 APRIL, MAY = date(2018, 4, 3), date(2018, 5, 3)
 
 
@@ -75,7 +75,6 @@ def test_a_session_of_training_meets_the_duty_of_the_office_that_held_it():
     assert (met_on(branch.street, "L12"), met_on(branch.place, "L12")) == (MAY, None)
 
 
-@pytest.mark.slow
 def test_undoing_an_import_reopens_the_duty_that_its_rows_had_met(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     branch = records.branch()

@@ -20,7 +20,7 @@ from taizhang.kernel.workflow import State
 from tests.factories.orgs import DAY, SEED, branch, street
 from tests.factories.registers import entry, log_row, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def at(day: date) -> Actor:

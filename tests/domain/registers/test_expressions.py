@@ -19,7 +19,7 @@ from tests.domain.registers.test_definitions import UMBRELLAS
 from tests.factories.orgs import DAY, SEED, street
 from tests.factories.registers import entry, register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAYS = (DAY, date(2018, 3, 31))
 ENTRIES = 40
 

@@ -16,7 +16,7 @@ from tests.domain.registers.test_membership import take
 from tests.factories.orgs import organization, person, street
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "joining-the-party"
 REVISED, TODAY, LONG_AGO = date(2026, 5, 11), date(2026, 12, 16), date(2026, 3, 2)
 
@@ -38,7 +38,6 @@ def test_the_supplied_version_is_that_of_the_day():
     assert [find_supplied(day)[CODE].version for day in (date(2026, 5, 10), REVISED)] == [2, 3]
 
 
-@pytest.mark.slow
 def test_a_candidate_is_agreed_from_above_and_posted_for_five_working_days():
     entry = case(publish(TODAY), "trained")
     with pytest.raises(Refused, match="must come before"):
@@ -82,7 +81,6 @@ def test_a_temporary_branch_only_trains_activists():
     take(entry, "withdrawn", TODAY)
 
 
-@pytest.mark.slow
 def test_after_the_adoption_activists_follow_the_new_text_and_later_cases_finish_under_the_old():
     earlier = publish(LONG_AGO)
     activist, candidate, member = (case(earlier, until) for until in ("trained", "candidate", "placed"))
@@ -96,7 +94,6 @@ def test_after_the_adoption_activists_follow_the_new_text_and_later_cases_finish
     assert state(candidate, TODAY).next_steps[0].code == "sponsors_named"
 
 
-@pytest.mark.slow
 def test_a_version_of_the_office_without_an_edition_is_followed_under_the_next_number():
     text = find_supplied(LONG_AGO)[CODE].text.replace(", issued: 2014-05-28", "").replace("version: 2", "version: 7")
     own = register(text=text.replace("\nfields:\n", "\nfields:\n  job: {type: text, label: {zh: 职业}}\n"))

@@ -22,7 +22,7 @@ from tests.factories.access import account, actor, grant
 from tests.factories.orgs import DAY, SEED, district, street
 from tests.factories.registers import entry, register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 TEXT = """
 register: grants

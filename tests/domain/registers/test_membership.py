@@ -23,7 +23,7 @@ from tests.factories.orgs import DAY, SEED, branch, person
 from tests.factories.registers import entry, register, step_taken
 from tests.people import assemble
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ADMITTED, JUNE = date(2019, 6, 20), date(2018, 6, 20)
 
 

@@ -14,7 +14,7 @@ from tests.factories.definitions import define
 from tests.factories.orgs import DAY, SEED, branch, id_number, person, street
 from tests.factories.registers import entry
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PEOPLE = "people: {type: people, label: {zh: 联系人}}"
 AREA = "area: {type: whole, most: 10, label: {zh: 面积}}"
 LINK = "site: {type: entry, register: sites, label: {zh: 所在阵地}}"

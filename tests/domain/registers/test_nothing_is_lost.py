@@ -17,13 +17,13 @@ from tests.domain.registers.converting import RIGHTS, apply_draft, list_values, 
 from tests.domain.registers.imports.offering import workbook
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 YUAN = {"元": 1, "万元": 10_000, "亿元": 100_000_000}
 TYPES = ("text", "number", "money", "percent", "day", "month", "moment", "time", "duration", "choice", "flag")
 MISFITS = ("未报", "待定", "约30", "12-15", "见附件3", "2018年初", "—", "无")
 STRAY_ROWS = (["注：数据以财政所核定为准。"], ["负责人：测甲", None, "填表人：测乙"], ["填报日期：2018年5月3日"])
-SEEDS = [0, *(pytest.param(seed, marks=pytest.mark.slow) for seed in range(1, 20))]
+SEEDS = range(20)
 
 
 @dataclass(frozen=True)

@@ -15,7 +15,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories.orgs import DAY, SEED, branch, person
 from tests.factories.registers import entry, keeper_above, register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def station(near: Person, name: str = "建中街志愿者服务站") -> Entry:

@@ -15,7 +15,7 @@ from tests.domain.registers.test_repetition import listing
 from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GOODS = """\
 register: goods
 version: 1

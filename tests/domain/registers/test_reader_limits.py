@@ -15,6 +15,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register
 
+pytestmark = pytest.mark.slow
 HEAD = """\
 register: towers
 version: 1

@@ -35,6 +35,7 @@ from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.factories.registers import register
 from tests.people import PASSWORD, assemble
 
+pytestmark = pytest.mark.slow
 LINES = {  # of the cast, by the kind of the keeper
     Kind.DISTRICT: ("district",),
     Kind.STREET: ("street", "district"),
@@ -60,7 +61,6 @@ def test_the_district_grades_and_pays_and_a_street_only_proposes():
     assert {code: acts for code, acts in leader.items() if acts} == {"building-sites": "see"}
 
 
-@pytest.mark.slow
 @pytest.mark.django_db
 def test_every_role_at_every_level_may_do_what_the_table_says_and_nothing_else(settings):
     settings.TODAY, cast = DAY, assemble()

@@ -26,7 +26,7 @@ from tests.factories.orgs import DAY, SEED, street
 from tests.factories.register_lists import column, own_list, rows, write_list
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NAME = column("村名", required=True)
 
 

@@ -41,7 +41,7 @@ from tests.factories import registers
 from tests.factories.orgs import SEED, street
 from tests.factories.register_lists import column, own_list
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "income"
 NAME = {"name": column("名称", required=True)}
 STEPS = {
@@ -105,7 +105,6 @@ def test_a_continued_register_keeps_its_list_for_one_more_year(office, by):
     assert [select_unsettled_registers(year).count() for year in (2018, 2019)] == [0, 1]
 
 
-@pytest.mark.slow
 def test_the_new_year_has_the_entries_that_were_open_at_the_end_of_the_old_one(office):
     own_list(NAME, key="name", steps=STEPS, measures=MEASURES)
     add(office, "东井", SEED, "begun", "done")
@@ -147,7 +146,6 @@ def test_without_a_closing_step_the_last_one_finishes_an_entry(office):
     assert listed(MARCH.on) == ["冬训"]
 
 
-@pytest.mark.slow
 def test_a_list_without_steps_begins_empty_and_its_keys_are_free(office):
     own_list({**NAME, "note": column("情况")}, key="name")
     upload(office, SEED, ["名称", "情况"], ["东井", "旧"], ["西井", "旧"], ["南井", "旧"])
@@ -165,7 +163,6 @@ def test_a_list_without_steps_begins_empty_and_its_keys_are_free(office):
         continue_register(code=CODE, year=2018, by=JANUARY)
 
 
-@pytest.mark.slow
 def test_a_period_of_the_new_year_goes_on_and_one_of_the_old_year_is_not_stored_twice(office):
     own_list({**NAME, "month": column("月份", "month")}, key="name", period="month")
     add(office, "东井", DECEMBER, month="2018-12")
@@ -184,7 +181,6 @@ def test_a_period_of_the_new_year_goes_on_and_one_of_the_old_year_is_not_stored_
         ("完工日期", ("2018-12-28", "2019-01-03"), {}, {"key": "name", "steps": {"done": DONE}}),
     ],
 )
-@pytest.mark.slow
 def test_decembers_rows_that_come_in_january_are_asked_about(office, heading, cells, fields, kind):
     own_list({**NAME, **fields}, **kind)
     restart_register(code=CODE, year=2018, by=DECEMBER)
@@ -195,7 +191,6 @@ def test_decembers_rows_that_come_in_january_are_asked_about(office, heading, ce
     assert upload(office, JANUARY, *rows).added == 0
 
 
-@pytest.mark.slow
 def test_last_years_list_shows_later_corrections_only_of_the_entries_that_stayed_in_it(office):
     own_list({**NAME, "note": column("情况")}, key="name", steps={"done": DONE})
     entries = [add(office, name, DECEMBER, note="旧") for name in ("东井", "西井")]
@@ -208,7 +203,6 @@ def test_last_years_list_shows_later_corrections_only_of_the_entries_that_stayed
 
 
 @pytest.mark.parametrize(("kind", "cell", "added"), [("day", "2018-05-02", 0), ("text", "巡查", 1)])
-@pytest.mark.slow
 def test_a_row_of_last_years_journal_is_recognised_only_by_its_day(office, kind, cell, added):
     own_list({**NAME, "other": column("记录", kind)}, journal=True)
     upload(office, SEED, ["名称", "记录"], ["东井", cell])
@@ -216,7 +210,6 @@ def test_a_row_of_last_years_journal_is_recognised_only_by_its_day(office, kind,
     assert upload(office, JANUARY, ["名称", "记录"], ["东井", cell]).added == added
 
 
-@pytest.mark.slow
 def test_a_finished_entry_of_last_year_is_recognised_only_by_the_days_of_its_steps(office):
     own_list(NAME, key="name", steps=STEPS)
     add(office, "东井", DECEMBER, "begun", "done")
@@ -297,7 +290,6 @@ def test_a_new_register_cannot_have_the_name_of_one_that_has_ended(office):
 
 
 @pytest.mark.parametrize("function", ["year_total(", "total("], ids=["supplied", "supplied before"])
-@pytest.mark.slow
 def test_a_project_that_goes_on_is_measured_against_the_plan_of_the_new_year(office, function):
     text = (REGISTERS / "investment-projects.yaml").read_text(encoding="utf-8").replace("year_total(", function)
     values = {"name": "物流园", "tier": "provincial", "investment": 900, "planned_year": 100}
@@ -320,7 +312,6 @@ def test_a_supplied_register_takes_the_year_of_its_adoption():
     assert {row[-1].year for row in find_example(register.definition, by.on).rows} == {2026}
 
 
-@pytest.mark.slow
 def test_every_supplied_register_is_in_force_whenever_it_is_adopted():
     day = date(2033, 3, 1)
     assert all(definition.starts_on <= day <= definition.ends_on for definition in find_supplied(day).values())

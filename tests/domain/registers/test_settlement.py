@@ -12,7 +12,7 @@ from taizhang.domain.registers.reader.files import parse_definition
 from tests.factories.orgs import SEED
 from tests.factories.registers import entry, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY, FEBRUARY, JUNE, JULY = (date(2018, month, 10) for month in (1, 2, 6, 7))
 TABLE = "[{from: 2018-02-01, rates: {a: 400}}, {from: 2018-07-01, rates: {a: 500}}]"
 RELIEF = """\

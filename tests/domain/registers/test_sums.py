@@ -17,7 +17,7 @@ from tests.factories.registers import entry, register
 from tests.people import assemble
 from tests.web.signed import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2019, 5, 20)
 BY = SEED.later(datetime(2019, 5, 20, 2, tzinfo=UTC))
 FUND, SITES = (
@@ -89,7 +89,6 @@ def test_a_sum_needs_a_year_and_a_plain_number(old, new):
     assert "fields.granted.sum_of" in [problem.path for problem in refused.value.problems]
 
 
-@pytest.mark.slow
 def test_a_sum_opens_the_centres_of_its_year():
     cast = assemble()
     fund, officer = entry(register(text=FUND), cast.district, year=2018, budget=1000), browser_of(cast.district_officer)

@@ -18,7 +18,7 @@ from tests.domain.registers.test_entries import at, grade, state
 from tests.factories.orgs import DAY, SEED, branch, district, organization, person, street
 from tests.factories.registers import entry, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_an_apartment_is_allotted_once_until_it_is_returned():

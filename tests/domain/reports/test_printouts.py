@@ -15,7 +15,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.reports.texts import list_texts
 from tests.factories import records
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.parse("2018")
 
 

@@ -44,7 +44,7 @@ from tests.domain.reports.typesetting.papers import paper
 from tests.factories import records
 from tests.factories import reports as make
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = datetime(2018, 7, 2, 2, tzinfo=UTC)
 DECEMBER = datetime(2018, 12, 3, 2, tzinfo=UTC)
 
@@ -195,7 +195,6 @@ def test_without_a_public_address_a_report_has_nothing_to_scan(branch, settings)
     assert "核验文件" in text and report.code[:16].upper() in text
 
 
-@pytest.mark.slow
 def test_a_signed_report_has_its_code_on_every_page_and_no_page_of_hashes(branch):
     report = make.signed(branch)
     with pdfium.PdfDocument(report_file(report, "pdf")) as document:

@@ -18,7 +18,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import access, records
 from tests.factories import reports as make
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = Period.parse("2018-M06")
 
 

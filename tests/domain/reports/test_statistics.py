@@ -26,7 +26,7 @@ from taizhang.kernel.periods import add_years
 from tests.factories import orgs
 from tests.factories import reports as make
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
 WAYS = ("before", "recruited", "moved_in", "moved_out", "died", "left_party", "suspended", "left", "total")
 
@@ -88,7 +88,6 @@ def test_who_moves_within_a_street_moves_for_its_branches_and_not_for_the_street
     assert list(find_faults(found)) == []
 
 
-@pytest.mark.slow
 def test_each_ground_has_its_column_at_every_level(street):
     branch = orgs.branch(street)
     for ground in (*Ending, Ending.DIED):
@@ -167,7 +166,6 @@ def test_behind_every_number_stand_as_many_people(street):
     assert {code: len(list_behind(top, top, code)) for code in found[top]} == found[top]
 
 
-@pytest.mark.slow
 def test_members_and_the_newly_admitted_are_counted_in_steps_of_five_years(street):
     branch = orgs.branch(street)
     for age in (30, 31, 35, 36):
@@ -179,7 +177,6 @@ def test_members_and_the_newly_admitted_are_counted_in_steps_of_five_years(stree
     assert admitted == {"new_female": 1, "new_age_31_35": 1, "new_bachelor": 1, "new_job_professional": 1}
 
 
-@pytest.mark.slow
 def test_an_admission_counts_for_the_branch_that_admitted(street):
     one, other = orgs.branch(street, name="甲支部"), orgs.branch(street, name="乙支部")
     member(orgs.branch(street, name="丙支部"))  # so that the roster is older than the admission

@@ -15,7 +15,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import records
 from tests.factories import reports as make
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

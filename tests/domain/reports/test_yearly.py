@@ -21,7 +21,7 @@ from tests.domain.reports.texts import list_texts
 from tests.factories import assessments, duties, orgs, registers
 from tests.factories.reports import hand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DECEMBER, JANUARY = datetime(2018, 12, 16, 2, tzinfo=UTC), datetime(2019, 1, 8, 2, tzinfo=UTC)
 
 
@@ -106,7 +106,6 @@ def test_a_circular_announces_every_scheme_of_its_period():
     assert text.count("《评星办法》" + placement(branch, orgs.DAY).short_name) == 1
 
 
-@pytest.mark.slow
 def test_each_kind_of_circular_is_numbered_in_its_own_series_of_the_year_of_signing():
     kinds = {"2018-Q4": "", "2018-H2": "half-year-", "2018": "yearly-"}
     branch, numbers = orgs.branch(), []

@@ -14,6 +14,7 @@ from taizhang.kernel.drawing import Barred, Frame, Proof, Unit, digest, draw, dr
 from taizhang.kernel.drawing.proof import SCRIPT
 from taizhang.kernel.errors import Refused
 
+pytestmark = pytest.mark.slow
 CODES = st.integers(1, 10**12).map(str)
 UNITS = st.lists(
     st.builds(

@@ -82,7 +82,6 @@ def test_a_merged_question_counts_in_each_of_its_rows(monkeypatch):
         read_workbook([Sheet("题库", rows, merged=(Merged(1, 0, 21, 0),))])
 
 
-@pytest.mark.slow
 def test_a_long_workbook_is_read_alike_in_a_process_with_limits(monkeypatch):
     sheets = [Sheet("题库", [["题目", "答案"], ["党费按月交纳。", "对"], ["没有答案。", ""]])]
     expected = read_workbook(sheets).reading
@@ -106,7 +105,6 @@ def test_a_file_that_exhausts_its_process_is_refused(monkeypatch):
         word_limits.read_within_limits(read_text_questions, b"")
 
 
-@pytest.mark.slow
 def test_the_readers_start_without_django():
     readers = "taizhang.kernel.questions.files, taizhang.domain.reports.word_file"
     subprocess.run([sys.executable, "-c", f"import sys, {readers}; sys.exit('django' in sys.modules)"], check=True)

@@ -247,7 +247,6 @@ def check_entries(table):
             assert cell in given or table.is_left_out(entry.number, column)
 
 
-@pytest.mark.slow
 @both_ways
 def test_no_cell_is_lost_and_no_sheet_is_changed_whatever_is_answered(read):
     for seed in range(200):

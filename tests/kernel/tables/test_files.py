@@ -172,7 +172,6 @@ def test_empty_rows_and_columns_at_the_edge_of_a_text_count_for_nothing(tmp_path
     assert read_sheets(written(tmp_path, text.encode()))[0].rows == ROWS
 
 
-@pytest.mark.slow
 def test_a_text_of_millions_of_empty_lines_is_refused(tmp_path):
     with refused("imports.rows"):
         read_sheets(written(tmp_path, b"a,b" + b"\n" * 5_000_000))

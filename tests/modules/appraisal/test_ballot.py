@@ -90,7 +90,6 @@ def test_the_office_still_finds_the_appraisal_of_a_merged_branch(branches):
     assert appraisals.values_list("org_name", "taking_part").get(pk=branches.sheet.pk) == ("汇金社区第一支部", 8)
 
 
-@pytest.mark.slow
 def test_the_office_opens_and_closes_the_ballot_and_reads_a_discarded_one_without_names(branches):
     sheet, secretary, office = branches.sheet, *map(browser_of, (branches.town.secretary, branches.town.street_officer))
     page, opening, supervision, removal = (

@@ -18,7 +18,7 @@ from tests.modules.appraisal.appraised_branches import Branches, with_open_sheet
 from tests.modules.attempts import local_time, request_of
 from tests.web.district import actor, browser_of
 
-pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
+pytestmark = pytest.mark.usefixtures("db", "demo_day")
 
 NAME, BEFORE = "HJ1党员5", date(2018, 5, 10)
 

@@ -11,7 +11,7 @@ from tests.factories.schemes import published
 from tests.web.api.programs import Program, key_of, new
 from tests.web.district import browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def at(name: str, *keys) -> str:

@@ -19,6 +19,7 @@ from tests.factories.orgs import SEED, person
 from tests.web.api.programs import program_of
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 
 
@@ -118,7 +119,6 @@ def test_a_member_reads_the_own_birthday_and_card(signed_in, cast):
     assert "2000年2月29日" in read(member, "/me/birthday/")
 
 
-@pytest.mark.slow
 def test_the_own_birthday_of_january_has_its_own_year_in_december(signed_in, cast, settings):
     update_person(person=cast.member.person, changes={"joined_on": date(1995, 1, 12)}, because="核对档案", by=SEED)
     settings.TODAY = date(2018, 12, 27)
@@ -126,7 +126,6 @@ def test_the_own_birthday_of_january_has_its_own_year_in_december(signed_in, cas
     assert "2019年是您入党 24 周年" in read(signed_in("member"), "/me/birthday/")
 
 
-@pytest.mark.slow
 def test_january_follows_december_with_its_own_year(signed_in, cast, settings):
     january = person(cast.first, name="周一月", joined_on=date(1995, 1, 12))
     honour(cast, january)
@@ -139,7 +138,6 @@ def test_january_follows_december_with_its_own_year(signed_in, cast, settings):
     assert secretary.get("/birthdays/?year=9999").status_code == 422
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("ground", [Ending.DIED, Ending.SUSPENDED])
 def test_former_members_get_no_card_or_reminder_and_stay_in_an_earlier_month(signed_in, cast, members, ground):
     held = honour(cast, members["赵闰日"], held_on=date(2018, 2, 28))
@@ -152,7 +150,6 @@ def test_former_members_get_no_card_or_reminder_and_stay_in_an_earlier_month(sig
         assert not re.search("赵闰日|王五月", read(secretary, f"/birthdays/{address}"))
 
 
-@pytest.mark.slow
 def test_two_records_that_are_merged_have_one_birthday(signed_in, cast, members):
     duplicate = person(cast.first, name="王五月", joined_on=members["王五月"].joined_on)
     honour(cast, duplicate)

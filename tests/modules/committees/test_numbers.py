@@ -105,7 +105,6 @@ def test_a_later_year_numbers_and_counts_its_meetings_from_one(book):
     assert [measure_register(REGISTER, on).values["standing"] for on in (date(2018, 12, 31), by.on)] == [3, 1]
 
 
-@pytest.mark.slow
 def test_a_meeting_that_is_entered_late_asks_for_its_number(book):
     late, office = committees.held(book.cast.street, JANUARY), browser_of(book.cast.street_officer)
     page = f"/committees/{late.pk}/"

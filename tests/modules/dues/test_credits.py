@@ -31,6 +31,7 @@ from tests.modules.dues.steps import (
 )
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 MONTHS = "姓名,每月应交,1月,2月,3月,4月,5月"
 
 
@@ -97,7 +98,6 @@ def test_a_credit_moves_with_the_member(town, creditor):
     assert (load_total(town.first).held, load_total(town.second).to_pass_on) == (450, -250)
 
 
-@pytest.mark.slow
 def test_no_page_shows_a_member_with_a_credit_as_owing(town):
     import_sheet(town.first, MONTHS, "王师傅,40,240,,,,")
     secretary, member = browser_of(town.secretary), browser_of(town.member)
@@ -114,7 +114,6 @@ def test_no_page_shows_a_member_with_a_credit_as_owing(town):
     assert "应收0.00元" in secretary.get(reverse("dues:roll", args=["HJ1"])).text
 
 
-@pytest.mark.slow
 def test_the_last_branch_refunds_what_was_paid_for_the_months_after_a_death(town, creditor):
     end_membership(person=creditor, on=date(2018, 3, 10), ground=Ending.DIED, by=BY)
     secretary, address = browser_of(town.secretary), reverse("dues:refund", args=["HJ1", creditor.pk])
@@ -125,7 +124,6 @@ def test_the_last_branch_refunds_what_was_paid_for_the_months_after_a_death(town
     assert ("已登记退还330.00元" in page, "王师傅" in page, load_total(town.first).held) == (True, False, 120)
 
 
-@pytest.mark.slow
 def test_the_successor_of_a_merged_branch_refunds_the_credits_of_its_former_members(town, creditor):
     end_membership(person=creditor, on=date(2018, 3, 10), ground=Ending.DIED, by=BY)
     merge_first_branch(town)

@@ -3,8 +3,6 @@
 from datetime import date
 from types import SimpleNamespace
 
-import pytest
-
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.placements import merge_organizations
@@ -50,7 +48,6 @@ def test_a_higher_income_does_not_reopen_a_collected_month(town):
     assert find_day(town.joint, MARCH) == date(2018, 3, 20)
 
 
-@pytest.mark.slow
 def test_a_sheet_of_twelve_months_meets_twelve_duties_in_time_until_it_is_withdrawn(town):
     for first in list_months(JANUARY, YEAR_END):
         issue_duties(period=as_period(first), on=first, organizations=[town.joint.pk], by=acting_on(first))
@@ -76,7 +73,6 @@ def test_a_branch_that_is_founded_by_a_merger_collects_its_first_month(town):
     assert find_day(successor, may(1)) == may(12)
 
 
-@pytest.mark.slow
 def test_the_ledger_says_that_payments_met_a_duty(town):
     issue_duties(period=as_period(MARCH), on=MARCH, organizations=[town.first.pk], by=acting_on(MARCH))
     import_sheet(town.first, HEADINGS, *(f"{name},10,10,3月,2018-03-20" for name in list_names(town.first)))

@@ -3,7 +3,6 @@
 from datetime import date
 from decimal import Decimal
 
-import pytest
 from django.urls import reverse
 
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
@@ -74,7 +73,6 @@ def test_a_temporary_branch_collects_no_dues_from_the_day_on_which_it_becomes_on
     assert refusals == ["temporary"] * 4
 
 
-@pytest.mark.slow
 def test_one_choice_assesses_all_farmers_and_one_month_settles_them(town):
     secretary, address = browser_of(town.secretary), reverse("dues:assessing", args=["HJ1"])
     cadre = town.secretary.person_id
@@ -87,7 +85,6 @@ def test_one_choice_assesses_all_farmers_and_one_month_settles_them(town):
     assert find_balance(town.member.person) == Decimal("-0.5")
 
 
-@pytest.mark.slow
 def test_a_sheet_of_bases_asks_what_was_paid_and_a_member_is_not_asked(town):
     secretary = browser_of(town.secretary)
     address = upload_sheet(secretary, "2018年党费核定表\n姓名,类别,月收入\n王师傅,在职,4000\n")
@@ -99,7 +96,6 @@ def test_a_sheet_of_bases_asks_what_was_paid_and_a_member_is_not_asked(town):
     assert [find_balance(account.person) for account in (town.member, town.recorder)] == [-40, -200]
 
 
-@pytest.mark.slow
 def test_a_stored_amount_above_the_ceiling_stays_and_is_pointed_out_until_the_member_chooses_it(town):
     import_sheet(town.first, "姓名,每月应交", "王师傅,1200")
     secretary, address = browser_of(town.secretary), reverse("dues:member", args=[town.member.person_id])

@@ -30,7 +30,6 @@ def test_each_name_that_the_refusal_of_namesakes_offers_is_accepted(namesakes):
     assert [plan_row(namesakes[0], name).faults for name in offered] == [[], []]
 
 
-@pytest.mark.slow
 def test_a_withdrawn_entry_is_in_no_list_of_dues_and_no_longer_blocks_the_sheet(namesakes):
     kept, mistaken = namesakes
     dues.assessment(mistaken)

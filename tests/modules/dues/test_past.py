@@ -134,7 +134,6 @@ def test_the_preview_of_a_sheet_tells_the_former_branch_nothing_of_the_new_amoun
     assert (line.kept_amount, line.total, line.foreign) == (40, 40, [JUNE])
 
 
-@pytest.mark.slow
 def test_the_former_branch_reads_no_later_assessment_as_of_an_earlier_day(town, mover):
     secretary = browser_of(town.secretary)
     items = program_of(town.secretary).get("dues/accounts/HJ1/members?on=2018-05-10").json()["items"]
@@ -144,7 +143,6 @@ def test_the_former_branch_reads_no_later_assessment_as_of_an_earlier_day(town, 
         assert ("王师傅" in page, "246.91" in page, "2%" in page) == (True, False, False)
 
 
-@pytest.mark.slow
 def test_the_next_branch_reads_neither_the_amounts_nor_the_relief_of_the_former_one(town, member):
     relieve(member, JANUARY, JANUARY)
     transfer_member(person=member, to=town.second, on=may(15), because="搬家", by=BY)

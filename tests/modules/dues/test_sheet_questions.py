@@ -11,6 +11,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.modules.dues.models import Assessment, Payment
 from tests.modules.dues.steps import BY, find_refusal
 
+pytestmark = pytest.mark.slow
 QUARTER = "2018年第一季度党费收缴表\n姓名,应交党费,实交党费\n王师傅,120,120"
 RIGHTS = {"where": WholeTree(), "by": BY}
 
@@ -72,7 +73,6 @@ def test_an_answer_that_is_not_offered_is_refused(town, text, key, answer):
     assert find_refusal(lambda: import_runs.answer(run=run, answers={key: answer}, **RIGHTS)) == "imports.correction"
 
 
-@pytest.mark.slow
 def test_each_sheet_has_its_own_year_and_its_own_remarks(town):
     run = offer_sheets(
         {

@@ -19,7 +19,7 @@ from tests.factories import dues
 from tests.modules.dues.steps import upload_sheet
 from tests.web.district import actor, browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 INCOME = "7319.47"
 SHEET = f"2018年党费收缴表\n姓名,类别,月收入,1月,2月\n王师傅,退休,{INCOME},√,√\n李小川,学生,,0.2,\n"
 

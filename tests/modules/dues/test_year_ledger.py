@@ -25,7 +25,7 @@ from tests.factories import access, orgs
 from tests.modules.dues.steps import BY, TODAY, acting_on, assess, give, pay
 from tests.web.district import actor, browser_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 YEAR = Period.of_year(2018)
 MARCH, JANUARY = date(2018, 3, 10), date(2019, 1, 8)
 

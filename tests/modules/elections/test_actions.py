@@ -40,7 +40,7 @@ from tests.factories.elections import DAY, NAMES, TELLER, Meeting, meeting
 from tests.factories.orgs import SEED
 from tests.web.district import MOMENT, actor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LAST_ELECTION, CONFIRMED_ON = date(2015, 6, 15), date(2018, 5, 17)
 
 

@@ -23,7 +23,7 @@ from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene, find_refusal
 from tests.web.district import actor
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 FORMER_POSTS = {("周建华", "secretary"), ("HJ1党员1", "organization"), ("HJ1党员2", "publicity")}
 
 

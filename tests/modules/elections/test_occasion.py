@@ -20,7 +20,7 @@ from tests.modules.elections import stages
 from tests.modules.elections.stages import find_refusal
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 
 @pytest.mark.parametrize("office", ["scrutineers", "tellers"])
@@ -91,7 +91,6 @@ def test_the_paper_of_every_committee_fits_one_sheet():
     assert lay_out_paper(6, 5).columns == 1
 
 
-@pytest.mark.slow
 def test_the_pages_of_a_member_lead_to_the_vote_while_it_runs_and_not_for_the_absent():
     scene = stages.nominated()
     member, pages = browser_of(scene.town.member), ("/me/", "/me/election/")
@@ -109,7 +108,6 @@ def test_the_pages_of_a_member_lead_to_the_vote_while_it_runs_and_not_for_the_ab
     assert leads_to_vote() == [False, False]
 
 
-@pytest.mark.slow
 def test_the_screen_shows_votes_only_after_the_count_and_phones_are_chosen_knowingly():
     scene = stages.nominated()
     secretary = browser_of(scene.town.secretary)

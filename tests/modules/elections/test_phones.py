@@ -97,7 +97,6 @@ def test_the_rounds_of_a_cancelled_election_stay_on_the_page_of_the_next():
     assert dropped.elected == ("HJ1党员3", "HJ1党员4", "HJ1党员1")
 
 
-@pytest.mark.slow
 def test_the_secretary_prints_a_scrutineer_opens_the_office_closes_and_reads_a_deleted_round(scene):
     scene.change(scrutineers="王师傅")
     secretary, scrutineer, office = map(

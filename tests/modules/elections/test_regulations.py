@@ -108,7 +108,6 @@ def test_an_election_keeps_its_minutes_after_a_death_and_a_merger():
     assert wording.write_minutes(find_proceedings(request, scene.held.election.pk)) == minutes
 
 
-@pytest.mark.slow
 def test_a_program_may_send_the_consent_and_who_had_no_leave(scene):
     program, key = Program(key_of(scene.town.reloaded("recorder"))), scene.held.election.pk
     away, absent = map(str, scene.voters[:2])

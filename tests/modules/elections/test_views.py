@@ -19,7 +19,7 @@ from tests.factories.elections import DAY, Meeting, meeting
 from tests.factories.orgs import SEED
 from tests.web.district import actor, browser_of, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAPERS = {"number": 1, "handed_out": 17, "returned": 17, "valid": 16, "spoilt": 1}
 
 

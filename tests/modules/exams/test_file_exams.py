@@ -61,7 +61,6 @@ def test_of_too_many_questions_each_kind_gets_its_share():
     assert [(part.kind, part.count) for part in parts] == [(Kind.ONE, 40), (Kind.TRUE_FALSE, 10)]
 
 
-@pytest.mark.slow
 def test_a_refused_exam_leaves_nothing_and_a_name_can_be_used_again(town):
     first, second = offer(town, "甲"), offer(town, "乙")
     with pytest.raises(Refused, match="must close after it opens"):
@@ -73,7 +72,6 @@ def test_a_refused_exam_leaves_nothing_and_a_name_can_be_used_again(town):
     assert set(Bank.objects.values_list("name", flat=True)) == {"五月微考场", "五月微考场 (2)"}
 
 
-@pytest.mark.slow
 def test_a_file_is_sent_completed_and_published(town):
     office, start = browser_of(town.street_officer), reverse("exams:from_word")
 
@@ -97,7 +95,6 @@ def test_a_file_is_sent_completed_and_published(town):
     assert office.get("/api/v1/exam-papers").status_code == 200
 
 
-@pytest.mark.slow
 def test_an_abandoned_file_is_in_no_list_of_banks_and_is_deleted_after_a_week(town):
     office = browser_of(town.street_officer)
     for name in ("半途而废.txt", "补过一题.txt"):

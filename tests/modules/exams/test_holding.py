@@ -25,7 +25,7 @@ from taizhang.web.ui import clock
 from tests.factories import exams, orgs
 from tests.web.district import MOMENT, actor, browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
 RIGHT = {"1": ["B"], "2": ["A", "B", "D"], "3": [False], "4": ["1"]}
 

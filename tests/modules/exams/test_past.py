@@ -73,7 +73,6 @@ def test_taking_the_supplied_questions_again_leaves_no_replaced_wording(held):
     assert (bank.questions.count(), bank.questions.filter(text=ABROAD).count()) == (120, 0)
 
 
-@pytest.mark.slow
 def test_the_list_of_banks_leads_to_the_corrections(held):
     address = reverse("exams:supplied_corrections", args=[load_earlier_bank(held).pk])
     office = browser_of(held.town.street_officer)
@@ -87,7 +86,6 @@ def test_a_new_paper_does_not_shuffle_a_question_that_is_explained_by_letters(he
     assert {draw_questions(paper, person)[0].order for person in held.people} == {(0, 1, 2, 3)}
 
 
-@pytest.mark.slow
 def test_a_stored_paper_keeps_its_order_and_is_explained_with_the_letters_that_were_shown(held):
     by_place = replace(EXPLAINED, text="多久？", explanation="前两项中选后一项。")
     paper = exams.paper(exams.bank(held.town.district, EXPLAINED, by_place), Part(Kind.ONE, 2, Decimal(1)))
@@ -124,7 +122,6 @@ def test_an_ending_takes_a_member_off_a_running_roll_but_not_what_was_sat_or_is_
     assert attempt(sit, held.exam, town.member.person_id, {}, at=SEED.at) == "exams.audience"
 
 
-@pytest.mark.slow
 def test_a_sitting_keeps_its_own_questions_and_marks_when_the_member_is_merged(held):
     bank = exams.bank(held.town.district, *(Question(Kind.TRUE_FALSE, f"第{n}题", (), (True,)) for n in range(30)))
     exam = exams.exam(exams.paper(bank, Part(Kind.TRUE_FALSE, 5, Decimal(20)), one_each=True))
@@ -136,7 +133,6 @@ def test_a_sitting_keeps_its_own_questions_and_marks_when_the_member_is_merged(h
     assert find_roll(exam, SEED.on, SEED.at).get(person=survivor).state == DONE
 
 
-@pytest.mark.slow
 def test_the_office_still_reads_the_exam_of_a_merged_branch(held):
     town = held.town
     exam = exams.exam(exams.paper(held.exam.paper.bank), town.first, ends_on=date(2018, 5, 10))

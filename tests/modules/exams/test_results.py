@@ -35,7 +35,6 @@ def list_texts(page: str, path: str) -> list[str]:
     return [element.text_content().strip() for element in lxml.html.fromstring(page).xpath(f"//main{path}")]
 
 
-@pytest.mark.slow
 def test_the_wrong_answers_come_first_and_the_right_ones_are_folded(held):
     member, address = finish(held)
     page = member.get(address).text
@@ -48,7 +47,6 @@ def test_the_wrong_answers_come_first_and_the_right_ones_are_folded(held):
     assert page.count("漏选了") == 2
 
 
-@pytest.mark.slow
 def test_practice_asks_exactly_the_wrong_ones_and_stores_nothing(held):
     member, address = finish(held)
     before = Sitting.objects.values().get()
@@ -63,7 +61,6 @@ def test_practice_asks_exactly_the_wrong_ones_and_stores_nothing(held):
     assert Sitting.objects.values().get() == before
 
 
-@pytest.mark.slow
 def test_neither_wrong_answers_nor_practice_are_offered_while_the_key_is_hidden(held):
     change_exam(exam=held.exam, terms=exams.terms(hides_key=True), by=SEED)
     member, address = finish(held)
@@ -72,14 +69,12 @@ def test_neither_wrong_answers_nor_practice_are_offered_while_the_key_is_hidden(
     assert member.post(f"{address}?practice=1", {"answer": "A"}).url == address
 
 
-@pytest.mark.slow
 def test_a_running_sitting_has_one_clock_and_no_practice(held):
     member, address = finish(held, submit=False)
     assert list_texts(member.get(address).text, "//*[@data-exam-clock]") == ["还剩29分钟"]
     assert member.post(f"{address}?practice=1", {"answer": "A"}).url == address
 
 
-@pytest.mark.slow
 def test_the_code_of_a_slip_does_not_tell_which_answers_were_wrong(held):
     finish(held)
     person = held.town.member.person_id

@@ -188,7 +188,6 @@ def test_the_history_of_an_exam_does_not_name_the_corrected_answer(papers):
     assert AuditEntry.objects.get(verb="exams.correct").details == {"number": 1}
 
 
-@pytest.mark.slow
 def test_no_page_of_a_practice_exam_shows_a_key_that_is_hidden_elsewhere(papers):
     town, key = papers.town, papers.practice.pk
     sitting = sit(papers.practice, town.member.person_id, {1: ["B"]})
@@ -204,7 +203,6 @@ def test_no_page_of_a_practice_exam_shows_a_key_that_is_hidden_elsewhere(papers)
     assert not any(words in browser.get(address).text for browser, address, words in pages)
 
 
-@pytest.mark.slow
 def test_the_form_asks_about_known_questions_and_the_api_warns(papers):
     office = browser_of(papers.town.district_officer)
     sent = {"title": "六月考试", "paper": str(papers.reserved.pk), "organization": "410103", "minutes": 20}

@@ -11,7 +11,7 @@ from taizhang.modules.exams.models import QuestionImport
 from tests.factories import exams
 from tests.web.district import browser_of
 
-pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+pytestmark = pytest.mark.django_db
 UNKNOWN = "所问,正解,难易\n{}。,对,容易\n没有答案。,,容易"
 
 

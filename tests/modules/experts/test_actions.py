@@ -29,7 +29,7 @@ from tests.factories.experts import (
 )
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def stage(of: Consultation) -> str:

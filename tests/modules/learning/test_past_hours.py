@@ -88,7 +88,6 @@ def test_late_entries_of_every_kind_count_only_from_the_day_on_which_they_are_ma
     assert count_by_branch(path, MARCH, end_of_day(MARCH))[path].hours == 0
 
 
-@pytest.mark.slow
 def test_last_years_hours_include_december_entered_in_january_and_a_member_who_has_died_since(town, settings):
     settings.TODAY, at = date(2019, 1, 10), local_time("2019-01-09 10:00")
     gathering(town, "L05", held_on=date(2018, 12, 30), at=at, **MORNING)
@@ -105,7 +104,6 @@ def test_last_years_hours_include_december_entered_in_january_and_a_member_who_h
     assert "已有2学时，全年32学时" in client.get(address).text
 
 
-@pytest.mark.slow
 def test_a_branch_records_no_lesson_for_a_day_on_which_the_member_belonged_to_another(town):
     transfer_member(person=town.member.person, to=town.second, on=APRIL, because="迁居", by=SEED)
     client, form = browser_of(town.other_secretary), {"starts_at": "15:00", "ends_at": "16:00", "topic": "党章"}

@@ -18,7 +18,7 @@ from taizhang.modules.learning.models import Answer, Course, HomeLesson
 from tests.factories import learning, registers
 from tests.web.district import actor, browser_of, gathering, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 16)
 
 

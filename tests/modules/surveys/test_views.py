@@ -22,7 +22,7 @@ from tests.factories import surveys as make
 from tests.factories.orgs import SEED
 from tests.web.district import actor, browser_of, district
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)
 ANSWERS = {f"q{number}": "satisfied" for number in make.KEYS}
 

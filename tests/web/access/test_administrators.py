@@ -18,7 +18,7 @@ from taizhang.web.access.labels import PERMISSION_LABELS
 from taizhang.web.access.receivers import actor_for
 from tests.web.cast import hold, someone
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ADMINS = {
     Role.SYSTEM_ADMIN: "/accounts-admin/",
     Role.SECURITY_ADMIN: "/grants/",

@@ -17,6 +17,7 @@ from tests.factories.access import app_code, second_factor
 from tests.factories.orgs import SEED
 from tests.web.cast import browser_of, someone
 
+pytestmark = pytest.mark.slow
 PASSWORD = "绿水青山2018"
 LOCKED = "该登录名已有五次登录失败"
 

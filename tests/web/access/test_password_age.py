@@ -15,6 +15,7 @@ from tests.factories.orgs import SEED
 from tests.web.api.programs import program_of
 from tests.web.cast import browser_of, hold, someone
 
+pytestmark = pytest.mark.slow
 OLD, NEW = "绿水青山2018", "金山银山2018"
 CHANGE, PAGE = "/accounts/password/change/", "/accounts/sessions/"
 CHOSEN_ON, LAST_DAY = date(2018, 5, 31), date(2018, 8, 28)  # the first and the ninetieth

@@ -22,6 +22,7 @@ from tests.factories.orgs import SEED
 from tests.people import PASSWORD
 from tests.web.district import actor, browser_of
 
+pytestmark = pytest.mark.slow
 CODE = re.compile(r"\b(?:[a-z2-9]{4}-){3}[a-z2-9]{4}(?=<|$)")
 ACTIVATE, CHOOSE = "/accounts/2fa/totp/activate/", "/accounts/first-password/"
 PAGES = {"system_admin": "/accounts-admin/", "security_admin": "/grants/", "audit_admin": "/audit/"}

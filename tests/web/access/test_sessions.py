@@ -13,6 +13,7 @@ from tests.factories.access import app_code
 from tests.people import PASSWORD
 from tests.web.district import browser_of, district, enter
 
+pytestmark = pytest.mark.slow
 HOUR = 3600
 SESSIONS = "/accounts/sessions/"
 

@@ -17,7 +17,7 @@ from taizhang.domain.access.roles import Role
 from tests.factories.access import app_code
 from tests.web.cast import browser_of, hold, someone
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PASSWORD = "绿水青山2018"
 
 

@@ -14,6 +14,7 @@ from taizhang.domain.orgs.kinds import PostKind
 from tests.factories import access, orgs
 from tests.factories.access import actor
 
+pytestmark = pytest.mark.slow
 OWN = "红旗渠-1960-水长流"
 
 

@@ -10,6 +10,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.records.models import Activity
 from tests.web.api.programs import Program, new, problem
 
+pytestmark = pytest.mark.slow
 BODY = {"organization": "HJ1", "institutions": ["L05"], "title": "学习党章", "held_on": "2018-05-16"}
 
 

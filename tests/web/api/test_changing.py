@@ -12,6 +12,8 @@ from taizhang.domain.records.models import Activity, Attendance
 from tests.web.api.programs import new, problem
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
+
 
 def sent(cast, **changes):
     """A gathering of the first branch as a program sends it."""

@@ -9,6 +9,7 @@ from taizhang.domain.records.models import Evidence
 from tests.domain.inspections.supervision import undertaken
 from tests.web.api.programs import Program, new, problem
 
+pytestmark = pytest.mark.slow
 TEXT = "到会九人，请假一人".encode()
 
 

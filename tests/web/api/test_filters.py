@@ -12,6 +12,7 @@ from tests.snapshots import once_built
 from tests.web.api.everything import TODAY, Everything, everything
 from tests.web.api.programs import Program, new
 
+pytestmark = pytest.mark.slow
 LISTS = [call for call in ENDPOINTS if call.reads and (call.asks is not None or call.more)]
 THEN = "2018-05-02"
 SAMPLES = {
@@ -40,7 +41,6 @@ def there(db, settings, tmp_path) -> Everything:
     return once_built("everything", everything)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("call", LISTS, ids=lambda call: call.name)
 def test_every_filter_that_is_offered_is_heard(there, call):
     program, where, given = prepare(there, call)
@@ -48,7 +48,6 @@ def test_every_filter_that_is_offered_is_heard(there, call):
     assert [name for name, schema in offered.items() if not heard(program, where, given, name, sample(schema))] == []
 
 
-@pytest.mark.slow
 def test_an_empty_filter_is_no_filter(there):
     for call in LISTS:
         program, where, given = prepare(there, call)

@@ -9,6 +9,8 @@ from tests.domain.inspections.supervision import handed_in
 from tests.factories.inspections import observation, visited
 from tests.web.api.programs import new, problem
 
+pytestmark = pytest.mark.slow
+
 
 def test_a_finding_is_read_with_its_steps_by_whoever_reads_its_page(program, cast):
     made = handed_in(cast)

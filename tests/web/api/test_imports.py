@@ -14,6 +14,7 @@ from tests.factories.orgs import id_number
 from tests.factories.registers import register
 from tests.web.api.programs import Program, new, problem
 
+pytestmark = pytest.mark.slow
 ROWS = "党组织名称,上级党组织,党组织书记\n汇金社区第九支部,中共二七区汇金社区委员会,\n"
 
 
@@ -80,7 +81,6 @@ def test_only_the_uploader_gets_the_cells_of_a_file(program):
     assert made["tables"] and (seen["rows"], seen["tables"], seen["readings"]) == (1, [], [])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("limits", [("street_officer",), ("district_officer", Permission.IMPORTS_RUN)])
 def test_answers_make_or_change_no_register_without_the_right_to_publish(program, cast, limits):
     register(text=PAY)

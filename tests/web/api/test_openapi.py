@@ -3,12 +3,15 @@
 from collections import Counter
 
 import jsonschema_rs
+import pytest
 import schemathesis
 from ninja import Schema
 
 from taizhang.web.api.openapi import describe_api
 from taizhang.web.api.routes import ENDPOINTS
 from tests.web.api.programs import Program, problem
+
+pytestmark = pytest.mark.slow
 
 
 def test_the_description_is_valid():

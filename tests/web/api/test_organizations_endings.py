@@ -6,6 +6,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from tests.web.api.programs import TODAY, codes, new, problem
 
+pytestmark = pytest.mark.slow
 DATED = {"on": "2018-05-18", "because": "区划调整"}
 COMMUNITY = "organizations/410103010005"
 

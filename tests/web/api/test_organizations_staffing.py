@@ -8,6 +8,7 @@ from taizhang.domain.orgs.models import Membership, Post
 from tests.factories import orgs
 from tests.web.api.programs import TODAY, new, problem
 
+pytestmark = pytest.mark.slow
 BRANCH, STREET = "organizations/HJ1", "organizations/410103010"
 FROM = "2018-05-18"
 

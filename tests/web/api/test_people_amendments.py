@@ -8,6 +8,8 @@ from taizhang.domain.orgs.secrets import reveal
 from tests.factories.orgs import id_number
 from tests.web.api.programs import TODAY, new, problem
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def member(cast) -> tuple[str, Person]:

@@ -15,6 +15,7 @@ from tests.web.api.programs import Program, new
 from tests.web.api.reported import drafted
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 BUDGET = 15
 
 

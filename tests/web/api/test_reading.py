@@ -13,6 +13,7 @@ from taizhang.web.api.endpoints.figures import row_addresses
 from tests.web.api.programs import codes, problem
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 EVERY = (
     *("me", "organizations", "organizations/HJ1", "organizations/410103010/children", "organizations/HJ1/placements"),
     "organizations/HJ1/changes",

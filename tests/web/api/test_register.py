@@ -11,6 +11,8 @@ from tests.factories.orgs import id_number
 from tests.web.api.programs import codes, new, problem
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
+
 
 def founded(**changes):
     """A third branch of the community."""
@@ -148,7 +150,6 @@ def test_a_departure_has_a_ground_or_says_that_none_was_stated(program, cast, se
     assert (answer["ending"], answer["ended_on"], answer["memberships"][0]["ending"]) == (ending, "2018-05-10", ending)
 
 
-@pytest.mark.slow
 def test_an_ending_gets_its_ground_is_undone_or_is_followed_by_a_return(program, cast):
     secretary, address = program("secretary"), f"people/{cast.member.person_id}"
 

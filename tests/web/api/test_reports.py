@@ -6,6 +6,7 @@ from taizhang.domain.reports.models import Report
 from tests.web.api.programs import new, problem
 from tests.web.api.reported import ITEM
 
+pytestmark = pytest.mark.slow
 APRIL = {"kind": "monthly-report", "organization": "410103010", "period": "2018-M04"}
 
 

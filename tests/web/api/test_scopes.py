@@ -19,6 +19,7 @@ from tests.web.api.reported import ITEM
 from tests.web.api.staffed import STAFFING
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 PARTS = (
     *("secretary", "recorder", "street_officer", "district_officer", "leader"),
     *("system_admin", "security_admin", "audit_admin"),

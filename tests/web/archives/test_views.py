@@ -11,6 +11,7 @@ from taizhang.domain.archives.models import Archive
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from tests.factories.orgs import SEED
 
+pytestmark = pytest.mark.slow
 PAGE = "/organizations/HJ1/archives/"
 
 
@@ -24,7 +25,6 @@ def builds(settings, tmp_path, monkeypatch) -> list[building.Build]:
     return waiting
 
 
-@pytest.mark.slow
 def test_a_secretary_archives_the_year_that_has_ended_and_only_she_downloads_it(signed_in, builds):
     secretary, recorder = signed_in("secretary"), signed_in("recorder")
     assert 'href="/archives/"' in secretary.get("/retention/").text
@@ -42,7 +42,6 @@ def test_a_secretary_archives_the_year_that_has_ended_and_only_she_downloads_it(
     assert recorder.get(f"{address}file/").status_code == 404
 
 
-@pytest.mark.slow
 def test_an_office_archives_a_merged_branch_and_cancels(cast, signed_in, builds):
     merge_organizations(organization=cast.first, into=cast.second, on=date(2018, 5, 20), because="合并", by=SEED)
     office = signed_in("street_officer")

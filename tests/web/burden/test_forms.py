@@ -12,6 +12,7 @@ from taizhang.domain.policies.switches import Switch
 from tests.factories import burden, policies
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
 DESIGN = {
     "title": "困难党员摸底表",
     "purpose": "安排七一前走访慰问",

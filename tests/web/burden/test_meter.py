@@ -14,6 +14,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import burden, notices
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")
 OVER, NO_MORE = "当月已超过本级每月30分钟的上限", "本月不得再向本组织下发报表"
 

@@ -16,7 +16,7 @@ from taizhang.domain.cases.actions.cases import answer_case
 from taizhang.domain.cases.models import Case, CaseStep
 from tests.web.district import actor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
 ADDRESS = "203.0.113.77"
 

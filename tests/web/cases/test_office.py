@@ -10,7 +10,7 @@ from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case
 from tests.factories import cases
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case, CaseStep
 from taizhang.kernel.ids import uuid7
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 18)
 AT = datetime(2018, 5, 17, 16, 30, tzinfo=UTC)
 

@@ -2,11 +2,14 @@
 
 from datetime import date
 
+import pytest
+
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import close_decision
 from tests.factories import duties
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
 DECIDED = date(2018, 5, 16)
 
 

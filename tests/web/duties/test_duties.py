@@ -15,6 +15,7 @@ from taizhang.kernel.periods import Period
 from tests.factories.duties import decision_duty
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")
 DAY = date(2018, 5, 18)
 

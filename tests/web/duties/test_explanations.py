@@ -20,7 +20,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from tests.web.district import actor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WORDS = "一月支委都在外地，会没有开成"
 DAY = date(2018, 5, 17)
 

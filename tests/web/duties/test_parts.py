@@ -9,7 +9,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PARTED = re.compile(r'<a href="(/duties/[^"]*state=(\w+))"[^>]*>([\d,]+)</a>')
 
 

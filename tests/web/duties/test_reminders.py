@@ -2,15 +2,12 @@
 
 import re
 
-import pytest
-
 from taizhang.domain.orgs.models import Organization, Post
 from tests.web.district import gathering
 
 MISSING = "/duties/?period=2018-M05&also=later&institution=L05&state=undone"
 
 
-@pytest.mark.slow
 def test_missing_records_come_with_the_secretary_a_call_and_a_list(signed_in, cast):
     Organization.objects.filter(pk=cast.first.pk).update(contact_phone="0371-1234567")
     Post.objects.filter(organization=cast.first, kind="secretary").delete()

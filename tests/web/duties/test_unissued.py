@@ -16,7 +16,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import duties, records
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AUGUST = date(2018, 8, 2)
 
 

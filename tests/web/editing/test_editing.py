@@ -21,6 +21,7 @@ from tests.web.district import browser_of, district
 from tests.web.editing.scenes import REASON, build_scene
 from tests.web.editing.tabs import Tab
 
+pytestmark = pytest.mark.slow
 DESCRIPTION = "/organizations/HJ1/description/"
 
 

@@ -10,6 +10,7 @@ from tests.web.editing.reasons import REASONS
 from tests.web.editing.scenes import SCENES, Scene, build_scene
 from tests.web.editing.tabs import Tab
 
+pytestmark = pytest.mark.slow
 SAVED = (302, 303)
 
 

@@ -10,6 +10,7 @@ from taizhang.kernel.ids import uuid7
 from tests.web.district import actor, browser_of, gathering
 from tests.web.editing.tabs import Tab
 
+pytestmark = pytest.mark.slow
 AUTOSAVE = {"X-Autosave": "1"}
 
 

@@ -9,7 +9,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories.feeds import feed, feed_and_secret
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ADDRESS = re.compile(r"http://testserver/feeds/([A-Za-z0-9_-]{43})\.ics")
 
 

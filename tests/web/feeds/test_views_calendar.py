@@ -13,7 +13,7 @@ from taizhang.web.feeds.views.reading import MAX_MISSES, MAX_READS, is_read_too_
 from tests.factories.feeds import feed_and_secret
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 FORGED = "olapAXkHY4taPaSFoatdJS-Bo9LOHvAKVcDZBgzYlww"  # of the right form, made for nobody
 

@@ -11,7 +11,7 @@ from taizhang.packs import REGISTERS
 from tests.factories.registers import register
 from tests.web.district import actor, browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def text_of(response) -> str:

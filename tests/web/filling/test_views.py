@@ -14,6 +14,8 @@ from tests.factories.orgs import id_number
 from tests.web.api.programs import new, problem, program_of
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def folder(settings, tmp_path):

@@ -13,6 +13,7 @@ from taizhang.web.help.topics import MEMBER, HelpText, find_topic_for_path, load
 from taizhang.web.ui.navigation import MENU
 from tests.site_routes import addresses
 
+pytestmark = pytest.mark.slow
 CHINESE = re.compile("[\u4e00-\u9fff]")
 SHORT = {"zh": 140, "en": 420}  # signs of one answer
 

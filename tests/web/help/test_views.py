@@ -11,6 +11,7 @@ from taizhang.web.help.topics import load_posts, load_topics
 from tests.factories import preferences
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 PARTS = {
     "secretary": "secretary", "recorder": "recorder", "office": "street_officer", "district_office": "district_officer",
     "leader": "leader", "member": "member", "system_admin": "system_admin", "security_admin": "security_admin",

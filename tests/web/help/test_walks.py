@@ -11,7 +11,7 @@ from tests.web.axe import violations
 from tests.web.district import enter
 from tests.web.help.test_views import PARTS
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 LEAF = re.compile(rb"/Type\s*/Page\b(?!s)")
 FONT = re.compile(rb"/BaseFont\s*/\w+\+([\w-]+)")
 

@@ -30,7 +30,7 @@ from taizhang.web.history.subjects import OWNER_KINDS, REGISTERS, SUBJECT_KINDS
 from tests.factories import burden
 from tests.web.district import MOMENT, actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 20)
 NOON = datetime(2018, 5, 20, 12, tzinfo=ZoneInfo("Asia/Shanghai"))
 

@@ -10,7 +10,7 @@ from taizhang.domain.orgs.models import Organization
 from tests.factories import access, burden, feeds, inspections, notices, policies
 from tests.web.history.test_subjects import read
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def ways(page: str) -> list[str]:

@@ -17,6 +17,7 @@ from tests.factories import duties, orgs
 from tests.people import assemble
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 MAY = Period.parse("2018-M05")
 

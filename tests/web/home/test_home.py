@@ -21,6 +21,7 @@ from tests.people import assemble
 from tests.web.cast import hold
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 
 

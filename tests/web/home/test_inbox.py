@@ -23,6 +23,7 @@ from tests.factories import burden, cases, inspections, notices
 from tests.web.cast import hold
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 LINE = re.compile(r'class="tz-duty-name"[^>]*>(.*?)</a>.*?<a class="tz-button[^>]*?href="([^"]+)"[^>]*>(.*?)</a>', re.S)
 BADGE = re.compile(r'class="tz-bell-count"( data-badge="[^"]+")?>(\d*)<')
 
@@ -57,7 +58,6 @@ def test_today_comes_first_then_what_holds_somebody_up_then_the_rest_by_day():
     assert sort_by_day(shuffled, date(2018, 5, 18)) == ordered
 
 
-@pytest.mark.slow
 def test_the_badge_counts_the_list_and_never_shows_an_old_number(signed_in, cast):
     secretary, other_page = signed_in("secretary"), "/notices/"
     assert read_badge(secretary, other_page) is None
@@ -88,7 +88,6 @@ def test_only_a_message_that_wants_an_act_is_listed_even_for_a_member(signed_in,
     assert read_badge(member, "/notices/") == 1
 
 
-@pytest.mark.slow
 def test_nothing_stands_twice(signed_in, cast):
     secretary = signed_in("secretary")
     before = len(read_lines(secretary))

@@ -2,10 +2,14 @@
 
 from datetime import date
 
+import pytest
+
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.months import find_unissued_months
 from tests.factories import audit, orgs
 from tests.web.district import browser_of
+
+pytestmark = pytest.mark.slow
 
 
 def test_the_office_issues_nothing_until_the_administrator_has_confirmed_the_date(cast, settings):

@@ -2,8 +2,11 @@
 
 from datetime import date
 
+import pytest
+
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 BUTTON = 'name="missed"'
 
 

@@ -20,6 +20,7 @@ from taizhang.web.orgs.acts import build_phone_url
 from tests.factories import inspections
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 LINK = re.compile(r'<a [^>]*?href="([^"]+)"[^>]*>([^<]+)</a>')
 MAY = Period.parse("2018-M05")
 

@@ -12,7 +12,7 @@ from tests.factories.inspections import inspector, observation
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 6, 5)
 
 

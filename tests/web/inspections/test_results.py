@@ -13,7 +13,7 @@ from tests.factories.inspections import assignment, observation
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 30)
 
 

@@ -18,7 +18,7 @@ from tests.factories.inspections import conclusion, draw, draw_result, inspector
 from tests.factories.orgs import DAY, NOW, SEED
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 12)
 PURPOSE, TITLE = "不打招呼看党员大会记录", "六月暗访"
 

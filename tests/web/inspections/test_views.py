@@ -12,7 +12,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 12)
 
 

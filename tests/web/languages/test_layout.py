@@ -4,7 +4,7 @@ import pytest
 
 from tests.web.district import district, enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 PAGES = [
     *(
         ("district_officer", each)

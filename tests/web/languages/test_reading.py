@@ -17,7 +17,7 @@ from tests.web.languages import TAGS
 from tests.web.languages.reading import WIDE, names, read, without
 from tests.web.test_query_counts import pages
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 # Signs of the product that are the same in every language.
 SIGNS = {"台", "简", "繁", "EN"}
 # What is typed or cited as it stands, whatever the reader's language.
@@ -79,7 +79,6 @@ def foreign(text: str, language: str) -> bool:
     return bool(SENTENCE.search(text)) or (language == "zh-hant" and traditional(text) != text)
 
 
-@pytest.mark.slow
 def test_every_page_says_its_language_offers_the_others_and_speaks_no_other(demo_day, settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
     there = world()

@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.web.district import browser_of, district
 
+pytestmark = pytest.mark.slow
 WATCH = """() => {
   const waiting = document.querySelector("[data-export-waiting]");
   new MutationObserver(() => waiting.hidden || console.log("shown")).observe(waiting, {attributeFilter: ["hidden"]});

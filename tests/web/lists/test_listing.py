@@ -13,7 +13,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.ui.lists.filters import Selection
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Count, Table, count_together
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PLACES, DUTIES = "/organizations/", "/duties/"
 
 

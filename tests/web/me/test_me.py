@@ -15,6 +15,7 @@ from taizhang.domain.records.entry import DecisionEntry
 from tests.people import assemble
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 AT = datetime(2018, 5, 17, 2, tzinfo=UTC)
 
 

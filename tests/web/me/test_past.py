@@ -3,15 +3,12 @@
 from datetime import date
 from io import BytesIO
 
-import pytest
 from openpyxl import load_workbook
 
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from tests.factories.orgs import DAY, SEED
 from tests.web.district import browser_of, gathering
-
-pytestmark = pytest.mark.slow
 
 
 def test_lists_of_gatherings_as_of_a_day_leave_out_a_later_entry(town):

@@ -12,7 +12,7 @@ from tests.domain.notices.sinks import HookSink, MailSink, RobotSink, running
 from tests.factories import notices
 from tests.web.cast import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/connectors/"
 
 

@@ -11,7 +11,7 @@ from tests import people
 from tests.factories import burden
 from tests.web.cast import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NEW = "/circulars/new/"
 
 

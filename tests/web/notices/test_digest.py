@@ -24,7 +24,7 @@ from taizhang.web.notices.digests import list_digest_sources
 from tests.factories import notices
 from tests.web.district import actor, browser_of, district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOW = datetime(2018, 5, 31, 10, tzinfo=ZoneInfo("Asia/Shanghai"))
 
 

@@ -8,7 +8,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.kernel.ids import uuid7
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
 DATED = {"on": "2018-05-31", "because": "区划调整"}
 

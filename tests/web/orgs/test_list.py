@@ -14,7 +14,7 @@ from taizhang.web.orgs.figures import OrganizationFigures
 from tests.factories import duties, policies
 from tests.factories.orgs import SEED, organization
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST, TREE = "/organizations/", "/organizations/tree/"
 
 

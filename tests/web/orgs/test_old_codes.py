@@ -9,7 +9,7 @@ import pytest
 from taizhang.domain.orgs.models import Organization
 from taizhang.web.api.responses import api_address
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = "HJ #1?&一\u3000%2"
 LINK = re.compile(r'\b(?:href|action|hx-get)="([^"]*HJ[^"]*)"')
 
@@ -20,7 +20,6 @@ def named_in(link: str) -> set[str]:
     return {*map(unquote, parts.path.split("/")), *(value for _name, value in parse_qsl(parts.query))}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("part", ["secretary", "street_officer"])
 def test_every_link_to_an_organisation_with_an_old_code_opens(signed_in, cast, part):
     Organization.objects.filter(pk=cast.first.pk).update(code=CODE)

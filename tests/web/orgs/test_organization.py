@@ -8,7 +8,7 @@ import pytest
 from taizhang.domain.orgs.actions.placements import move_organization, rename_organization
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HJ1 = "/organizations/HJ1/"
 PAGES = ("", "profile/", "placements/", "history/")
 

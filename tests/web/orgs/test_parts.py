@@ -9,7 +9,7 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.web.ui.lists.paging import SIZE
 from tests.factories.orgs import FOUNDED, SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 COMMUNITY = "410103010005"
 MANY = 210
 CHOSEN = re.compile('<select[^>]*name="organization"')

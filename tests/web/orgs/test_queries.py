@@ -5,7 +5,7 @@ import pytest
 from taizhang.domain.orgs.models import Membership
 from tests.web.test_query_counts import assert_asked_no_more_often, grow
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODES = ("410103", "410103010", "410103010005", "HJ1")
 TAILS = ("", "profile/", "placements/", "history/", "changes/", "?on=2018-04-20", "profile/?on=2018-04-20")
 LISTS = (
@@ -16,7 +16,6 @@ LISTS = (
 )  # fmt: skip
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("part", ["district_officer", "street_officer"])
 def test_ten_times_as_much_asks_no_more_often(cast, part):
     person = Membership.objects.filter(organization=cast.first).first().person_id

@@ -1,9 +1,13 @@
 """A large office shows the first of its staff and leads to everybody."""
 
+import pytest
+
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.web.orgs.views.overview import MOST_STAFF
 from tests.factories.orgs import FOUNDED, SEED, person
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_large_office_shows_the_first_of_its_staff_and_leads_to_everybody(signed_in, cast):

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.orgs.models import Group, Membership, Office, Post
 from tests.factories import orgs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
 ON = {"on": "2018-05-31"}
 

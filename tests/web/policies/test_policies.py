@@ -9,6 +9,7 @@ from taizhang.domain.policies.switches import Switch
 from tests.factories import policies
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
 TYPED = {
     "number": "二七办〔2018〕12号",
     "title": "关于开展试点的通知",

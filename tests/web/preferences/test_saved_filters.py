@@ -8,7 +8,7 @@ from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.preferences.models import SavedFilter
 from tests.web.cast import browser_of, hold, someone
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PLACES = "/organizations/"
 
 

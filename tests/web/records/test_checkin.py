@@ -15,6 +15,7 @@ from taizhang.web.records.views.drafts import SIGNER
 from tests.factories import policies
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
 TYPED = {"organization": "HJ1", "title": "主题党日", "held_on": "2018-05-16", "institutions": ["L05"]}
 NEW = "/records/new/?organization=HJ1"
 

@@ -4,6 +4,8 @@ import re
 from datetime import date
 from uuid import UUID
 
+import pytest
+
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Group, Membership
 from taizhang.domain.records.models import Activity, Draft
@@ -11,6 +13,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories import duties
 from tests.web.district import gathering
 
+pytestmark = pytest.mark.slow
 NEW = "/records/new/?organization=HJ1"
 
 

@@ -15,7 +15,7 @@ from taizhang.kernel.errors import Refused
 from tests.web.district import actor, gathering
 from tests.web.records.test_form import NEW, typed
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GUESTS = "张华（街道党工委书记）\n居民代表5人\n\n  张华（街道党工委书记）"
 
 

@@ -15,6 +15,8 @@ from taizhang.domain.records.models import Activity, Evidence
 from tests.web.district import actor, browser_of, gathering
 from tests.web.records.test_form import NEW, typed
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def rich(cast) -> Activity:

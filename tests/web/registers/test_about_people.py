@@ -11,7 +11,7 @@ from tests.factories.registers import entry, register, step_taken
 from tests.web.district import browser_of, district
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HONOURS = (REGISTERS / "honours.yaml").read_text("utf-8")
 
 
@@ -27,7 +27,6 @@ def honour(cast, name: str, on: date = date(2017, 6, 29)):
     return entry(register("honours"), cast.district, honour=name, **values)
 
 
-@pytest.mark.slow
 def test_the_member_and_the_secretary_see_honours_and_that_one_was_withdrawn(cast):
     held, withdrawn = honour(cast, "优秀共产党员"), honour(cast, "道德模范")
     step_taken(withdrawn, "withdrawn")
@@ -39,7 +38,6 @@ def test_the_member_and_the_secretary_see_honours_and_that_one_was_withdrawn(cas
     assert "优秀共产党员" not in said(browser_of(cast.secretary).get("/me/more/"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("key", ["on_person_page: false", "on_person_page: true\nsensitive: true"])
 def test_a_later_version_takes_the_entries_off_the_page(cast, key):
     honour(cast, "优秀共产党员")
@@ -55,7 +53,6 @@ def test_an_honour_may_be_won_again_but_is_entered_once_and_not_in_advance(cast)
             honour(cast, "优秀共产党员", day)
 
 
-@pytest.mark.slow
 def test_a_talk_is_seen_only_by_the_office_that_held_it(cast):
     talk = entry(
         register("responsibility-talks"),

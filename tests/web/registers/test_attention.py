@@ -16,7 +16,7 @@ from tests.factories.registers import entry, register, step_taken
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 LIST = "/registers/bridges/"
 BRIDGES = """\

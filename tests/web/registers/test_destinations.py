@@ -16,7 +16,7 @@ from tests.factories.registers import register
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, workbook
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["序号", "机井名称", "造价（万元）", "工程状态"]
 ROWS = [[number, f"{number}号井", 21000, "乙"] for number in range(1, 16)]
 

@@ -16,7 +16,7 @@ from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said, workbook
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -50,7 +50,6 @@ def correct(officer, draft: str, key: str, answer: str) -> str:
     return said(officer.get(draft))
 
 
-@pytest.mark.slow
 def test_a_cell_that_does_not_fit_the_chosen_type_is_stored_as_marked_text(officer):
     draft = sent(officer, 台账=[["物资名称", "数量"], ["水泵", 2], ["沙袋", "若干"]])
     assert "建好台账并导入这2行" in correct(officer, draft, "type:B", "number")
@@ -58,7 +57,6 @@ def test_a_cell_that_does_not_fit_the_chosen_type_is_stored_as_marked_text(offic
     assert find_misfit(Entry.objects.get(name="沙袋").values, "shu_liang") == "若干"
 
 
-@pytest.mark.slow
 def test_a_question_is_asked_before_anything_is_published(officer):
     draft = sent(officer, 台账=[["项目", "总投资"], ["产业园", 12000]])
     assert "12000 万元" in said(officer.post(draft, filled()), 422)
@@ -79,7 +77,6 @@ def test_the_definition_of_a_draft_can_be_corrected_and_takes_the_rows_along(off
     assert (run.refused, run.questions, run.added) == ([], [], 1)
 
 
-@pytest.mark.slow
 def test_columns_are_left_out_people_are_members_and_the_last_day_is_chosen(town, officer):
     name = town.secretary.person.name
     draft = sent(officer, 台账=[["物资名称", "保管人", "备注"], ["沙袋", name, "旧"]])
@@ -101,7 +98,6 @@ def test_a_file_without_a_table_asks_where_its_headings_are(officer):
     assert sorted(Entry.objects.values_list("name", flat=True)) == ["水泵", "沙袋"]
 
 
-@pytest.mark.slow
 def test_undoing_the_import_takes_its_new_register_away(officer):
     draft = sent(officer, 台账=[["物资名称", "存放地点"], ["沙袋", "东仓库"]])
     assert officer.post(draft, filled()).status_code == 303

@@ -14,7 +14,7 @@ from tests.factories.registers import entry, register, step_taken
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

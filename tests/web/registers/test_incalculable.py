@@ -14,7 +14,7 @@ from tests.factories.orgs import DAY
 from tests.factories.registers import entry, register
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 STOCK = f"""{GOODS.replace("count: {type: text", "count: {type: decimal")}
 measures:
   kept: {{label: {{zh: 种类数}}, count: true, figure: goods.kept}}

@@ -12,7 +12,7 @@ from tests.web.district import browser_of
 from tests.web.registers.test_views import at, workbook
 from tests.web.registers.test_workbooks import downloaded, offered
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YARDS = """
 register: yards
 version: 1

@@ -19,7 +19,7 @@ from tests.web.district import actor, browser_of
 from tests.web.registers.test_periods import read_inputs
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

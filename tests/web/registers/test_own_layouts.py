@@ -14,7 +14,7 @@ from tests.factories.orgs import SEED
 from tests.factories.registers import entry, register
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -115,7 +115,6 @@ def test_an_option_called_none_and_a_ditto_in_a_month_come_back_as_they_are(town
     assert take_in(download(town.street_officer), town.street).unchanged == 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["periods", "journal"])
 def test_a_converted_list_with_marked_texts_comes_back_without_a_change(town, kind):
     register(text=PAY)

@@ -21,7 +21,7 @@ from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register, step_taken
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MARCH = date(2018, 3, 31)
 LIST = "/registers/investment-projects/"
 AT_MIDNIGHT = replace(SEED, at=timezone.make_aware(datetime(2018, 4, 1)))

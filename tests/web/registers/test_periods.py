@@ -17,7 +17,7 @@ from tests.factories.registers import entry, log_row, register
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 APRIL, MAY = date(2018, 4, 1), date(2018, 5, 1)
 CODE = "investment-projects"

@@ -11,7 +11,7 @@ from tests.domain.registers.test_publishing import GOODS
 from tests.factories.registers import entry, register
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

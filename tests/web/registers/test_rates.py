@@ -21,7 +21,6 @@ LAST_DAY, NEW_YEAR = date(2018, 12, 31), date(2019, 1, 1)
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_ratio_is_changed_from_a_day_on_and_corrected_under_the_same_day(town):
     earlier = register(CODE).definition
     for percent in (8, 80):

@@ -18,6 +18,7 @@ from tests.web.district import browser_of
 from tests.web.editing.tabs import Tab
 from tests.web.registers.test_views import at
 
+pytestmark = pytest.mark.slow
 SITES = """
 register: sites
 version: 1
@@ -109,7 +110,6 @@ def test_what_cannot_be_is_said_in_the_words_of_the_page_and_changes_nothing(tow
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_choice_is_added_and_its_options_are_added_renamed_and_retired_on_the_page(town):
     register(text=SITES)
     column = {"new-column-label": "级别", "new-column-kind": "choice", "new-column-options": "省重点\r\n市重点"}
@@ -120,7 +120,6 @@ def test_a_choice_is_added_and_its_options_are_added_renamed_and_retired_on_the_
 
 
 @pytest.mark.django_db
-@pytest.mark.slow
 def test_a_change_of_stored_values_is_saved_only_as_it_was_previewed(town):
     entry(register(text=SITES), town.street, name="一号工地", due="2018-09-01")
     tab = open_settings(town)

@@ -28,7 +28,7 @@ from tests.factories.registers import register, step_taken
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PAGES = {"workbook": 2, "entries": 1}  # that give a register out, and their rows above the first entry
 
 

@@ -30,7 +30,7 @@ from tests.web.api.programs import new, program_of
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said, workbook
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HARDSHIP = """
 register: hardship
 version: 1
@@ -201,7 +201,6 @@ def test_the_preview_of_an_import_is_a_look_and_no_look_keeps_it_from_being_undo
     assert "周宁" not in read(browser_of(town.audit_admin).get(reverse("access_audit")))
 
 
-@pytest.mark.slow
 def test_an_entry_that_a_preview_shows_as_missing_is_looked_at(town, entries):
     officer, heads = browser_of(town.district_officer), ["帮扶对象", "所需资金（元）"]
     sent = {"file": workbook(heads, [OURS, 1200], ["周宁", 5]), "organization": town.first.code}

@@ -19,7 +19,7 @@ from tests.web.registers.test_sealed import HARDSHIP
 from tests.web.registers.test_views import at, said
 from tests.web.registers.test_workbooks import downloaded, offered
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SUPPLIED = sorted(REGISTERS.glob("*.yaml"))
 MEMBERS = ("林知远", "何晓岚", "邵立冬")  # whom the examples name as members
 WARNING = "是演示用的名称"

@@ -24,7 +24,7 @@ from tests.web.api.programs import new, program_of
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CARD = "card: {type: identity, required: true, label: {zh: 身份证号}}"
 PHONE = "phone: {type: phone, label: {zh: 联系电话}}"
 SHARE = "share: {type: percent, label: {zh: 进度}}"

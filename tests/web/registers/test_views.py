@@ -12,7 +12,7 @@ from taizhang.domain.registers.models import Entry
 from tests.factories.registers import entry, log_row, register, step_taken
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def at(name: str, *keys) -> str:

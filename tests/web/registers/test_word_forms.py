@@ -31,6 +31,7 @@ from tests.web.api.programs import new, problem, program_of
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
+pytestmark = pytest.mark.slow
 AID = """
 register: aid
 version: 1

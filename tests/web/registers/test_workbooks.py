@@ -21,7 +21,7 @@ from tests.factories.registers import entry, register, step_taken
 from tests.web.district import actor, browser_of
 from tests.web.registers.test_views import at, said, workbook
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SAMPLES = {
     FieldType.TEXT: "甲",
     FieldType.LONG_TEXT: "经过属实。\n已经核对。",

@@ -16,7 +16,7 @@ from tests.factories.reports import hand
 from tests.web.district import actor, browser_of
 from tests.web.reports.test_moves import move, read
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CHANGED = "日的，已有变化"
 
 
@@ -39,7 +39,6 @@ def test_the_form_lists_periods_by_name_and_answers_in_chinese(town):
     assert Report.objects.get().period == "2018-Q1"
 
 
-@pytest.mark.slow
 def test_changed_numbers_are_shown_at_each_stage_and_never_signed_unseen(town, yearly, monkeypatch):
     author, page = town.street_officer, yearly.get_absolute_url()
     assert CHANGED not in read(author, page)
@@ -60,7 +59,6 @@ def test_changed_numbers_are_shown_at_each_stage_and_never_signed_unseen(town, y
     assert yearly.signed
 
 
-@pytest.mark.slow
 def test_the_numbers_of_members_and_organisations_open_their_rows(town):
     branch = orgs.branch(town.street, name="新村支部")
     person = orgs.person(branch, name="周守义")
@@ -79,7 +77,6 @@ def test_passing_a_draft_on_saves_what_was_typed_even_if_it_is_refused(town, dra
     assert draft.passed_to_id == town.district_officer.person_id
 
 
-@pytest.mark.slow
 def test_a_pdf_without_a_signature_has_the_day_on_which_it_was_made(town, draft):
     office = browser_of(town.street_officer)
     roster = f"/organizations/{town.street.code}/printouts/roster.pdf"

@@ -13,7 +13,7 @@ from taizhang.web.reports.field_names import list_field_names, list_named_fields
 from tests.factories.registers import register
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def list_printed(report) -> list[str]:

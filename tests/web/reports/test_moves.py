@@ -10,7 +10,7 @@ from taizhang.domain.reports.states import ReportState
 from tests.factories import access, orgs
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def read(account, address: str) -> str:
@@ -52,7 +52,6 @@ def test_it_waits_on_the_home_and_in_the_notices_of_one_person_after_another(tow
     assert "不需要再送给别人" in move(author, draft, "handover", to=checker.person_id)
 
 
-@pytest.mark.slow
 def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_last(town, draft):
     colleague = access.grant(access.account(orgs.person(town.first, name="周同事")), Role.OFFICE, town.street).person
     move(town.district_officer, draft, "approval")
@@ -61,7 +60,6 @@ def test_a_draft_is_offered_first_to_a_colleague_although_the_district_checked_l
     assert offered == [colleague.name, town.district_officer.person.name]
 
 
-@pytest.mark.slow
 def test_the_page_of_hashes_comes_on_request_and_the_printed_code_finds_the_report(town, draft):
     office, proof = browser_of(town.street_officer), f"/reports/{draft.pk}/proof.pdf"
     assert office.get(proof).status_code == 422

@@ -15,7 +15,7 @@ from tests import people
 from tests.factories import records
 from tests.web.cast import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 STREET = "410103010"
 
 

@@ -13,6 +13,8 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
+
 
 def state(activity: Activity) -> str:
     return Submission.objects.get(pk=activity.submission_id).state
@@ -35,7 +37,6 @@ def test_the_office_sees_what_waits_for_it(signed_in, cast, waiting):
     assert unit.title not in page
 
 
-@pytest.mark.slow
 def test_an_empty_queue_shows_what_the_office_approved_last(signed_in, cast):
     record, office = gathering(cast), signed_in("street_officer")
     assert "最近审核过的" not in office.get("/reviews/").text

@@ -11,6 +11,8 @@ from taizhang.domain.orgs.models import Organization, Person
 from tests.factories import dues, inspections, registers
 from tests.web.district import browser_of, gathering
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def office(town):
@@ -53,7 +55,6 @@ def test_a_question_opens_the_list_with_its_count(town, office):
     assert {words: count_both(office, words) for words in expected} == {words: (n, n) for words, n in expected.items()}
 
 
-@pytest.mark.slow
 def test_only_the_branch_learns_who_owes_dues_and_a_member_only_their_own(town):
     dues.assessment(town.member.person)
     secretary = browser_of(town.secretary)
@@ -64,7 +65,6 @@ def test_only_the_branch_learns_who_owes_dues_and_a_member_only_their_own(town):
     assert "您的党费：待交" in ask(browser_of(town.member), "我交党费了吗")
 
 
-@pytest.mark.slow
 def test_a_branch_learns_its_light_hours_talks_and_score(town):
     secretary = browser_of(town.secretary)
     assert re.search("汇金社区第一支部是[红黄]灯", ask(secretary, "我们支部是什么灯"))
@@ -73,7 +73,6 @@ def test_a_branch_learns_its_light_hours_talks_and_score(town):
     assert "2018年第2季度还没有得分" in ask(secretary, "我们支部得分多少")
 
 
-@pytest.mark.slow
 def test_a_step_counts_as_taken_although_the_entry_has_gone_further(town, office):
     register, values = registers.register(), {"tier": "provincial", "investment": 1_000_000}
     ahead, signed, _idle = (
@@ -110,7 +109,6 @@ def test_what_is_out_of_reach_or_not_understood_gets_no_answer(office):
     assert "查过了，没有符合条件的" in ask(office, "哪些问题还没整改")
 
 
-@pytest.mark.slow
 def test_actions_and_help_are_offered_to_those_who_can_use_them(town, office):
     member = browser_of(town.member)
     assert 'href="/reports/new/?kind=monthly-report"' in ask(office, "我要写月报", "/search/suggestions/")
@@ -121,7 +119,6 @@ def test_actions_and_help_are_offered_to_those_who_can_use_them(town, office):
     assert "汇金" not in ask(member, "哪些支部是红灯").split('id="hits"')[1].split("</main>")[0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "words", ["哪些支部4月没开支委会", "哪些支部是红灯", "70岁以上的党员", "怎么补录", "火星的党员"]
 )

@@ -14,6 +14,7 @@ from taizhang.web.search.how_to import find_advice
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.factories.registers import register
 
+pytestmark = pytest.mark.slow
 QUESTIONS = Path(__file__).with_name("questions.txt")
 
 
@@ -47,7 +48,6 @@ def describe(box: Answer, text: str) -> str:
     return " ".join(filter(None, words))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("part", ["district_officer", "secretary", "member"])
 def test_questions_are_read_as_they_are_meant(town, part):
     register()
@@ -56,7 +56,6 @@ def test_questions_are_read_as_they_are_meant(town, part):
     assert {text: reading for text, reading in readings.items() if reading != expected[text]} == {}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("language", ["zh-hans", "zh-hant", "en"])
 def test_every_example_is_understood_and_each_user_is_offered_three(town, language):
     with translation.override(language), request_cache():
@@ -66,7 +65,6 @@ def test_every_example_is_understood_and_each_user_is_offered_three(town, langua
         assert [len(open_box(account, "").examples) for account in (town.leader, town.recorder, town.member)] == [3] * 3
 
 
-@pytest.mark.slow
 def test_how_to_questions_find_their_topics():
     expected = {
         "怎么补录上个月的会": "late-record",

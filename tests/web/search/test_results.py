@@ -13,7 +13,7 @@ from tests.factories.orgs import DAY, placed
 from tests.web.cast import FOUNDED
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -35,7 +35,6 @@ def test_a_person_is_found_by_characters_pinyin_and_initials(sign_in, members, w
     assert "单雄信" in find(sign_in(Role.DISTRICT_OFFICE), words)
 
 
-@pytest.mark.slow
 def test_the_yearly_report_is_found_by_an_office_and_opens(sign_in, members):
     office, address = sign_in(Role.DISTRICT_OFFICE), "/reports/new/?kind=yearly-report"
     assert f'href="{address}"' in find(office, "工作总结")

@@ -14,6 +14,7 @@ from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import Submission
 from tests.web.district import MOMENT, actor, gathering
 
+pytestmark = pytest.mark.slow
 MAY, WEEK = "?period=2018-M05", "?period=2018-W20"
 
 

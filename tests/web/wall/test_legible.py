@@ -17,7 +17,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from tests.web.axe import too_small, violations
 from tests.web.district import actor, enter, gathering
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 DISTANCE = 5000  # mm
 PIXEL = 1210 / 1920  # mm
 SIGN = DISTANCE / 200

@@ -13,6 +13,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 PART = {"HX-Request": "true"}
 
 
@@ -86,7 +87,6 @@ def test_institutions_and_months_open_their_rows(signed_in, done):
             assert behind(client, address) == int(owed)
 
 
-@pytest.mark.slow
 def test_one_subject_is_shown_and_the_address_may_name_it(signed_in, done):
     client = signed_in("leader")
     for query, subject in (("", "lights"), ("?subject=year", "year"), ("?subject=weather", "lights")):

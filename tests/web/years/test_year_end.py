@@ -34,7 +34,7 @@ from tests.people import Cast, assemble
 from tests.snapshots import once_built
 from tests.web.district import actor, browser_of, gathering, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DECEMBER, JANUARY, MARCH = date(2018, 12, 1), date(2019, 1, 8), date(2019, 3, 20)
 LAST_DAY, YEAR = date(2018, 12, 31), Period.of_year(2018)
 OFFER, PAGE = "2018年年终结转", "/year-end/"
@@ -71,7 +71,6 @@ def load_facts(organization: Organization, year: int = 2018):
     return load_year_facts(Placement.objects.get(organization=organization), year)
 
 
-@pytest.mark.slow
 def test_the_page_is_offered_from_december_until_the_office_has_closed_the_year(county, settings):
     def is_offered(account, day: date, url: str = "/inbox/") -> bool:
         settings.TODAY = day
@@ -104,7 +103,6 @@ def test_a_year_before_the_district_began_has_nothing_to_close(county):
     assert not load_facts(county.district, 2017).was_in_use
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("day", [DECEMBER, MARCH])
 def test_continuing_the_rest_spares_what_was_left_to_end(county, settings, day):
     settings.TODAY, by = day, job(day)
@@ -127,7 +125,6 @@ def test_continuing_the_rest_spares_what_was_left_to_end(county, settings, day):
     assert [succession.ends for succession in list_successions(2019)] == [True, True]
 
 
-@pytest.mark.slow
 def test_a_settled_row_says_who_decided_and_can_be_undone(county):
     office, pack = browser_of(county.district_officer), {"subject": "pack", "code": "erqi-2018"}
     assert "此后不再下达任务" in read_row(office, "pack-erqi-2018")
@@ -146,7 +143,6 @@ def test_a_settled_row_says_who_decided_and_can_be_undone(county):
     assert "第2版自2019年1月1日起施行。孙丽" in read_row(office, "pack-erqi-2018")
 
 
-@pytest.mark.slow
 def test_a_district_without_a_yearly_scheme_locks_its_year_and_a_street_sees_that(county, settings):
     office, street = browser_of(county.district_officer), browser_of(county.street_officer)
     assert "2019年1月1日起可以办理" in read_row(office, "lock")
@@ -165,7 +161,6 @@ def test_a_district_without_a_yearly_scheme_locks_its_year_and_a_street_sees_tha
     assert not Seal.objects.standing().exists()
 
 
-@pytest.mark.slow
 def test_an_assessment_that_was_begun_must_lock_the_year_itself(county, settings):
     settings.TODAY = JANUARY
     schemes.published("default-year")
@@ -181,7 +176,6 @@ def test_an_assessment_that_was_begun_must_lock_the_year_itself(county, settings
     assert refusal.value.code == "years.being-assessed"
 
 
-@pytest.mark.slow
 def test_the_page_lists_what_else_stops_and_each_count_opens_its_rows(county, django_assert_max_num_queries):
     by = actor(county.district_officer, job(DECEMBER).at)
     gathering(county, held_on=date(2018, 10, 16), at=by.at)

@@ -21,6 +21,7 @@ from tests.domain.assessments.engine import duck
 from tests.domain.assessments.engine.drawn import case, drawn_facts
 from tests.kernel.scoring.strategies import INSTITUTIONS
 
+pytestmark = pytest.mark.slow
 FACTS = [drawn_facts(seed, size) for seed, size in enumerate((40, 24, 24, 24, 24))]
 
 
@@ -58,7 +59,6 @@ def as_handed_on(file):
     return [whole], [whole.slice(start, 7) for start in reversed(range(0, len(whole), 7))]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fifth", range(5))
 def test_on_a_thousand_random_schemes(fifth, tmp_path):
     """A fifth of them on the same facts: DuckDB takes them all at once."""

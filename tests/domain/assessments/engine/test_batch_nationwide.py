@@ -19,6 +19,8 @@ from taizhang.kernel.scoring.grading import Judged, grade
 from taizhang.kernel.scoring.nodes import divided
 from tests.domain.assessments.engine import duck
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_engine_needs_no_django_as_the_workers_of_spark_and_the_benchmark_have_none():
     script = "import sys, bench.scoring_nationwide; sys.exit('django.db' in sys.modules)"
@@ -30,7 +32,6 @@ def test_the_engine_needs_no_django_as_the_workers_of_spark_and_the_benchmark_ha
     )
 
 
-@pytest.mark.slow
 def test_a_small_nation(tmp_path):
     count = scoring_nationwide.make(tmp_path, 4000, chunk=1500)
     facts, scheme, year = (
@@ -53,7 +54,6 @@ def test_a_small_nation(tmp_path):
     assert 40 * 4000 < met < count < 228 * 4000
 
 
-@pytest.mark.slow
 def test_a_province(tmp_path):
     """A year of 300,000 organisations, in blocks on all processors: to the digit what adding up by months gives."""
     scoring_nationwide.make(tmp_path, PROVINCE, rows=False)

@@ -22,7 +22,7 @@ from taizhang.kernel.scoring import POINT, Band, ByRate, Label, Scheme, divided
 from tests.factories import assessments, records
 from tests.factories.duties import actor, claimed, fulfil, pack, people, stand
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)
 MAY, Q2 = Period.parse("2018-M05"), Period.parse("2018-Q2")
 END_OF_MAY, MIDDLE_OF_JUNE = date(2018, 5, 31), date(2018, 6, 15)

@@ -10,6 +10,7 @@ from django.utils.translation import gettext, override
 
 from taizhang.domain.assessments.schemefile.file import SchemeRefused, check_scheme, find_problems, load_scheme
 
+pytestmark = pytest.mark.slow
 FILE = Path(__file__).with_name("small.yaml")
 SMALL = FILE.read_text(encoding="utf-8")
 

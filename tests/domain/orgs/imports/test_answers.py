@@ -12,6 +12,8 @@ from tests.domain.orgs.imports.test_roster_layouts import FIRST, HEADS, PEOPLE, 
 from tests.domain.refusals import refused
 from tests.factories.orgs import SEED, id_number
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def huaihe(committed, files):

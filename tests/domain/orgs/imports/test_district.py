@@ -22,6 +22,7 @@ from tests.factories import duties
 from tests.factories.county import STREETS, County
 from tests.factories.orgs import DAY, SEED
 
+pytestmark = pytest.mark.slow
 BEGINS = date(2018, 1, 1)
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
 

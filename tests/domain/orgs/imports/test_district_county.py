@@ -16,7 +16,7 @@ from taizhang.domain.orgs.models import Membership, Placement, Post
 from tests.domain.orgs.imports.offering import sheet
 from tests.factories.orgs import DAY, SEED, id_number, organization
 
-pytestmark = pytest.mark.usefixtures("county")
+pytestmark = [pytest.mark.usefixtures("county"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
 HEADS = ["姓名", "身份证号码", "入党时间", "转正时间"]
 

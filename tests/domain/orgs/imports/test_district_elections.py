@@ -11,7 +11,7 @@ from taizhang.domain.orgs.models import ImportRun, Organization
 from tests.domain.orgs.imports.test_district_lists import offered, told
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 VILLAGE = "中共北关村支部委员会"
 
 
@@ -34,7 +34,6 @@ def test_a_month_without_a_day_is_named_in_the_preview():
     assert "a month but no day" in said and VILLAGE in said
 
 
-@pytest.mark.slow
 def test_a_later_list_adds_an_election_and_an_older_one_undoes_none():
     assert take_in("未换届")[0] is None
     assert take_in("2018.04.08")[0] == date(2018, 4, 8)
@@ -43,7 +42,6 @@ def test_a_later_list_adds_an_election_and_an_older_one_undoes_none():
     assert "a later election than the list" in said
 
 
-@pytest.mark.slow
 def test_undoing_an_import_restores_the_earlier_election():
     take_in("2013.04.08")
     take_in("2018.04.08")

@@ -17,7 +17,7 @@ from taizhang.kernel.errors import Refused
 from tests.domain.orgs.imports.offering import sheet
 from tests.factories.orgs import DAY, SEED, id_number
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
 
 

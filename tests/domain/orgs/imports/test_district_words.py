@@ -15,7 +15,7 @@ from tests.domain.orgs.imports.previews import GIVEN, import_rows, list_keys, pr
 from tests.factories import orgs
 from tests.factories.orgs import DAY, SEED
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 HEADS = ["党组织全称", "上级党组织", "组织类别", "党组织所在单位情况", "单位类别", "最近一次换届时间"]
 TOWN = "中共城关镇委员会"
 
@@ -24,7 +24,6 @@ def get_category(name: str) -> str:
     return Placement.objects.on(DAY).get(name=name).category
 
 
-@pytest.mark.slow
 def test_the_kind_of_unit_else_the_name_decides_the_category():
     listed = {
         (TOWN, "", "党委", "法人单位", "机关", ""): Category.RURAL,
@@ -43,7 +42,6 @@ def test_the_kind_of_unit_else_the_name_decides_the_category():
     assert preview_rows([HEADS, *listed]).run.unchanged == len(listed)
 
 
-@pytest.mark.slow
 def test_a_later_list_corrects_the_category_and_can_be_undone():
     run = import_rows([HEADS, ["汇金社区第一支部", "", "", "", "社会组织", ""]])
     assert get_category("汇金社区第一支部") == Category.NON_PUBLIC
@@ -51,7 +49,6 @@ def test_a_later_list_corrects_the_category_and_can_be_undone():
     assert (get_category("汇金社区第一支部"), Organization.objects.get(code="HJ1").unit_kind) == ("A", "")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("heading", "key"), [("单位类别", "unit_kind"), ("所属领域", "category")])
 def test_an_unknown_category_is_a_question(heading, key):
     rows = [["党组织全称", "上级党组织", heading], ["绿源党支部", "五里堡街道", "新就业群体"]]
@@ -60,7 +57,6 @@ def test_an_unknown_category_is_a_question(heading, key):
     assert get_category("绿源党支部") == Category.NON_PUBLIC
 
 
-@pytest.mark.slow
 def test_staff_work_in_the_office_that_their_rows_name(cast):
     branch = orgs.organization(Kind.BRANCH, cast.unit, name="区委组织部机关党支部", code="ZZB")
     for name in ("高继先", "罗万里"):

@@ -19,6 +19,7 @@ from tests.domain.orgs.imports.offering import divisions, numbers, offer, sheet,
 from tests.domain.refusals import refused
 from tests.factories.orgs import DAY, FOUNDED, SEED
 
+pytestmark = pytest.mark.slow
 REAL = Path(__file__).resolve().parents[4] / "taizhang" / "seeds" / "data" / "divisions-410103.csv"
 STREET = "410103099,新街道,410103,street"
 VILLAGE = "410103099001,新村村委会,410103099,village"

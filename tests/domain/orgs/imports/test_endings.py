@@ -17,6 +17,7 @@ from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, wor
 from tests.factories import access, orgs
 from tests.factories.orgs import DAY, SEED, id_number
 
+pytestmark = pytest.mark.slow
 APRIL = date(2018, 4, 12)
 
 
@@ -63,7 +64,6 @@ def test_last_years_roster_brings_nobody_back(known, ground):
     assert numbers(offer(workbook(member(1, registration="正常"))).run) == (0, 0, 0, 1)
 
 
-@pytest.mark.slow
 def test_undoing_the_import_undoes_the_death_and_reopens_the_account(cast, known):
     account = access.account(known)
     appoint_person(person=known, organization=cast.first, kind=PostKind.ORGANIZATION, starts_on=orgs.FOUNDED, by=SEED)

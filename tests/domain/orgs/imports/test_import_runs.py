@@ -23,7 +23,7 @@ from tests.domain.orgs.imports.offering import BORN, member, numbers, offer, tak
 from tests.domain.refusals import refused
 from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
 
-pytestmark = pytest.mark.usefixtures("committed")
+pytestmark = [pytest.mark.usefixtures("committed"), pytest.mark.slow]
 FULL = member(
     1,
     name="单小乙",

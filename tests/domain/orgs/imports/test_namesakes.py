@@ -17,7 +17,7 @@ from tests.domain.orgs.imports.offering import member, offer, sheet, workbook
 from tests.factories import access, orgs
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.usefixtures("files")
+pytestmark = [pytest.mark.usefixtures("files"), pytest.mark.slow]
 ROW = member(1)
 
 
@@ -28,7 +28,6 @@ def answer_and_apply(run: ImportRun, answer: str) -> ImportRun:
     return import_runs.apply_in_transaction(run=answered, **given)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_member", [True, False], ids=["registered by hand", "named at the set-up"])
 def test_the_roster_asks_and_gives_the_number_to_the_known_person(cast, is_member):
     known = register_person(entry=PersonEntry(ROW["name"], cast.first if is_member else None), by=SEED)
@@ -41,7 +40,6 @@ def test_the_roster_asks_and_gives_the_number_to_the_known_person(cast, is_membe
     assert Person.objects.get(pk=known.pk).id_index is None
 
 
-@pytest.mark.slow
 def test_a_user_of_the_set_up_who_is_in_the_roster_and_the_list_of_staff_keeps_one_account(cast):
     account = access.account(register_person(entry=PersonEntry(ROW["name"]), by=SEED))
     staff = sheet([["姓名", "党组织", "职务"], [ROW["name"], "五里堡街道", "党建办工作人员"]], name="任职名单")
@@ -53,7 +51,6 @@ def test_a_user_of_the_set_up_who_is_in_the_roster_and_the_list_of_staff_keeps_o
     assert account.person.posts.get().organization == cast.street
 
 
-@pytest.mark.slow
 def test_another_person_of_the_same_name_is_added(cast):
     orgs.person(cast.first, name=ROW["name"])
     answer_and_apply(offer(workbook(ROW)).run, "another")

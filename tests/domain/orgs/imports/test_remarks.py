@@ -15,6 +15,7 @@ from tests.domain.orgs.imports.previews import import_rows, list_keys, preview_r
 from tests.factories import orgs
 from tests.factories.orgs import DAY, id_number
 
+pytestmark = pytest.mark.slow
 FIRST = "汇金社区第一支部"
 HEADS = ["姓名", "所在党支部", "身份证号", "入党时间", "备注"]
 REMARKS = {"蒋德山": "2017年11月去世", "沈兴旺": "已转出", "杜浩然": "预备", "任立新": "流动党员", "谢广田": "低保"}
@@ -45,7 +46,6 @@ def test_telling_words_are_found_with_their_days(heading, cell, expected):
     assert [(hint.fact, str(hint.day)) for hint in find_column_hints(heading, cell, DAY)] == expected
 
 
-@pytest.mark.slow
 def test_remarks_raise_one_question_with_the_names(cast):
     seen = preview_rows(ROWS, {"standing": "formal"})
     (question,) = seen.run.questions
@@ -55,7 +55,6 @@ def test_remarks_raise_one_question_with_the_names(cast):
     assert numbers(preview_rows(ROWS, {"standing": "formal", "remarks": "ignore"}).run) == (5, 0, 0, 0)
 
 
-@pytest.mark.slow
 def test_remarks_that_hold_are_registered_and_the_departed_are_not_entered(cast):
     answers = {"standing": "formal", "remarks": "take"}
     assert list_keys(preview_rows(ROWS, answers)) == ["absence-day", "newcomers-ending-day"]
@@ -72,7 +71,6 @@ def test_remarks_that_hold_are_registered_and_the_departed_are_not_entered(cast)
     assert (numbers(again.run), list_keys(again)) == ((0, 0, 3, 0), [])
 
 
-@pytest.mark.slow
 def test_each_remark_can_be_decided_by_itself(cast):
     people = [orgs.person(cast.first, name=name) for name in ("蒋德山", "沈兴旺")]
     rows = [HEADS, ["蒋德山", FIRST, "", "", "2018.4.12病故"], ["沈兴旺", FIRST, "", "", "邻居去世"]]
@@ -109,7 +107,6 @@ def test_a_title_that_says_who_is_listed_is_a_remark(cast, title, keys):
     assert list_keys(preview_rows([[title], HEADS, ROWS[-1]], {"standing": "formal"})) == keys
 
 
-@pytest.mark.slow
 def test_words_beside_a_name_or_in_place_of_a_value_are_remarks(cast):
     heads = ["姓名", "所在党支部", "人员类别", "电话"]
     rows = [

@@ -12,7 +12,7 @@ from taizhang.kernel.archives import MOST_PARTS, SMALL
 from tests.domain.orgs.imports.offering import TITLES, divisions, member, offer, sheet, workbook
 from tests.domain.refusals import refused
 
-pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.child_process]
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.child_process, pytest.mark.slow]
 PARTS = ("[Content_Types].xml", "xl/workbook.xml")
 
 

@@ -11,6 +11,8 @@ from taizhang.domain.orgs.models.person import Sex, Standing
 from tests.domain.orgs.imports.offering import sheet
 from tests.factories.orgs import DAY, id_number
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def read(tmp_path):

@@ -12,7 +12,7 @@ from taizhang.domain.orgs.models import ImportRun
 from tests.domain.orgs.imports.offering import numbers, offer, sheet
 from tests.factories.orgs import SEED, id_number, organization
 
-pytestmark = pytest.mark.usefixtures("huaihe")
+pytestmark = [pytest.mark.usefixtures("huaihe"), pytest.mark.slow]
 FILES = Path(__file__).parent / "files"
 FIRST, SECOND = "淮河社区第一支部", "淮河社区第二支部"
 

@@ -21,7 +21,7 @@ from tests.domain.orgs.imports.previews import import_rows, list_keys, preview_r
 from tests.factories import orgs
 from tests.factories.orgs import DAY, SEED, id_number
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 FIRST, SECOND = "汇金社区第一支部", "汇金社区第二支部"
 HEADS = ["姓名", "所在党支部", "性别", "出生年月", "入党时间", "人员类别"]
 
@@ -30,7 +30,6 @@ def row(name: str, born: str = "1960.03", branch: str = FIRST) -> list[str]:
     return [name, branch, "女", born, "1990.07", "正式"]
 
 
-@pytest.mark.slow
 def test_people_without_numbers_are_entered_once():
     rows = [HEADS, row("高继先"), row("高继先", "1971.05")]
     assert numbers(import_rows(rows)) == (2, 0, 0, 0)
@@ -40,7 +39,6 @@ def test_people_without_numbers_are_entered_once():
     assert (numbers(again.run), list_keys(again)) == ((0, 0, 2, 0), [])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("changes", [{"born_on": date(1960, 3, 17)}, {"id_number": id_number(200, date(1960, 3, 17))}])
 def test_a_month_of_birth_stays_a_month_until_its_day_is_known(changes):
     import_rows([HEADS, row("高继先")])
@@ -50,7 +48,6 @@ def test_a_month_of_birth_stays_a_month_until_its_day_is_known(changes):
     assert str(person.born) == "1960-03-17"
 
 
-@pytest.mark.slow
 def test_a_later_roster_with_numbers_completes_them():
     import_rows([HEADS, row("高继先")])
     number = id_number(200, date(1960, 3, 17))
@@ -62,7 +59,6 @@ def test_a_later_roster_with_numbers_completes_them():
     assert Person.objects.get(name="高继先").id_index is None
 
 
-@pytest.mark.slow
 def test_other_details_in_the_same_branch_are_a_question():
     import_rows([HEADS, row("高继先")])
     rows = [HEADS, row("高继先", "1961.03")]
@@ -71,7 +67,6 @@ def test_other_details_in_the_same_branch_are_a_question():
     assert Person.objects.get(name="高继先").born_on == date(1961, 3, 1)
 
 
-@pytest.mark.slow
 def test_a_row_that_is_alike_another_one_or_a_member_elsewhere_is_a_question(cast):
     orgs.person(cast.second, name="罗万里")
     rows = [HEADS, row("高继先"), row("高继先", branch=SECOND), row("罗万里")]
@@ -126,7 +121,6 @@ def test_the_national_record_is_compared_with_a_member_without_a_number(cast, tm
     assert "高继先" not in [person.name for person in (*comparison.only_ours, *comparison.only_theirs)]
 
 
-@pytest.mark.slow
 def test_many_namesakes_are_one_question():
     names = [f"高{sign}" for sign in "甲乙丙丁戊己"]
     import_rows([["姓名", "党支部", "人员类别"], *([name, FIRST, "正式"] for name in names)])
@@ -150,7 +144,6 @@ def test_a_sheet_with_admissions_is_a_roster_unless_it_lists_posts(title, posts,
     assert preview_rows([[title], [*HEADS, "党内职务"], *rows]).run.added == members
 
 
-@pytest.mark.slow
 def test_a_form_with_a_sheet_for_each_village_is_a_roster_and_nothing_else(cast):
     book = openpyxl.Workbook()
     for name, village in (("高继先", "北关村"), ("罗万里", "南关村")):
@@ -171,7 +164,6 @@ def test_the_user_says_what_a_table_is():
     assert preview_rows(rows, {"subject:Sheet1!A1": "member", "standing": "formal"}).run.added == 1
 
 
-@pytest.mark.slow
 def test_a_roster_that_comes_again_names_who_is_no_longer_in_it(cast):
     branch = orgs.branch(name="梅园社区第一支部")
     rows = [HEADS, *(row(name, branch="梅园社区第一支部") for name in ("高继先", "罗万里"))]

@@ -8,7 +8,7 @@ from taizhang.domain.orgs.models import Person
 from tests.domain.orgs.imports.offering import BORN, TITLES, member, offer, sheet, workbook
 from tests.factories.orgs import id_number
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 
 
 def faults(**cells):

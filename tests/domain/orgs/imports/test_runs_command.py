@@ -18,6 +18,7 @@ from tests.domain.refusals import refused
 from tests.factories.county import County
 from tests.factories.orgs import SEED
 
+pytestmark = pytest.mark.slow
 NOTHING_WRONG = {"refused": [], "questions": [], "notes": []}
 
 
@@ -138,7 +139,6 @@ def test_divisions_are_imported_and_a_long_list_of_faults_is_cut_in_words(commit
     assert code == 1 and f"and {30 - file_imports.SHOWN} more" in words
 
 
-@pytest.mark.slow
 def test_a_dry_run_prints_the_keys_that_correct_the_reading(committed, given, capsys):
     file = given(workbook(member(1), member(2)))
     _code, words = answer(import_people, capsys, file, "--dry-run")

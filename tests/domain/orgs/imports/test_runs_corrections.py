@@ -11,7 +11,7 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from tests.domain.orgs.imports.offering import BORN, TITLES, divisions, member, numbers, offer, sheet, workbook
 from tests.factories.orgs import SEED, id_number
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 
 
 def corrections(run) -> io.BytesIO:

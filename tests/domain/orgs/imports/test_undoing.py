@@ -22,7 +22,7 @@ from tests.factories.duties import duty
 from tests.factories.orgs import SEED, id_number
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.usefixtures("cast")
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
 OWN_TABLES = ("audit_", "orgs_importrun", "orgs_importundo", "django_")  # which an import and its undoing add to
 

@@ -23,7 +23,7 @@ from tests.factories import access, cases, orgs, reports
 from tests.factories.orgs import SEED
 from tests.web.district import district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -49,7 +49,6 @@ def list_roles(account: Account) -> tuple[Role, ...]:
     return policy.roles(Account.objects.get(pk=account.pk), SEED.on)
 
 
-@pytest.mark.slow
 def test_the_only_account_moves_with_its_roles_and_back(first_user, listed):
     before = read_rows()
     done = merge(first_user.person, listed)
@@ -71,7 +70,6 @@ def test_the_second_account_is_closed_and_its_role_does_not_pass_to_the_first(ca
     assert (list_roles(second), list_discrepancies()) == ((Role.SECRETARY,), [])
 
 
-@pytest.mark.slow
 def test_nobody_confirms_after_a_merge_what_they_entered_with_the_other_account(cast, first_user, listed):
     second = access.account(listed)
     record = gathering(cast, by=second)
@@ -80,7 +78,6 @@ def test_nobody_confirms_after_a_merge_what_they_entered_with_the_other_account(
         approve_records(submission_ids=[record.submission_id], by=access.actor(first_user))
 
 
-@pytest.mark.slow
 def test_an_author_does_not_check_her_report_with_the_other_record(cast, first_user, listed):
     author = replace(reports.hand(), person_id=listed.pk)
     report = draft_report(kind="monthly-report", office=cast.street, period=reports.MAY, by=author)
@@ -89,14 +86,12 @@ def test_an_author_does_not_check_her_report_with_the_other_record(cast, first_u
         approve_report(report=report, by=access.actor(first_user))
 
 
-@pytest.mark.slow
 def test_the_preview_says_that_somebody_has_confirmed_her_own_record(cast, first_user, listed):
     record = gathering(cast, by=access.account(listed))
     approve_records(submission_ids=[record.submission_id], by=access.actor(first_user))
     assert any("自己提交" in conflict for conflict in preview_merge(listed, first_user.person, SEED).conflicts)
 
 
-@pytest.mark.slow
 def test_a_merge_is_not_undone_once_the_moved_account_has_acted(first_user, listed):
     done = merge(first_user.person, listed)
     by = access.actor(Account.objects.get(pk=first_user.pk))
@@ -127,7 +122,6 @@ def test_an_account_does_not_take_over_somebody_of_another_name_or_close_itself(
         merge(first_user.person, listed, by=access.actor(first_user))
 
 
-@pytest.mark.slow
 def test_a_withdrawal_closes_an_unused_account_and_is_refused_for_one_that_has_acted(cast, first_user):
     unused = access.account(orgs.person(cast.second))
     withdraw(unused.person)

@@ -12,6 +12,7 @@ from taizhang.domain.records.entry import DecisionEntry
 from tests.domain.orgs.merges.merging import find_mentions, merge, read_rows, undo
 from tests.factories import appraisal, dues, elections, exams, experts, inspections, learning, orgs, records, registers
 
+pytestmark = pytest.mark.slow
 DUE = date(2018, 6, 10)
 
 
@@ -62,7 +63,6 @@ def test_every_column_that_may_refer_to_a_person_is_declared_in_a_file_merging_p
     assert columns == {f"{model._meta.label}.{name}" for model, name in load_rules().columns}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", PEOPLE)
 def test_no_row_names_the_duplicate_after_a_merge_and_undoing_restores_every_row(db, kind):
     duplicate = PEOPLE[kind]()

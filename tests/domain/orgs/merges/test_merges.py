@@ -30,7 +30,7 @@ from tests.factories.orgs import FOUNDED, SEED
 from tests.snapshots import once_built
 from tests.web.district import actor, district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY, MARCH, MAY = date(2018, 1, 1), date(2018, 3, 1), date(2018, 5, 1)
 
 
@@ -75,7 +75,6 @@ def test_attendance_and_points_come_along_and_count_once(twins):
     assert (count_points(kept, date(2018, 5, 20)), count_points(duplicate, date(2018, 5, 20))) == (points, 0)
 
 
-@pytest.mark.slow
 def test_verification_accepts_a_merge_and_its_undoing_which_restores_every_row(twins):
     _cast, kept, duplicate, _both, _one = twins
     before, points = read_rows(), (count_points(kept), count_points(duplicate))
@@ -89,7 +88,6 @@ def test_verification_accepts_a_merge_and_its_undoing_which_restores_every_row(t
     assert list(verbs) == ["people.merge", "people.undo-merge"]
 
 
-@pytest.mark.slow
 def test_presence_by_default_and_its_points_are_withdrawn_with_consent_and_come_back(twins):
     _cast, _kept, mistaken, both, _one = twins
     before, points = read_rows(), count_points(mistaken)
@@ -103,7 +101,6 @@ def test_presence_by_default_and_its_points_are_withdrawn_with_consent_and_come_
     assert (read_rows(), count_points(mistaken), list_discrepancies()) == (before, points, [])
 
 
-@pytest.mark.slow
 def test_a_merge_does_not_hide_that_a_record_was_altered_in_the_database(twins):
     _cast, kept, duplicate, both, _one = twins
     Activity.objects.filter(pk=both.pk).update(minutes="补写")
@@ -111,7 +108,6 @@ def test_a_merge_does_not_hide_that_a_record_was_altered_in_the_database(twins):
     assert len(list_discrepancies()) == 1
 
 
-@pytest.mark.slow
 def test_the_preview_names_what_moves_and_each_conflict_and_changes_nothing(twins):
     _cast, kept, duplicate, _both, _one = twins
     before = read_rows()
@@ -122,7 +118,6 @@ def test_the_preview_names_what_moves_and_each_conflict_and_changes_nothing(twin
     assert read_rows() == before
 
 
-@pytest.mark.slow
 def test_empty_items_are_filled_and_the_number_finds_the_survivor(twins):
     _cast, kept, duplicate, _both, _one = twins
     merge(duplicate, kept)
@@ -132,7 +127,6 @@ def test_empty_items_are_filled_and_the_number_finds_the_survivor(twins):
     assert Person.objects.filter(pk=duplicate.pk).values_list("id_number", "born_on", "job").get() == ("", None, "")
 
 
-@pytest.mark.slow
 def test_undoing_an_approval_takes_carried_points_back_and_ends_the_undoing_of_the_merge(twins):
     cast, kept, duplicate, both, one = twins
     done = merge(duplicate, kept)
@@ -144,7 +138,6 @@ def test_undoing_an_approval_takes_carried_points_back_and_ends_the_undoing_of_t
         undo(done)
 
 
-@pytest.mark.slow
 def test_a_later_transfer_ends_the_undoing(twins):
     cast, kept, duplicate, _both, _one = twins
     done = merge(duplicate, kept)
@@ -153,7 +146,6 @@ def test_a_later_transfer_ends_the_undoing(twins):
         undo(done)
 
 
-@pytest.mark.slow
 def test_merges_in_a_row_lead_to_the_last_survivor_and_are_undone_in_reverse_order(twins):
     cast, kept, duplicate, _both, _one = twins
     third = orgs.person(cast.first, name="徐萍")
@@ -171,7 +163,6 @@ def test_merges_in_a_row_lead_to_the_last_survivor_and_are_undone_in_reverse_ord
         undo(first)
 
 
-@pytest.mark.slow
 def test_after_undoing_the_records_can_be_merged_the_other_way_round(cast):
     one, other = orgs.person(cast.first), orgs.person(cast.first)
     undo(merge(one, other))
@@ -186,7 +177,6 @@ def test_different_identity_numbers_and_one_record_twice_are_refused(cast):
         merge(cast.member.person, cast.member.person)
 
 
-@pytest.mark.slow
 def test_the_earlier_days_of_the_duplicate_become_the_survivors(cast):
     duplicate, kept = orgs.person(cast.first), orgs.person(cast.second, starts_on=MARCH)
     end_membership(person=duplicate, on=MAY, ground=Ending.MOVED_OUT, because="重复", by=SEED)
@@ -195,7 +185,6 @@ def test_the_earlier_days_of_the_duplicate_become_the_survivors(cast):
     assert not kept.memberships.exclude(ending="").exists()
 
 
-@pytest.mark.slow
 def test_a_merge_does_not_bring_the_dead_back(cast):
     dead, other = orgs.person(cast.first), orgs.person(cast.first, starts_on=JANUARY)
     end_membership(person=dead, on=MAY, ground=Ending.DIED, because="病故", by=SEED)
@@ -220,7 +209,6 @@ def test_a_month_that_both_records_paid_counts_once_unless_the_money_came_twice(
     assert Assessment.objects.standing().filter(person=kept).count() == 1
 
 
-@pytest.mark.slow
 def test_a_locked_period_is_corrected_only_with_consent(cast):
     kept, early, late = (orgs.person(cast.first, starts_on=day) for day in (FOUNDED, date(2018, 3, 31), MAY))
     duties.seal(cast.district.placements.get())  # the first quarter
@@ -232,7 +220,6 @@ def test_a_locked_period_is_corrected_only_with_consent(cast):
     merge(early, kept, accepted=["locked"])
 
 
-@pytest.mark.slow
 def test_a_period_that_was_locked_since_ends_the_undoing(cast):
     done = merge(orgs.person(cast.first), orgs.person(cast.first))
     duties.seal(cast.district.placements.get())
@@ -240,14 +227,12 @@ def test_a_period_that_was_locked_since_ends_the_undoing(cast):
         undo(done)
 
 
-@pytest.mark.slow
 def test_an_election_that_counted_both_records_blocks_the_merge_while_it_is_under_way():
     election = Election.objects.get(rounds=elections.election_round())
     with refused("ballots.merge-running"):
         merge(*Person.objects.filter(pk__in=election.entitled[:2]))
 
 
-@pytest.mark.slow
 def test_of_two_lines_of_an_appraisal_one_stays():
     sheet = appraisal.appraisal_line().appraisal
     excellent, qualified = (sheet.lines.filter(grade=grade).last().person for grade in ("excellent", "qualified"))
@@ -255,7 +240,6 @@ def test_of_two_lines_of_an_appraisal_one_stays():
     assert list(sheet.lines.filter(person__in=(excellent, qualified)).values_list("grade")) == [("excellent",)]
 
 
-@pytest.mark.slow
 def test_after_ninety_days_the_earlier_values_are_deleted_and_nothing_can_be_undone(cast):
     done = merge(orgs.person(cast.first), orgs.person(cast.first))
     last, too_late = SEED.at + timedelta(days=90), SEED.at + timedelta(days=91)

@@ -17,7 +17,7 @@ from tests.factories import dues, orgs, registers
 from tests.factories.orgs import FOUNDED, SEED
 from tests.web.district import district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_an_entry_is_withdrawn_on_the_day_of_arrival_and_frees_its_number(cast):
@@ -30,7 +30,6 @@ def test_an_entry_is_withdrawn_on_the_day_of_arrival_and_frees_its_number(cast):
     assert "registered again" in refusal.value.rule
 
 
-@pytest.mark.slow
 def test_a_secretary_does_not_come_back_beside_the_successor(cast):
     done = withdraw(orgs.post(cast.unit_branch).person)
     orgs.post(cast.unit_branch)
@@ -38,7 +37,6 @@ def test_a_secretary_does_not_come_back_beside_the_successor(cast):
         undo(done)
 
 
-@pytest.mark.slow
 def test_an_entry_with_assessed_dues_a_post_an_ending_and_absences_leaves_no_trace_and_comes_back_whole():
     cast = district()
     person = orgs.person(cast.first, id_number=orgs.id_number(77))
@@ -59,7 +57,6 @@ def test_an_entry_with_assessed_dues_a_post_an_ending_and_absences_leaves_no_tra
     assert (read_rows(), list_discrepancies()) == (before, [])
 
 
-@pytest.mark.slow
 def test_payments_and_hours_are_named_and_prevent_a_withdrawal():
     cast = district()
     person = orgs.person(cast.first)

@@ -18,7 +18,7 @@ from tests.domain.records.paper.filling import Hand, book_of, booklet, sent
 from tests.factories import duties
 from tests.factories import records as made
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")
 MOST_FOR_A_THEME_DAY, MINUTES_A_MONTH = 12, 30
 

@@ -18,7 +18,7 @@ from tests.domain.refusals import refused
 from tests.factories import records as made
 from tests.factories.records import Upload
 
-pytestmark = [pytest.mark.django_db, pytest.mark.child_process]
+pytestmark = [pytest.mark.django_db, pytest.mark.child_process, pytest.mark.slow]
 DAY = date(2018, 5, 16)
 
 

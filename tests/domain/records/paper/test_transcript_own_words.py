@@ -13,7 +13,7 @@ from tests.domain.records.paper.filling import Hand, book_of, sent
 from tests.domain.refusals import refused
 from tests.factories import records as made
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
 
 

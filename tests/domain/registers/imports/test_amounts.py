@@ -8,7 +8,7 @@ from taizhang.kernel.errors import Refused
 from tests.domain.registers.imports.offering import WELLS, entries, keys, misfits, offer, take_in, workbook
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)
@@ -53,7 +53,6 @@ def test_amounts_without_any_unit_are_asked_about_once(cast):
     assert entries() == {"东井": {"loan": "120000"}, "西井": {"loan": "85000"}}
 
 
-@pytest.mark.slow
 def test_earlier_entries_prove_no_unit_but_an_answer_is_remembered(cast):
     take_in(workbook(["机井名称", "借款（万元）"], ["东井", 12], ["西井", 8.5]), cast.street)
     rows = [["机井名称", "借款"], ["东井", 12], ["西井", 8.5]]
@@ -63,7 +62,6 @@ def test_earlier_entries_prove_no_unit_but_an_answer_is_remembered(cast):
     assert entries()["南井"] == {"loan": "30000"}
 
 
-@pytest.mark.slow
 def test_below_several_units_each_column_is_asked_about_and_may_stay_as_written(cast):
     text = WELLS.replace("wells", "incomes").replace("造价（元）", "上年同期").replace("借款", "同比增减")
     register("incomes", text=text)
@@ -74,7 +72,6 @@ def test_below_several_units_each_column_is_asked_about_and_may_stay_as_written(
     assert (entries("incomes"), misfits("incomes")) == ({"东井": {"cost": "65500"}}, {"东井": {"loan": "-37.3"}})
 
 
-@pytest.mark.slow
 def test_cells_that_do_not_fit_are_kept_and_an_unknown_unit_is_refused(cast):
     rows = [["机井名称", "造价（元）", "深度", "完工期限", "工程状态"], ["东井", "未报", "不详", "尽快", "—"]]
     take_in(workbook(*rows), cast.street)

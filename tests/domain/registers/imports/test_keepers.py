@@ -8,7 +8,7 @@ from tests.domain.registers.imports.offering import WELLS, keys, offer, take_in,
 from tests.factories.orgs import branch, organization
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS, EAST, WEST = ["机井名称", "深度"], ["东井", 9], ["西井", 8]
 
 
@@ -78,7 +78,6 @@ def test_a_short_name_means_the_organisation_close_to_the_file(cast, other):
 
 
 @pytest.mark.parametrize(("answer", "code"), [("column", "410103011"), ("file", None)])
-@pytest.mark.slow
 def test_rows_go_outside_the_office_of_the_file_only_after_a_question(cast, other, answer, code):
     rows = [["机井名称", "所属街道"], ["东井", "建中街街道"]]
     assert keys(offer(workbook(*rows), cast.street)) == ["outside"]
@@ -87,7 +86,6 @@ def test_rows_go_outside_the_office_of_the_file_only_after_a_question(cast, othe
 
 
 @pytest.mark.parametrize(("answer", "depths"), [("same", [12]), ("new", [9, 12])])
-@pytest.mark.slow
 def test_a_row_without_an_office_does_not_double_the_entry_of_another_unasked(cast, answer, depths):
     take_in(workbook(HEADS, EAST), cast.street)
     assert keys(offer(workbook(HEADS, ["东井", 12]), cast.district)) == ["elsewhere"]

@@ -10,9 +10,9 @@ from tests.domain.registers.imports.offering import PAY, keys, offer, take_in, w
 from tests.factories.orgs import SEED
 from tests.factories.registers import register
 
+pytestmark = pytest.mark.slow
 HEADS, MARCH, APRIL = ["姓名", "实发（元）"], [["张三", 100], ["李四", 200]], [["张三", 110], ["李四", 200]]
 BY_PERIOD = PAY.replace("key: name", "key: name\nperiod: month") + "  month: {type: month, label: {zh: 月份}}\n"
-slow = pytest.mark.slow
 
 
 def stored() -> list[tuple]:
@@ -46,7 +46,6 @@ def test_a_title_and_a_sheet_that_disagree_name_no_period():
     assert read_titles(["工资表"], "4月", "2018年工资.xlsx") == Period(2018, 4)
 
 
-@slow
 def test_another_month_is_asked_about_converts_the_register_and_can_be_undone(db, cast):
     register(text=PAY)
     take_in(workbook(["2018年3月工资表"], HEADS, *MARCH), cast.street, "pay")
@@ -61,7 +60,6 @@ def test_another_month_is_asked_about_converts_the_register_and_can_be_undone(db
     assert [entry.name for entry in Entry.objects.order_by("serial")] == ["张三", "李四"]
 
 
-@slow
 def test_periods_that_no_file_names_are_asked_for(db, cast):
     register(text=PAY)
     take_in(workbook(HEADS, *MARCH, ["王五", 300]), cast.street, "pay")
@@ -74,7 +72,6 @@ def test_periods_that_no_file_names_are_asked_for(db, cast):
     assert [row[0] for row in stored()] == ["2017-12"] * 3 + ["2018-01"] * 3
 
 
-@slow
 def test_all_sheets_of_months_are_imported_once_their_year_is_known(db, cast):
     register(text=BY_PERIOD)
     sheets = {"3月": [HEADS, *MARCH], "4月": [HEADS, *APRIL]}
@@ -87,7 +84,6 @@ def test_all_sheets_of_months_are_imported_once_their_year_is_known(db, cast):
     assert keys(turn) == ["period:12月", "period:1月"]
 
 
-@slow
 def test_a_list_known_by_running_numbers_becomes_a_journal_that_counts_identical_rows(db, cast):
     numbered = PAY.replace("key: name", "key: serial").replace("required: true, ", "")
     register(text=numbered + "  serial: {type: text, required: true, label: {zh: 序号}}\n")
@@ -101,7 +97,6 @@ def test_a_list_known_by_running_numbers_becomes_a_journal_that_counts_identical
     assert stored() == [("张三", 100), ("李四", 200), *[("王五", 5)] * 3]
 
 
-@slow
 def test_a_further_column_of_the_key_tells_rows_apart(db, cast):
     register(text=PAY)
     rows = [["村名", *HEADS], ["东沟", "张三", 1], ["西坡", "张三", 2]]

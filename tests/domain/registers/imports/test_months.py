@@ -9,7 +9,7 @@ from taizhang.domain.registers.written import give_out, list_misfits
 from tests.domain.registers.imports.offering import WELLS, offer, take_in, workbook
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)

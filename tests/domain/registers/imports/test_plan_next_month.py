@@ -8,7 +8,7 @@ from taizhang.domain.registers.models import Entry
 from tests.domain.registers.imports.offering import WELLS, entries, keys, offer, take_in, workbook
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["机井名称", "编号", "造价（元）", "工程状态"]
 MAY = [
     ["东井", "K1", 100, "在建"],

@@ -12,7 +12,7 @@ from tests.domain.registers.test_drafts import converted, say, spoken
 from tests.factories.office_lists import IDS, LISTS
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.mark.parametrize("office", [pytest.param(each, id=name) for name, each in zip(IDS, LISTS, strict=True)])

@@ -12,7 +12,7 @@ from tests.domain.registers.imports.offering import WELLS, offer, take_in, workb
 from tests.factories.orgs import organization
 from tests.factories.registers import register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["序号", "机井名称", "造价", "完成率", "开工日期", "验收人", "4月抽水量"]
 MAY = [
     [1, "东井", 1.5, (0.85, "0%"), date(2018, 3, 5), "甲", 3],

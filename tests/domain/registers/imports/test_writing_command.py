@@ -12,6 +12,7 @@ from tests.domain.registers.imports.offering import WELLS, entries, workbook
 from tests.factories.orgs import street
 from tests.factories.registers import register
 
+pytestmark = pytest.mark.slow
 HEADS = ["机井名称", "借款"]
 
 
@@ -53,7 +54,6 @@ def test_the_command_says_a_total_that_differs_and_the_cells_that_it_asks_about(
     assert [line for line in said.splitlines() if "25" in line and "20" in line and "借款" in line]
 
 
-@pytest.mark.slow
 def test_the_command_makes_a_register_only_under_a_free_code(take):
     rows = [["物资名称", "数量"], ["沙袋", 12], ["铁锹", 8]]
     new = ["--new", "--title", "防汛物资", "--document", "防汛预案"]

@@ -32,6 +32,8 @@ from taizhang.domain.reports.typesetting.word import to_docx
 from tests import programs
 from tests.domain.reports.typesetting.papers import RARE, paper
 
+pytestmark = pytest.mark.slow
+
 
 def words_and_fonts(file: bytes) -> tuple[list[str], dict[str, set[str]]]:
     """The words of each page, and for each Chinese sign the fonts that draw it."""

@@ -11,6 +11,7 @@ from taizhang.domain.reports.typesetting.pdf import to_pdf
 from taizhang.domain.reports.typesetting.word import to_docx
 from tests.domain.reports.typesetting.papers import paper
 
+pytestmark = pytest.mark.slow
 NAMES = ("丁一", "马兰", "王宁", "方圆", "石磊")
 ELECTED = Table(("姓名",), tuple(((name,),) for name in NAMES), (1,), "当选人")
 SIGNING = tuple(Paragraph((text,)) for text in ("特此报告。", "监票人：________", "计票人：________"))
@@ -21,7 +22,6 @@ def write_letter(lines: int) -> Document:
     return paper(Form.LETTER, blocks=blocks, annexes=(), imprint=None)
 
 
-@pytest.mark.slow
 def test_no_page_of_a_pdf_ends_within_a_short_table_or_among_the_signatures():
     for lines in range(2, 14):
         pages = [leaf.get_textpage().get_text_range() for leaf in pdfium.PdfDocument(to_pdf(write_letter(lines)))]
@@ -29,7 +29,6 @@ def test_no_page_of_a_pdf_ends_within_a_short_table_or_among_the_signatures():
             assert any(all(words in page.replace(" ", "") for words in group) for page in pages), (lines, group)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("signing", [(), SIGNING[1:]], ids=["issuer", "lines to sign on"])
 def test_the_last_row_of_a_long_table_stays_with_the_signature_under_its_heads(signing):
     for count in range(16, 50, 2):

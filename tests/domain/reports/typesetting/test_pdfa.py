@@ -12,13 +12,13 @@ from taizhang.domain.reports.typesetting.pdf import SignInSlip, slips_to_pdf, to
 from tests.domain.reports.typesetting.papers import paper
 from tests.pdfa import find_violations
 
+pytestmark = pytest.mark.slow
 ODD_TEXT = (
     "甲\t乙\n丙\r\n丁\x00\x07\x1b\x7f\x85\u00a0\u00ad"
     "\u200b\u200d\u202e\u2028\ufeff\ufe0f\uffff😀\ue000\U0002bc20 ئۇيغۇر e\u0301―"
 )
 
 
-@pytest.mark.slow
 def test_verapdf_accepts_every_form_and_rejects_a_plain_pdf(tmp_path):
     files = {f"{form.value}.pdf": to_pdf(paper(form, attachment='{"code": "1"}')) for form in Form}
     files["odd.pdf"] = to_pdf(paper(title=ODD_TEXT, signed_by=ODD_TEXT, blocks=(Paragraph((ODD_TEXT,)),)))
@@ -35,7 +35,6 @@ def test_a_file_is_dated_by_its_signature_or_else_by_the_day_it_is_made(signed_o
         assert file.get_metadata_value("CreationDate").startswith(stamp)
 
 
-@pytest.mark.slow
 def test_several_threads_typeset_at_once():
     documents = [paper(number=f"二区文〔2018〕{serial}号") for serial in range(4)]
     with ThreadPoolExecutor(len(documents)) as pool:

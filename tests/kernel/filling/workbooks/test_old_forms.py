@@ -12,6 +12,8 @@ from taizhang.kernel.filling.workbooks.reading import read_blank
 from tests.kernel.filling.workbooks.forms import NAME, fill, five_branches, load, make_form, read_parts
 from tests.libreoffice import convert
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.child_process
 def test_an_old_form_keeps_its_look_and_its_protection(path):
@@ -77,7 +79,6 @@ def test_a_lost_formula_is_reported_and_leaves_no_stale_result(path):
     assert load(fill(path))["B1"].value is None
 
 
-@pytest.mark.slow
 def test_an_old_form_from_libreoffice_keeps_its_formulas_lists_and_print_settings(tmp_path):
     path = tmp_path / "form.xlsx"
     with make_form(path) as (book, sheet):

@@ -5,6 +5,7 @@ import pytest
 from tests.kernel.filling.workbooks.forms import fill, five_branches, load, make_form
 from tests.libreoffice import recalculate
 
+pytestmark = pytest.mark.slow
 RESULTS = {
     "=C7+D7*2-(C4-C5)": 316,
     "=-C7/2*10%": -0.75,
@@ -47,7 +48,6 @@ def test_no_stale_result_is_left(path):
     assert read_results(fill(path, five_branches())) == [None] * len(formulas)
 
 
-@pytest.mark.slow
 def test_libreoffice_calculates_the_same_totals_and_shows_untouched_cells_as_before(tmp_path):
     path = tmp_path / "form.xlsx"
     make_form_with(path, [*RESULTS, "=MEDIAN(C4:C6)"])

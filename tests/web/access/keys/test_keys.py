@@ -11,6 +11,7 @@ from tests.factories import access
 from tests.people import PASSWORD
 from tests.web.api.programs import Program
 
+pytestmark = pytest.mark.slow
 FORM = {"name": "汇总程序", "permissions": ["orgs.view", "duties.view"], "expires_on": "2018-12-31"}
 
 

@@ -11,7 +11,7 @@ from tests.people import PASSWORD
 from tests.web.axe import too_small, violations
 from tests.web.district import district, enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 def look(page: Any) -> None:

@@ -38,6 +38,7 @@ from tests.web.access.outside.imitations import APP, COMPANY, SECRET, Handler, S
 from tests.web.axe import violations
 from tests.web.cast import browser_of, plant, someone
 
+pytestmark = pytest.mark.slow
 KEYS = ("wecom", "dingtalk", "feishu", "oidc")
 PASSWORD = "绿水青山2018"
 LINKS, FIRST, LOGIN = "/accounts/outside/", "/accounts/outside/first/", "/accounts/login/"

@@ -19,6 +19,7 @@ from tests.factories import orgs
 from tests.factories.access import grant
 from tests.web.district import actor, browser_of, district, gathering, seen_lately
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 
 

@@ -14,7 +14,7 @@ from tests.domain.assessments.reviewed import OFFICER, PRINTER
 from tests.factories import orgs
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 UNITS = 85
 
 

@@ -10,7 +10,7 @@ from tests.factories.orgs import SEED
 from tests.web.assessments.review_meetings.test_views import at, main, said
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_meetings_are_filtered_by_office_year_and_stage(town):
@@ -47,7 +47,6 @@ def test_before_the_voting_it_is_said_what_is_there(town):
     assert "0/" in page
 
 
-@pytest.mark.slow
 def test_a_past_meeting_keeps_the_organisations_and_names_of_its_day(town, settings):
     review = prepared(town)
     settings.TODAY = later = review.meeting.held_on + timedelta(days=1)

@@ -16,7 +16,7 @@ from taizhang.web.ui.rate_limit import LIMITS
 from tests.domain.assessments.reviewed import OFFICER, G, called, prepared, stored_marks, voting
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CODE = re.compile(r"[A-Z2-7]{4}(?:-[A-Z2-7]{4}){3}")
 
 

@@ -11,6 +11,8 @@ from tests.factories.assessments import scheme_draft
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
+
 
 def sent(text: str) -> dict[str, SimpleUploadedFile]:
     return {"file": SimpleUploadedFile("next.yaml", text.encode())}

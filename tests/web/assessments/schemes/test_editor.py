@@ -16,6 +16,7 @@ from tests.factories import duties, schemes
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here, read
 from tests.web.editing.tabs import Tab
 
+pytestmark = pytest.mark.slow
 CODES = re.compile(r"\*|mark:|duty:|\bv\d|毫秒|英文|\bnone\b")
 
 
@@ -32,7 +33,6 @@ def find_codes(page: str) -> list[str]:
     return CODES.findall(" ".join([main.text_content(), *main.xpath(".//input[@type='text']/@value")]))
 
 
-@pytest.mark.slow
 def test_every_supplied_scheme_is_published_unchanged_in_the_year_of_its_adoption(officer, settings):
     settings.TODAY = date(2019, 1, 8)
     for shipped in list_shipped_schemes():
@@ -45,7 +45,6 @@ def test_every_supplied_scheme_is_published_unchanged_in_the_year_of_its_adoptio
             transaction.set_rollback(True)
 
 
-@pytest.mark.slow
 def test_two_weights_are_changed_and_published_at_once(quarter, officer):
     publish(begin(officer, code="quarter", version=1), at({LEDGER: "７０", VISIT: 30}))
     version = SchemeVersion.objects.get(version=2)
@@ -53,7 +52,6 @@ def test_two_weights_are_changed_and_published_at_once(quarter, officer):
     assert version.valid_from == date(2018, 7, 1)
 
 
-@pytest.mark.slow
 def test_a_future_version_is_replaced_only_by_somebody_who_saw_it(draft, officer):
     late = Tab(officer, here(draft), "valid_from")
     publish(begin(officer, shipped="default-quarter"))
@@ -65,7 +63,6 @@ def test_a_future_version_is_replaced_only_by_somebody_who_saw_it(draft, officer
     assert SchemeVersion.objects.standing().get() == draft.base
 
 
-@pytest.mark.slow
 def test_a_draft_follows_a_new_pack_and_marks_what_that_switches_off(draft, officer):
     rules = [rule | {"active": rule["code"] != "L05"} for rule in duties.pack_file().content["institutions"]]
     duties.pack(version=2, valid_from="2018-07-01", institutions=rules)
@@ -95,7 +92,6 @@ def test_a_clause_that_names_an_old_weight_is_pointed_out_until_it_is_changed(to
     assert sheet.list_outdated(sheet.heading) == []
 
 
-@pytest.mark.slow
 def test_a_new_period_is_tried_out_on_the_one_before(draft, officer, settings):
     settings.TODAY = date(2019, 1, 8)
     assert "2018年第4季度，" in read(officer, here(draft))

@@ -18,6 +18,7 @@ from tests.people import assemble
 from tests.web.assessments.schemes.drafting import read
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 CLOSING = "/scores/assessments/new/"
 
 

@@ -12,6 +12,7 @@ from tests.factories import schemes
 from tests.web.assessments.schemes.drafting import read
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 PAGE = "/schemes/quarter/1/"
 
 

@@ -18,6 +18,7 @@ from tests.web.assessments.schemes.drafting import LEDGER, VISIT, at, here
 from tests.web.assessments.schemes.drafting import read as shown
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 Q2 = Period.parse("2018-Q2")
 TODAY = date(2018, 5, 31)
 

@@ -10,6 +10,7 @@ from tests.factories import policies
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five
 from tests.web.district import actor, browser_of
 
+pytestmark = pytest.mark.slow
 WORDS = {"node": "visit", "text": "走访那天活动室正在维修，请核对4月18日的记录。"}
 
 

@@ -12,6 +12,7 @@ from taizhang.web.assessments.scores.views.improvements import deadline_text
 from tests.factories import duties
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
 
 

@@ -11,6 +11,7 @@ from tests.domain.assessments.schemefile.test_file_shipped import FOLDER
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 STARS = "?scheme=henan-five-star"
 
 

@@ -12,6 +12,8 @@ from tests.domain.assessments.quarter import joined
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def secretary(schemed):
@@ -128,7 +130,6 @@ def test_no_page_of_scores_asks_more_than_fifteen_times(secretary, address, djan
         read(secretary, address)
 
 
-@pytest.mark.slow
 def test_score_pages_show_names_instead_of_codes(secretary):
     for address in ("/scores/objections/?organization=HJ1", "/scores/results/?organization=HJ1", "/scores/"):
         words = html.fromstring(read(secretary, address)).text_content()

@@ -14,7 +14,7 @@ from taizhang.kernel.drawing.proof import SCRIPT
 from taizhang.kernel.periods import Period
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 AT = datetime(2018, 5, 6, 2, tzinfo=UTC)
 SAID = {"clear": "1", "concrete": "0", "genuine": "1", "remark": "决议可以再具体些"}
 

@@ -17,6 +17,8 @@ from taizhang.web.duties.ledger.grid import grid
 from taizhang.web.duties.ledger.grid.cells import Cell, Counts
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def office(cast):

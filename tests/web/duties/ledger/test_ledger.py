@@ -13,6 +13,8 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from taizhang.domain.records.models import Activity
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def kept(cast) -> Activity:

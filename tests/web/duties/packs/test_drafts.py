@@ -30,6 +30,7 @@ from tests.web.district import actor as acting
 from tests.web.district import browser_of, gathering
 from tests.web.editing.tabs import Tab
 
+pytestmark = pytest.mark.slow
 DECEMBER, JANUARY, NEW_YEAR = date(2018, 12, 10), date(2019, 1, 8), date(2019, 1, 1)
 HEADING = {"version": 0, "valid_from": ""}
 OWN = {"new-name": "支部夜话", "new-every": "month", "new-points": 2, "new-basis": "关于开展支部夜话的通知", "add": 1}
@@ -50,7 +51,6 @@ def draft(edits: dict, today: date = DECEMBER, shipped: str = "") -> DraftedPack
     return DraftedPack(PackDraft(edits=edits, shipped=shipped), today)
 
 
-@pytest.mark.slow
 def test_a_frequency_is_changed_from_the_list_of_packs_even_if_january_was_issued(office):
     issue_duties(period=Period.parse("2019-M01"), on=DECEMBER, by=actor())
     listed = html.fromstring(office.get("/packs/").text)
@@ -68,14 +68,12 @@ def test_a_frequency_is_changed_from_the_list_of_packs_even_if_january_was_issue
     assert not PackDraft.objects.exists()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)
 def test_a_supplied_pack_that_is_published_unchanged_stays_the_same(office, path):
     assert open_editor(office, shipped=path.stem).save({"publish": 1}).status_code == 303
     assert {**find_pack(NEW_YEAR).content, **HEADING} == {**load_supplied_content(path), **HEADING}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("path", SHIPPED, ids=lambda path: path.stem)
 def test_random_edits_give_a_pack_or_a_clear_message(cast, path):
     chance, outcomes, drafted = random.Random(40), set(), draft({}, shipped=path.stem)
@@ -176,7 +174,6 @@ def test_each_offer_makes_a_valid_pack():
     )
 
 
-@pytest.mark.slow
 def test_an_added_requirement_is_owed_recorded_and_listed(office, cast, settings):
     published()
     assert open_editor(office).save(OWN).status_code == 303
@@ -197,7 +194,6 @@ def test_an_added_requirement_is_owed_recorded_and_listed(office, cast, settings
         assert "支部夜话" in secretary.get(address, follow=True).text, address
 
 
-@pytest.mark.slow
 def test_a_draft_notices_another_version_and_undoes_nothing_of_it(office):
     tab = open_editor(office)
     theirs = draft({"L01-grace": 20}).build()
@@ -209,7 +205,6 @@ def test_a_draft_notices_another_version_and_undoes_nothing_of_it(office):
     assert [find_pack(NEW_YEAR).institution(code).rhythm.offsets.grace for code in ("L01", "L03")] == [20, 7]
 
 
-@pytest.mark.slow
 def test_discarding_a_draft_and_withdrawing_a_version_can_be_undone(office):
     tab = open_editor(office)
     tab.save({"L03-grace": 7})

@@ -23,6 +23,7 @@ from tests.factories.duties import pack, pack_file
 from tests.factories.orgs import branch
 from tests.factories.registers import register
 
+pytestmark = pytest.mark.slow
 TODAY = date(2026, 12, 16)
 REGISTERED = ("dues", "elections", "exams", "code lists", "statistics", "organizations")
 LOCAL_GRADES = ("L", "N", "C")  # local schemes, news and proposals have no editions
@@ -46,7 +47,6 @@ def publish_older_pack() -> Pack:
     return pack(version=2, valid_from="2018-07-01", documents=documents)
 
 
-@pytest.mark.slow
 def test_every_supplied_pack_and_scheme_names_the_editions_of_its_regulations():
     for path in (*SHIPPED, *(path for path in SCHEMES.glob("*.yaml") if ".example" not in path.name)):
         documents = yaml.safe_load(path.read_text("utf-8"))["documents"].values()
@@ -57,7 +57,6 @@ def test_every_supplied_pack_and_scheme_names_the_editions_of_its_regulations():
                 assert issued and find_edition(title, issued, TODAY), (path.name, title)
 
 
-@pytest.mark.slow
 def test_every_supplied_register_names_its_edition_or_a_document_of_the_demo():
     for definition in load_supplied():
         is_named = definition.edition and yaml.safe_load(definition.text)["basis"].get("issued")
@@ -77,7 +76,6 @@ def test_an_edition_is_superseded_from_the_day_of_its_successor():
     assert current == ["recruitment-2014", "recruitment-2026"]
 
 
-@pytest.mark.slow
 def test_the_page_lists_editions_and_finds_nothing_outdated_in_2018(signed_in):
     publish_older_pack()
     register("joining-the-party")
@@ -87,7 +85,6 @@ def test_the_page_lists_editions_and_finds_nothing_outdated_in_2018(signed_in):
     assert "组电明字〔2017〕5号" in page and "“发展党员”台账" in page and "依据已过时" not in page
 
 
-@pytest.mark.slow
 def test_an_older_pack_is_followed_by_the_supplied_one_from_a_day(officer):
     older = publish_older_pack()
     issue_duties(period=Period.parse("2026-M12"), on=TODAY, by=at(TODAY))
@@ -101,7 +98,6 @@ def test_an_older_pack_is_followed_by_the_supplied_one_from_a_day(officer):
     assert "所依据的法规已有修订" not in read(officer, "/packs/")
 
 
-@pytest.mark.slow
 def test_an_older_register_says_so_until_the_newer_one_is_adopted(officer):
     register("joining-the-party")
     entries, adoption = "/registers/joining-the-party/", "/registers/publication/editions/joining-the-party/"
@@ -114,12 +110,10 @@ def test_an_older_register_says_so_until_the_newer_one_is_adopted(officer):
     assert adoption not in read(officer, entries)
 
 
-@pytest.mark.slow
 def test_a_new_district_is_offered_the_revised_register(officer):
     assert "开始公示" in read(officer, "/registers/publication/?shipped=joining-the-party")
 
 
-@pytest.mark.slow
 def test_the_lists_show_cases_of_both_editions_and_no_oath_of_the_old_one_as_late(officer):
     earlier, entries = publish(LONG_AGO), "/registers/joining-the-party/"
     case(earlier, "placed")

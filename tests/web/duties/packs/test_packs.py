@@ -15,6 +15,7 @@ from tests.factories.duties import ERQI
 from tests.people import assemble
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 PAGE = "/packs/erqi-2018/1/"
 OFTEN = {"every": "quarter", "warn": 20, "grace": 10}
 

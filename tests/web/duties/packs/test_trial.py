@@ -18,6 +18,8 @@ from tests.factories import schemes
 from tests.factories.duties import ERQI, fulfilment, pack_file
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
+
 
 def edited(**changes: dict[str, object]) -> str:
     """The default pack as its second version, some of its institutions changed."""

@@ -16,7 +16,7 @@ from tests.factories import orgs
 from tests.web.cast import hold, someone
 from tests.web.district import actor, browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 UNTIL = "2018-06-30"
 SINCE = date(2018, 5, 30)
 

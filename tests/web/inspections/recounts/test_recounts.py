@@ -12,7 +12,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
 WHY = "两人晚到，未在签到表上"
 

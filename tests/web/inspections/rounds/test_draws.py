@@ -20,7 +20,7 @@ from tests.factories.inspections import conclusion, plan, round
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ONE = DrawRequest({"A": 1}, each=0)
 
 

@@ -16,7 +16,7 @@ from tests.factories.orgs import DAY, SEED
 from tests.web.cast import hold
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JULY = date(2018, 7, 1)
 
 

@@ -11,7 +11,7 @@ from taizhang.domain.orgs.exchange import EXPORT_HEADINGS, MEMBER_ITEMS, ORGANIZ
 from taizhang.domain.orgs.models import ImportRun, Membership, Person
 from tests.domain.orgs.imports.offering import member, workbook
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)

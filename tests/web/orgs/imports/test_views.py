@@ -20,6 +20,8 @@ from taizhang.domain.orgs.models.import_run import ImportState
 from tests.domain.orgs.imports.offering import BORN, divisions, member, sheet, workbook
 from tests.factories.orgs import SEED, id_number
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def cast(db, settings):
@@ -250,7 +252,6 @@ def test_an_import_that_wrote_nothing_says_why_and_speaks_of_no_accounts(cast, e
     assert "已全部导入" not in page and "首次登录" not in page
 
 
-@pytest.mark.slow
 def test_choices_in_chips_are_sent_without_scripts_and_a_bad_one_is_a_sentence(cast, enter):
     client = enter(cast.street_officer)
     url = send(client, workbook(member(1), member(2, phone="1"))).url
@@ -263,7 +264,6 @@ def test_choices_in_chips_are_sent_without_scripts_and_a_bad_one_is_a_sentence(c
     assert "row:99" in page and 'value="row:党员名册!3="' in page and f"{url}application/" in page
 
 
-@pytest.mark.slow
 def test_the_faults_of_every_file_are_shown_although_the_first_has_hundreds(cast, enter):
     many = workbook(*(member(serial, phone="1") for serial in range(120)))
     one = workbook(*(member(serial) for serial in range(200, 320)), member(400, joined_on="昨天"))
@@ -273,7 +273,6 @@ def test_the_faults_of_every_file_are_shown_although_the_first_has_hundreds(cast
     assert "昨天" in faults and "2–121" in faults
 
 
-@pytest.mark.slow
 def test_a_window_that_shows_an_earlier_reading_does_not_save(cast, enter):
     client = enter(cast.street_officer)
     url = send(client, workbook(member(1), member(2))).url
@@ -283,7 +282,6 @@ def test_a_window_that_shows_an_earlier_reading_does_not_save(cast, enter):
     assert seen and "另一个窗口" in page and ImportRun.objects.get().state == ImportState.PREVIEWED
 
 
-@pytest.mark.slow
 def test_only_the_uploader_sees_the_cells_and_nobody_here_sees_a_private_kind(cast, enter, monkeypatch):
     url = send(enter(cast.street_officer), workbook(member(1))).url
     district = enter(cast.district_officer)

@@ -11,7 +11,7 @@ from tests.domain.orgs.imports.offering import BORN, member, sheet, workbook
 from tests.factories.orgs import id_number
 from tests.web.axe import too_small, violations
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 @pytest.fixture
@@ -76,7 +76,6 @@ def test_a_file_that_is_none_is_a_sentence_on_the_page(page, signed_in):
     assert not ImportRun.objects.exists()
 
 
-@pytest.mark.slow
 def test_a_sheet_is_corrected_with_clicks_and_saved(page, signed_in):
     heads = ["同志", "公民身份号码", "所在支部", "人员类别"]
     rows = [[member(each)["name"], id_number(each, BORN), "汇金社区第一支部", "正式党员"] for each in range(60)]

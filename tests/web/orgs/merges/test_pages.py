@@ -14,6 +14,7 @@ from tests.factories import access, dues, experts, inspections, orgs
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 JOINED = date(1988, 2, 20)
 FORM = {"name": "徐 萍", "organization": "HJ1", "standing": "formal", "registration": "normal", "sex": "2"}
 
@@ -54,7 +55,6 @@ def test_a_namesake_outside_the_scope_is_shown_only_to_the_office_above(town):
     assert str(other.pk) in browser_of(town.street_officer).get(page).text
 
 
-@pytest.mark.slow
 def test_a_former_member_comes_back_under_the_same_record(town, known):
     end_membership(person=known, on=date(2018, 3, 1), ground=Ending.MOVED_OUT, because="外迁", by=SEED)
     assert f'value="{known.pk}"' in register(town).text
@@ -63,7 +63,6 @@ def test_a_former_member_comes_back_under_the_same_record(town, known):
     assert (count_namesakes(), known.memberships.count(), known.phone_masked[-4:]) == (1, 2, "8000")
 
 
-@pytest.mark.slow
 def test_staffing_asks_about_somebody_who_was_named_at_the_set_up(town):
     first_user = register_person(entry=PersonEntry("邓秀英"), by=SEED)
     browser, address = browser_of(town.district_officer), f"/organizations/{town.district.code}/staff/"
@@ -81,7 +80,6 @@ def test_a_number_of_another_record_names_it_only_within_the_scope(town, known, 
         assert (f"/merge/{holder.pk}/" in page, "徐平" in page) == (is_named, is_named)
 
 
-@pytest.mark.slow
 def test_a_secretary_merges_is_led_to_the_survivor_and_undoes_it(town, known):
     duplicate, browser = orgs.person(town.first, name="徐萍"), browser_of(town.secretary)
     address = f"/people/{duplicate.pk}/merge/{known.pk}/"
@@ -128,7 +126,6 @@ def test_only_an_office_merges_the_users_own_record_or_two_accounts(town):
     assert browser_of(town.street_officer).post(address, form).status_code == 303
 
 
-@pytest.mark.slow
 def test_the_page_of_a_withdrawal_names_the_facts_and_offers_the_merge(town, known):
     duplicate, browser = orgs.person(town.first, name="徐萍"), browser_of(town.secretary)
     dues.collection(duplicate, "200")
@@ -139,7 +136,6 @@ def test_the_page_of_a_withdrawal_names_the_facts_and_offers_the_merge(town, kno
     assert "误登记" in browser.get(f"/people/{known.pk}/", follow=True).text
 
 
-@pytest.mark.slow
 def test_a_program_previews_merges_once_and_undoes(town, known):
     duplicate, browser = orgs.person(town.first, name="徐萍"), browser_of(town.secretary)
     address, body = f"/api/v1/people/{duplicate.pk}/merge/{known.pk}", {"id": str(uuid7()), "because": "重复登记"}

@@ -16,7 +16,7 @@ from taizhang.domain.orgs.models import Person
 from tests.factories.orgs import exemption
 from tests.web.district import actor, browser_of, district, gathering, seen_lately
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PHONE = "13912345678"
 HTMX = {"HX-Request": "true"}
 

@@ -15,7 +15,7 @@ from tests.factories.orgs import SEED
 from tests.web.district import gathering
 from tests.web.editing.tabs import Tab
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 APRIL = date(2018, 4, 12)
 
 
@@ -30,7 +30,6 @@ def test_the_search_leads_to_the_action_and_its_help(signed_in, word):
     assert "/people/ending/" in page and "/help/endings/" in page
 
 
-@pytest.mark.slow
 def test_a_late_death_is_shown_with_the_records_after_it_and_is_undone(signed_in, cast, person):
     gathering(cast, of=cast.first)
     secretary, address = signed_in("secretary"), f"/people/{person.pk}/"
@@ -47,7 +46,6 @@ def test_a_late_death_is_shown_with_the_records_after_it_and_is_undone(signed_in
     assert find_departure(person) is None
 
 
-@pytest.mark.slow
 def test_an_ending_without_a_ground_says_so_gets_one_and_the_member_returns(signed_in, person):
     end_membership(person=person, on=APRIL, because="失去联系", by=SEED)
     secretary, address = signed_in("secretary"), f"/people/{person.pk}/"
@@ -59,7 +57,6 @@ def test_an_ending_without_a_ground_says_so_gets_one_and_the_member_returns(sign
     assert find_departure(person) is None
 
 
-@pytest.mark.slow
 def test_two_editors_correct_the_day_and_the_ground_without_undoing_each_other(signed_in, person):
     end_membership(person=person, on=APRIL, ground=Ending.MOVED_OUT, by=SEED)
     address = f"/people/{person.pk}/departure/correction/"
@@ -79,7 +76,6 @@ def test_former_members_are_listed_for_those_who_had_them(signed_in, person):
         assert (person.name in signed_in(user).get("/people/former/", {"ground": ground}).content.decode()) is is_listed
 
 
-@pytest.mark.slow
 def test_the_exchange_export_states_the_ground_and_the_day(signed_in, person):
     end_membership(person=person, on=APRIL, ground=Ending.DIED, by=SEED)
     sent = signed_in("secretary").post("/people/exchange/export/", {"organization": "HJ1", "because": "核对"})

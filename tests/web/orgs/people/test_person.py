@@ -10,7 +10,7 @@ from taizhang.domain.orgs.models import Exemption, Membership, Person
 from taizhang.kernel.ids import uuid7
 from tests.factories.orgs import SEED, id_number
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 31)
 NOUNS = ("amendment", "transfer", "confirmation", "departure", "exemptions", "reveal")
 REASON = {"because": "本人申请"}

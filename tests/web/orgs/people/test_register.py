@@ -10,7 +10,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.models import Membership, Person
 from tests.factories.orgs import exemption, id_number
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST, NUMBERS = "/people/", "/people/disclosure/"
 
 

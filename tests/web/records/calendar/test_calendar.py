@@ -11,6 +11,8 @@ from taizhang.domain.records.actions.reviews import approve_records
 from tests.factories.orgs import SEED
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
+
 
 def read(client, address: str = "/calendar/") -> str:
     response = client.get(address)

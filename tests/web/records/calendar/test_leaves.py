@@ -2,8 +2,6 @@
 
 from datetime import date
 
-import pytest
-
 from taizhang.domain.leaves.actions import ask_for_leave, withdraw_leave
 from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.planning import PlanEntry
@@ -18,7 +16,6 @@ def plan(cast, institution: str, theme: str = "") -> str:
     return f"/calendar/plans/{plan_gathering(organization=cast.first, entry=entry, by=actor(cast.secretary)).pk}/"
 
 
-@pytest.mark.slow
 def test_who_keeps_the_roll_reads_name_and_reason_and_others_only_the_number(signed_in, cast):
     theme_day, committee, member = plan(cast, "L05"), plan(cast, "L02"), cast.member.person
     ask_for_leave(person=member, day=DAY, reason="1")

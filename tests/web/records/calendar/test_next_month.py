@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
@@ -10,6 +12,7 @@ from tests.factories.records import gathering_plan
 from tests.web.district import seen_lately
 from tests.web.records.calendar.test_calendar import cell, read
 
+pytestmark = pytest.mark.slow
 JUNE = Period.parse("2018-M06")
 CALENDAR, CARD = "/calendar/?month=2018-06", "/calendar/next-month/"
 SHEETS = "/paper/sheets/?organization=HJ1&period=2018-M06"

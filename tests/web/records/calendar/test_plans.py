@@ -16,6 +16,7 @@ from tests.factories.records import gathering_plan
 from tests.web.district import gathering
 from tests.web.records.calendar.test_calendar import cell, read
 
+pytestmark = pytest.mark.slow
 NEW = "/calendar/plans/new/?organization=HJ1"
 TYPED = {"institutions": ["L05"], "day": "2018-06-15", "starts_at": "9:00", "place": "社区二楼", "theme": "<i>誓词</i>"}
 

@@ -11,6 +11,7 @@ from taizhang.domain.orgs.actions.calendar import seed_calendar
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from tests.factories.orgs import SEED
 
+pytestmark = pytest.mark.slow
 CHANGES = "/calendar/workdays/changes/"
 GIVEN = {"source": "国办发明电〔2017〕12号", "because": "按通知"}
 

@@ -15,6 +15,8 @@ from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.models import Activity, PaperUpload
 from tests.domain.records.paper.filling import Hand
 
+pytestmark = pytest.mark.slow
+
 
 def words(client, url, **more):
     return client.get(url, **more).content.decode()

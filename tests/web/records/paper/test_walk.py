@@ -16,7 +16,7 @@ from tests.domain.records.paper.filling import Hand
 from tests.factories.orgs import FOUNDED, SEED, id_number
 from tests.web.axe import too_small, violations
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 A4 = {"format": "A4", "print_background": False, "prefer_css_page_size": True}
 
 

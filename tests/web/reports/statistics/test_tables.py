@@ -14,6 +14,8 @@ from taizhang.web.reports.statistics import views
 from tests.factories import orgs
 from tests.web.cast import browser_of, hold, someone
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def officer(sign_in) -> Client:
@@ -49,7 +51,6 @@ def test_unclassified_schooling_is_named_as_such_and_its_rows_open(officer):
     assert "方守成" in officer.get("/organizations/D/statistics/people/?column=%3Fschooling").content.decode()
 
 
-@pytest.mark.slow
 def test_a_grant_for_an_office_alone_opens_no_names_below_it(officer):
     east, reader = Organization.objects.get(code="E"), someone("reader")
     orgs.person(orgs.branch(east), name="方守成")
@@ -61,7 +62,6 @@ def test_a_grant_for_an_office_alone_opens_no_names_below_it(officer):
     assert "方守成" in page and "超出您的权限范围" not in page
 
 
-@pytest.mark.slow
 def test_the_return_is_found_by_its_names_and_opens_on_the_year_that_has_ended(officer, settings):
     for words in ("年报", "党内统计", "统计年报"):
         assert 'href="/statistics/"' in officer.get("/search/", {"q": words}).text
@@ -73,7 +73,6 @@ def test_the_return_is_found_by_its_names_and_opens_on_the_year_that_has_ended(o
     assert "没有2017年的数据" in officer.get("/organizations/NEW/statistics/").text
 
 
-@pytest.mark.slow
 def test_a_saved_return_says_when_the_register_has_changed(officer):
     branch = orgs.branch(Organization.objects.get(code="E"))
     orgs.person(branch)
@@ -83,7 +82,6 @@ def test_a_saved_return_says_when_the_register_has_changed(officer):
     assert "与留存的年报不一致" in officer.get("/organizations/E/statistics/?year=2017").text
 
 
-@pytest.mark.slow
 def test_a_branch_that_moved_away_keeps_its_line_and_its_numbers_open(officer, django_assert_max_num_queries):
     east, west = (Organization.objects.get(code=code) for code in "EW")
     branch = orgs.branch(east, code="GONE", name="迁出支部")
