@@ -14,6 +14,7 @@ from taizhang.web.api.problems import failure_problem
 from tests import databases
 from tests.factories import access
 
+pytestmark = pytest.mark.slow
 AWAY = [
     PoolTimeout("couldn't get a connection after 6.00 sec"),
     psycopg.OperationalError("server closed the connection unexpectedly"),

@@ -12,6 +12,7 @@ from taizhang.config.doctor.remark import State
 from taizhang.config.messages import InstallationError
 from tests.web.cast import browser_of, someone
 
+pytestmark = pytest.mark.slow
 NETWORK = ("--host", "192.0.2.7")  # of no machine, and never listened on
 BY_TLS = {"X-Forwarded-Proto": "https"}
 

@@ -27,6 +27,7 @@ from tests.domain.refusals import refused
 from tests.factories.audit import act
 from tests.factories.orgs import SEED, branch, person
 
+pytestmark = pytest.mark.slow
 FIRST, SECOND = date(2031, 1, 1), date(2031, 1, 2)
 DAYS = CalendarDay.objects
 

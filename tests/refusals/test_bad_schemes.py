@@ -11,6 +11,7 @@ from taizhang.config.commands import scheme_publish
 from taizhang.domain.assessments.schemefile.file import SchemeRefused
 from tests.refusals.speech import everything, is_said_in_chinese, spoken
 
+pytestmark = pytest.mark.slow
 QUARTER = (Path(taizhang.__file__).parent / "packs" / "schemes" / "default-quarter.yaml").read_text("utf-8")
 LEDGER = "          institutions: pack"
 WRONG = [

@@ -6,6 +6,8 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.web.ui import templating
 from tests.web.cast import browser_of
 
+pytestmark = pytest.mark.slow
+
 
 def test_more_than_anybody_looks_through_are_not_all_read_but_the_chosen_one_is(cast, monkeypatch):
     places = Placement.objects.order_by("path")

@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from contextlib import contextmanager
 
+import pytest
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 
@@ -18,6 +19,7 @@ from tests.domain.refusals import refused
 from tests.factories.orgs import DAY
 from tests.people import assemble
 
+pytestmark = pytest.mark.slow
 MOVING, REMOVING = ("assessments", "0005_move_votes_to_ballots"), ("assessments", "0006_remove_vote_counts")
 
 

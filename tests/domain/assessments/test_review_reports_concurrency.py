@@ -1,10 +1,14 @@
 """Ballots and the close at one moment, on connections of their own: one code votes once, no ballot is lost."""
 
+import pytest
+
 from taizhang.domain.assessments.actions.review_meetings import close_voting
 from taizhang.domain.assessments.models import ReviewMeeting
 from tests.domain.assessments.reviewed import OFFICER, G, stored_marks, voting
 from tests.domain.duties.test_actions_concurrency import at_once
 from tests.people import assemble
+
+pytestmark = pytest.mark.slow
 
 
 def test_one_code_sent_twice_at_once_votes_once(own_database):

@@ -13,7 +13,7 @@ from taizhang.kernel.periods import Period
 from tests.factories.duties import decision_duty, stand
 from tests.factories.records import branch
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BEFORE, LOCKED, LIFTED = date(2019, 1, 17), date(2019, 1, 18), date(2019, 1, 25)
 
 

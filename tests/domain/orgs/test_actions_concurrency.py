@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from threading import Barrier, Thread
 
+import pytest
 from django.db import connection
 
 from taizhang.domain.orgs.actions.memberships import transfer_member
@@ -13,6 +14,8 @@ from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.kernel.errors import Refused
 from tests.factories import orgs
 from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
+
+pytestmark = pytest.mark.slow
 
 
 def at_once(*acts: Callable[[], object]) -> list[str]:

@@ -24,6 +24,7 @@ from tests.factories import orgs
 from tests.factories.access import actor
 from tests.factories.orgs import DAY, FOUNDED, SEED, id_number
 
+pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)
 NUMBER = id_number(400)
 

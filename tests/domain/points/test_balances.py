@@ -22,7 +22,7 @@ from taizhang.kernel.errors import Refused
 from tests.domain.refusals import refused
 from tests.factories import duties, points, records
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def source(branch, *institutions, on=date(2018, 5, 16), present=()):

@@ -17,6 +17,7 @@ from tests.factories.orgs import SEED
 from tests.web.cast import browser_of, hold, someone
 from tests.web.test_setup import said
 
+pytestmark = pytest.mark.slow
 PASSWORD = "绿水青山2018"
 INSIDE, OUTSIDE, PROXY = "10.1.0.7", "203.0.113.9", "127.0.0.1"
 LOGIN, SECOND_STEP, PAGE = "/accounts/login/", "/accounts/2fa/authenticate/", "/accounts/sessions/"

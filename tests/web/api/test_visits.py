@@ -15,6 +15,7 @@ from tests.factories.orgs import SEED
 from tests.web.api.programs import TODAY, Program, new, problem
 from tests.web.api.test_query_counts import asked
 
+pytestmark = pytest.mark.slow
 NOW = "2018-05-18T02:00:00Z"
 BEFORE = SEED.later(datetime(2018, 5, 16, 9, tzinfo=SEED.at.tzinfo))
 LONG_AGO = "1970-01-01T00:05:00Z"

@@ -11,6 +11,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.form_opening import read_opening, sign_opening
 from tests.web.district import gathering
 
+pytestmark = pytest.mark.slow
 NEW = "/records/new/?organization=HJ1"
 
 

@@ -16,6 +16,7 @@ from tests.people import PASSWORD, Cast
 from tests.web.district import browser_of, district
 from tests.web.languages import TAGS
 
+pytestmark = pytest.mark.slow
 MAY_16 = date(2018, 5, 16)
 
 

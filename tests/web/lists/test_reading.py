@@ -19,7 +19,7 @@ from taizhang.web.ui.lists.tables import Count, count_together
 from tests.factories.orgs import SEED
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 CHIP = re.compile(r'class="tz-count-chip[^"]*" href="([^"]+)"( aria-current)?[^>]*>([^<]+) <b>([^<]+)</b>')
 
 

@@ -11,7 +11,7 @@ from taizhang.core.retention import RETENTION_RULES
 from taizhang.domain.cases.models import Case
 from taizhang.domain.orgs.actions.people import update_person
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PHONE = "13812345678"
 
 

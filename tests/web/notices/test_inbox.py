@@ -12,7 +12,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.kernel.ids import uuid7
 from tests.factories import notices, orgs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LIST = "/notices/"
 
 

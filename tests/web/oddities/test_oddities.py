@@ -12,7 +12,7 @@ from tests.factories.oddities import MINUTES
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 WHY = "两个支部一起开会，共用一份记录"
 
 

@@ -5,7 +5,7 @@ import pytest
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.ids import uuid7
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NEW = "/points/new/?organization=HJ1"
 
 

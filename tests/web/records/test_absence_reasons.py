@@ -9,6 +9,8 @@ from tests.web.district import browser_of, gathering
 from tests.web.editing.tabs import Tab
 from tests.web.records.test_form import NEW, typed
 
+pytestmark = pytest.mark.slow
+
 
 def find_stored(person) -> tuple[str, str]:
     return Attendance.objects.values_list("presence", "reason").get(person=person)

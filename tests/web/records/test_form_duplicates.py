@@ -8,6 +8,7 @@ from taizhang.domain.reviews.models import Submission
 from tests.web.district import gathering
 from tests.web.records.test_form import NEW, opened, typed
 
+pytestmark = pytest.mark.slow
 SAID = "当天已由李小川登记"
 
 

@@ -10,7 +10,7 @@ from tests.domain.registers.test_calculation import YARDS
 from tests.factories.registers import entry, register, step_taken
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from taizhang.config.cli import main
 from taizhang.domain.registers.models import Entry
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db(transaction=True)
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 GUIDE = Path(__file__).parents[3] / "docs" / "configuring" / "register-files.md"
 
 

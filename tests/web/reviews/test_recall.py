@@ -19,7 +19,7 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = MOMENT + timedelta(hours=2)
 
 

@@ -14,7 +14,7 @@ from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.periods import Period
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BECAUSE = {"because": "到会人数与签到表不一致，请核对签到表后重新提交"}
 
 

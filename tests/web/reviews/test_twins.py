@@ -9,6 +9,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Submission
 from tests.web.district import gathering
 
+pytestmark = pytest.mark.slow
 AFTERNOON = {"starts_at": time(15), "ends_at": time(17)}
 WARNING = "可能是同一次活动"
 

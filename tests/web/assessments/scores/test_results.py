@@ -14,6 +14,8 @@ from tests.factories.assessments import objection
 from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
+
 
 def read(client, address: str) -> str:
     answer = client.get(address)

@@ -2,11 +2,14 @@
 
 from datetime import date
 
+import pytest
+
 from taizhang.domain.leaves.actions import ask_for_leave, withdraw_leave
 from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.planning import PlanEntry
 from tests.web.district import actor
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 25)
 SHEET = f"/paper/sheets/?organization=HJ1&day={DAY}&institutions="
 
