@@ -3,7 +3,7 @@
 from importlib import import_module
 from pathlib import Path
 
-# Signing in and out is allauth's; tests/web/access/test_signin.py walks through it. The health check answers anybody.
+# Signing in and out is allauth's; tests/web/access/test_signin.py tests it. The health check answers anybody.
 # /metrics is not a route, and no role opens it: see tests/config/test_metrics.py.
 LIBRARY = frozenset(
     {
