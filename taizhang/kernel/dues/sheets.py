@@ -311,9 +311,10 @@ def _read_payment(source: _RowCells, column: Column) -> None:
 
 
 def _add_payment(source: _RowCells, paid: Paid) -> None:
-    """Add a payment; two amounts of the row for one month are one payment."""
+    """Add a payment; two amounts of the row for one month are one payment, unless their days differ."""
     for place, other in enumerate(source.row.payments):
-        if other.month == paid.month and other.amount and paid.amount:
+        has_own_day = other.day and paid.day and other.day != paid.day
+        if other.month == paid.month and other.amount and paid.amount and not has_own_day:
             source.row.payments[place] = Paid(paid.month, other.amount + paid.amount, other.day or paid.day)
             return
     source.row.payments.append(paid)

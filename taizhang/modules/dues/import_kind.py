@@ -103,7 +103,9 @@ def plan_sheet(reading: SheetReading, where: ImportScope, by: Actor, _lock: bool
         list_paid_through(by.on.year - 1) + list_paid_through(by.on.year),
     )
     paid_through = date.fromisoformat(chosen) if chosen in dict(offered) else None
-    entry = SheetEntry(organization_id=place.organization_id, rows=reading.rows, paid_through=paid_through)
+    entry = SheetEntry(
+        organization_id=place.organization_id, rows=reading.rows, paid_through=paid_through, answers=reading.answers
+    )
     lines = plan_import(entry, by.on)
     views = _show_tables(reading, lines)
     reading.questions = _list_questions(reading, lines, views)
@@ -132,7 +134,7 @@ def _list_questions(reading: SheetReading, lines: list[Line], views: list[TableV
     first = [question for view in views for question in ask_for_periods(view)]
     for name, tables in groupby(reading.tables, lambda each: each.table.sheet.name):
         first += ask_about_sheet(list(tables), reading.label(name), reading.today)
-    return tuple(first or list_open(ask_about_lines(lines), reading.answers))
+    return tuple(first or list_open(ask_about_lines(lines, reading.answers), reading.answers))
 
 
 def _list_notes(lines: list[Line]) -> Iterator[str]:

@@ -1,6 +1,8 @@
 """Match the rows of a branch's sheet with its members, and plan what they add."""
 
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -9,8 +11,10 @@ from uuid import UUID
 
 from taizhang.kernel.dues.amounts import ZERO
 from taizhang.kernel.dues.ledger import Assessed, Ledger, Receipt
-from taizhang.kernel.dues.months import as_period, month_of
-from taizhang.kernel.dues.sheets import Paid, Row
+from taizhang.kernel.dues.months import Month, as_period, month_of
+from taizhang.kernel.dues.payers import Payer
+from taizhang.kernel.dues.repeated_payments import MonthComparison, is_listed_twice
+from taizhang.kernel.dues.sheets import Paid, Row, sheet_key
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.names import normal_name
@@ -19,6 +23,8 @@ from taizhang.modules.dues.members import Member, load_branch, refuse_temporary
 from taizhang.modules.dues.models import Assessment, Payment
 
 UNLIKE = 3  # the factor between a month's payment and its dues from which one of them may be for another period
+REPEATED = "repeated"  # the key of the question what an amount is for whose month other money is recorded
+FURTHER, TOTAL, RECORDED, EACH = "further", "total", "recorded", "each"  # its answers
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -28,12 +34,13 @@ class SheetEntry:
     organization_id: UUID
     rows: Sequence[Row]
     paid_through: date | None = None  # for members whom the sheet assesses for the first time
+    answers: Mapping[str, str] = field(default_factory=dict)
     id: UUID = field(default_factory=uuid7)
 
 
 @dataclass(slots=True)
 class Line:
-    """What a row adds, unsaved; `kept` are the months for which another amount is recorded already.
+    """What a row adds, unsaved; `kept` are the months for which another amount or day is recorded already.
 
     `ended` are the row's months after the end of the membership, and `foreign` those that another branch collects.
     """
@@ -43,8 +50,12 @@ class Line:
     member: Member | None = None
     assessment: Assessment | None = None
     kept_amount: Decimal | None = None
+    has_unused_base: bool = False  # the row's kind of payer or monthly amount is not stored for another reason
     payments: list[Payment] = field(default_factory=list)
     kept: list[date] = field(default_factory=list)
+    unclear: list[date] = field(default_factory=list)  # only the user knows whether their money is new
+    further: list[date] = field(default_factory=list)  # they get a payment beside a recorded one
+    partial: list[date] = field(default_factory=list)  # they stay open, as their amount is taken for the recorded one
     ended: list[date] = field(default_factory=list)
     foreign: list[date] = field(default_factory=list)
     credit: Decimal = ZERO  # what the member has paid beyond the dues so far, once the row is imported
@@ -67,6 +78,11 @@ def plan_import(entry: SheetEntry, on: date) -> list[Line]:
     return [planner.plan(row) for row in entry.rows]
 
 
+def name_payment_question(row: Row, month: date) -> str:
+    """Return the key of the question about one amount of a row."""
+    return sheet_key(f"{REPEATED}:{row.number}:{as_period(month)}", row.sheet)
+
+
 class _Planner:
     """Plans rows one after the other, and remembers what the earlier ones add."""
 
@@ -75,12 +91,19 @@ class _Planner:
         self.members = load_branch(entry.organization_id, date(on.year - 1, 1, 1), on)
         self.first_open_day = find_first_open_day(entry.organization_id, on)
         self.ledgers: dict[UUID, Ledger] = {member.id: member.ledger for member in self.members}
-        self.paid: set[tuple[UUID, date]] = set()
+        self.earlier = defaultdict[tuple[UUID, date], list[Paid]](list)
+        self.listed = defaultdict[tuple[UUID, date], list[Paid]](list)
+        self.comparisons: dict[tuple[UUID, date], MonthComparison] = {}
+        for row in entry.rows:
+            with suppress(Refused):  # Planning the row reports it.
+                member = _find_member(row, self.members, on)
+                for paid in row.payments:
+                    self.listed[member.id, paid.month].append(paid)
 
     def plan(self, row: Row) -> Line:
         line = Line(row, list(row.faults))
         try:
-            member = line.member = self._find_member(row)
+            member = line.member = _find_member(row, self.members, self.on)
             if member.schedule.terms.is_temporary(self.entry.organization_id, self.on):
                 raise refuse_temporary()
             self._plan_assessment(line, member)
@@ -91,32 +114,6 @@ class _Planner:
         except Refused as refusal:
             line.faults.append(("", refusal))
         return line
-
-    def _find_member(self, row: Row) -> Member:
-        if not self.on.year - 1 <= row.year <= self.on.year:
-            raise Refused(
-                N_("The sheet is of {year}; dues are taken in for this year and last year."),
-                N_("Check the year in its title, or remove older sheets from the file."),
-                code="dues.sheet-year",
-                year=row.year,
-            )
-        name = normal_name(row.name)
-        exact = [member for member in self.members if normal_name(member.name) == name != member.plain_name]
-        matches = exact or [member for member in self.members if member.plain_name == name]
-        if len(matches) > 1:
-            raise Refused(
-                N_("Several members have this name."),
-                N_("Write it as one of these: {names}."),
-                code="dues.namesakes",
-                names=[member.name for member in matches],
-            )
-        if not matches:
-            raise Refused(
-                N_("Nobody of this name was a member of the branch this year or last year."),
-                N_("Correct the name, or register the person first."),
-                code="dues.stranger",
-            )
-        return matches[0]
 
     def _plan_assessment(self, line: Line, member: Member) -> None:
         row, organization_id, ledger = line.row, self.entry.organization_id, self.ledgers[member.id]
@@ -131,6 +128,9 @@ class _Planner:
         if stored:
             line.kept_amount = None if row.amount in stored.values() else stored[max(stored)]
         if stored or start > month_of(last_day) or any(known.first == start for known in readable):
+            # A sheet without kinds of payer is read as one of employees, so only another kind says something new.
+            kinds = {Payer.EMPLOYED, *(known.band["kind"] for known in readable if known.first in stored)}
+            line.has_unused_base = not stored or row.band.kind not in kinds
             return
         is_renewal = any(known.first < start for known in ledger.assessments)
         line.assessment = Assessment(
@@ -156,20 +156,54 @@ class _Planner:
             return
         amount = paid.amount or (month.due if month.is_reduced else line.row.amount or month.due)
         day = paid.day or min(paid.month, self.on)
-        self._check_payment(member, paid.month, amount, day)
-        self.paid.add((member.id, paid.month))
-        if paid.month in schedule.paid:
-            line.kept += [paid.month] if is_own and schedule.paid[paid.month] != amount else []
+        _check_payment(paid, amount, self.earlier[member.id, paid.month], month.due, self.on)
+        self.earlier[member.id, paid.month].append(paid)
+        if paid.amount is not None:
+            amount = self._find_new_money(line, member, paid, month)
+        elif paid.month in schedule.paid:
+            days = {None, *(receipt.paid_on for receipt in ledger.receipts if receipt.month == paid.month)}
+            line.kept += [paid.month] if schedule.paid[paid.month] != amount or paid.day not in days else []
             return
-        if paid.amount is None and month.due and not month.owed and not month.is_stated:
+        if not amount or (paid.amount is None and month.due and not month.owed and not month.is_stated):
             return
-        line.is_unlike |= bool(month.due) and max(amount, month.due) >= UNLIKE * min(amount, month.due)
+        is_rest = paid.month in schedule.paid and amount == month.owed
+        line.is_unlike |= bool(month.due) and not is_rest and max(amount, month.due) >= UNLIKE * min(amount, month.due)
         keys: dict[str, Any] = {"collection_id": self.entry.id, "organization_id": self.entry.organization_id}
         booked_on = find_booking_day(day, self.first_open_day)
         line.payments.append(
             Payment(person_id=member.id, month=paid.month, amount=amount, paid_on=day, booked_on=booked_on, **keys)
         )
         self.ledgers[member.id] = replace(ledger, receipts=[*ledger.receipts, Receipt(paid.month, amount, day, day)])
+
+    def _find_new_money(self, line: Line, member: Member, paid: Paid, month: Month) -> Decimal:
+        """Return how much of a written amount is not recorded yet; whatever is doubtful is noted in the line."""
+        comparison = self._compare(member, paid.month)
+        amount = paid.amount or ZERO
+        is_own = paid.month not in line.foreign  # What is owed to another branch must not show in the preview.
+        if comparison.take_recorded(paid):
+            line.partial += [paid.month] if is_own and month.owed and not paid.day else []
+            return ZERO
+        if not comparison.is_further(paid, month.owed if is_own else ZERO):
+            line.unclear.append(paid.month)
+            answer = self.entry.answers.get(REPEATED, "")
+            if answer == EACH:
+                answer = self.entry.answers.get(name_payment_question(line.row, paid.month), "")
+            if answer == TOTAL and is_own:
+                amount = comparison.take_difference(amount)
+            elif answer != FURTHER:
+                amount = ZERO
+        if not amount:
+            line.kept.append(paid.month)
+        elif comparison.unlisted:
+            line.further.append(paid.month)
+        return amount
+
+    def _compare(self, member: Member, month: date) -> MonthComparison:
+        key = member.id, month
+        if key not in self.comparisons:
+            receipts = (receipt for receipt in member.ledger.receipts if receipt.month == month and receipt.amount > 0)
+            self.comparisons[key] = MonthComparison(self.listed[key], receipts)
+        return self.comparisons[key]
 
     def _sort_month(self, line: Line, member: Member, month: date) -> bool:
         """Note a month that is not this branch's to collect; return whether it is."""
@@ -180,14 +214,46 @@ class _Planner:
             line.foreign.append(month)
         return month not in (*line.ended, *line.foreign)
 
-    def _check_payment(self, member: Member, month: date, amount: Decimal, day: date) -> None:
-        if (member.id, month) in self.paid:
-            rule, remedy = N_("The sheet has this member twice for {month}."), N_("Keep one of the rows.")
-        elif not amount:
-            rule, remedy = N_("{month} is ticked, but no amount is known."), N_("Write the amount instead of the tick.")
-        elif day > self.on or month.year > self.on.year or min(day, month).year < self.on.year - 1:
-            rule = N_("The payment for {month} is not of this year or last year, or its day has not come.")
-            remedy = N_("Correct its month or its day.")
-        else:
-            return
-        raise Refused(rule, remedy, code="dues.sheet-payment", month=as_period(month))
+
+def _check_payment(paid: Paid, amount: Decimal, earlier: Sequence[Paid], due: Decimal, on: date) -> None:
+    month = paid.month
+    day = paid.day or min(month, on)
+    if is_listed_twice(paid, earlier, due):
+        rule = N_("The sheet has this member twice for {month}.")
+        remedy = N_("Keep one of the rows, or give each payment its own amount and day.")
+    elif not amount:
+        rule = N_("{month} is ticked, but no amount is known.")
+        remedy = N_("Write the amount instead of the tick.")
+    elif day > on or month.year > on.year or min(day, month).year < on.year - 1:
+        rule = N_("The payment for {month} is not of this year or last year, or its day has not come.")
+        remedy = N_("Correct its month or its day.")
+    else:
+        return
+    raise Refused(rule, remedy, code="dues.sheet-payment", month=as_period(month))
+
+
+def _find_member(row: Row, members: Sequence[Member], on: date) -> Member:
+    if not on.year - 1 <= row.year <= on.year:
+        raise Refused(
+            N_("The sheet is of {year}; dues are taken in for this year and last year."),
+            N_("Check the year in its title, or remove older sheets from the file."),
+            code="dues.sheet-year",
+            year=row.year,
+        )
+    name = normal_name(row.name)
+    exact = [member for member in members if normal_name(member.name) == name != member.plain_name]
+    matches = exact or [member for member in members if member.plain_name == name]
+    if len(matches) > 1:
+        raise Refused(
+            N_("Several members have this name."),
+            N_("Write it as one of these: {names}."),
+            code="dues.namesakes",
+            names=[member.name for member in matches],
+        )
+    if not matches:
+        raise Refused(
+            N_("Nobody of this name was a member of the branch this year or last year."),
+            N_("Correct the name, or register the person first."),
+            code="dues.stranger",
+        )
+    return matches[0]

@@ -14,7 +14,8 @@ from taizhang.kernel.dues.sheet_columns import Meaning
 from taizhang.kernel.dues.sheets import AS_REMARKED, CELLS, DAYS, PAYER, REMARKS, YEAR, DuesTable, sheet_key
 from taizhang.kernel.tables.vocabulary import choices, row_words
 from taizhang.modules.dues.forms import PAYER_CHOICES, list_paid_through
-from taizhang.modules.dues.imports import Line
+from taizhang.modules.dues.imports import EACH, FURTHER, RECORDED, REPEATED, TOTAL, Line, name_payment_question
+from taizhang.modules.dues.labels import describe_month
 
 AMOUNTS, PAID_THROUGH = "amounts", "paid_through"  # keys of questions; the first is also an answer about the cells
 RIGHT = "right"
@@ -58,7 +59,7 @@ def find_remarks(table: DuesTable) -> dict[int, str]:
     return find_telling_rows(table.table, unread, {*row_words("dues_remarks"), *(choices("payer") if assesses else ())})
 
 
-def ask_about_lines(lines: Sequence[Line]) -> Iterator[Question]:
+def ask_about_lines(lines: Sequence[Line], answers: Mapping[str, str]) -> Iterator[Question]:
     """Ask for kinds of payer, about amounts that do not fit together, and up to when new payers have paid."""
     if names := [line.row.name for line in lines if line.row.lacks_kind and line.assessment]:
         text = gettext("The sheet names no kind of payer for %(count)s members. Which rate applies to their incomes?")
@@ -71,7 +72,30 @@ def ask_about_lines(lines: Sequence[Line]) -> Iterator[Question]:
         )
         options = ((RIGHT, gettext("Yes: what was paid beyond a month settles other months")),)
         yield Question(AMOUNTS, text % {"count": len(names)}, len(names), options, example=name_some(names))
+    yield from _ask_about_repeated_months(lines, answers)
     yield from _ask_for_earlier_months(lines)
+
+
+def _ask_about_repeated_months(lines: Sequence[Line], answers: Mapping[str, str]) -> Iterator[Question]:
+    """Ask about amounts for months that have other money: once for all, and then for each if that is wanted."""
+    names = {
+        name_payment_question(line.row, month): f"{line.row.name} {describe_month(month)}"
+        for line in lines
+        for month in line.unclear
+    }
+    if not names:
+        return
+    text = gettext("A payment with another amount or day is already recorded for %(names)s. What does the sheet list?")
+    options = (
+        (FURTHER, gettext("A further payment: add it")),
+        (TOTAL, gettext("The total of the month: add the difference")),
+        (RECORDED, gettext("The same payment: keep the recorded one")),
+    )
+    separately = ((EACH, gettext("Decide for each payment")),) if len(names) > 1 else ()
+    rows = sum(bool(line.unclear) for line in lines)
+    yield Question(REPEATED, text % {"names": name_some(list(names.values()))}, rows, (*options, *separately))
+    if separately and answers.get(REPEATED) == EACH:
+        yield from (Question(key, text % {"names": name}, 1, options) for key, name in names.items())
 
 
 def _ask_for_earlier_months(lines: Sequence[Line]) -> Iterator[Question]:

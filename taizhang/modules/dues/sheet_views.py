@@ -20,7 +20,7 @@ from taizhang.kernel.dues.amounts import format_yuan
 from taizhang.kernel.dues.sheet_columns import BY_ROW, Column, Meaning, has_dated_sections
 from taizhang.kernel.dues.sheet_periods import Months
 from taizhang.kernel.dues.sheets import CELLS, REMARKS, YEAR, DuesTable, sheet_key
-from taizhang.modules.dues.imports import Line
+from taizhang.modules.dues.imports import REPEATED, Line
 from taizhang.modules.dues.labels import describe_band, describe_month, describe_months
 from taizhang.modules.dues.sheet_questions import AMOUNTS, find_remarks
 
@@ -52,6 +52,7 @@ def show_table(table: DuesTable, lines: Sequence[Line], label: str, today: date)
         meanings=list_meanings(),
         label=label,
         asked={line.row.number: AMOUNTS for line in sound if line.is_unlike}
+        | {line.row.number: REPEATED for line in sound if line.unclear}
         | dict.fromkeys(find_remarks(table), sheet_key(REMARKS, label)),
     )
 
@@ -129,11 +130,7 @@ def list_warnings(line: Line) -> Iterator[str]:
         yield gettext(
             "The amount due changes within the row. The first is used; record the change on the member's page."
         )
-    if line.kept_amount is not None:
-        text = gettext("Already assessed at {amount} yuan a month, which stays.")
-        yield text.format(amount=format_yuan(line.kept_amount))
-    for month in line.kept:
-        yield gettext("Another amount is recorded for {month}, which stays.").format(month=describe_month(month))
+    yield from _describe_recorded(line)
     if line.ended:
         yield gettext(
             "The membership had ended before {months}, and nothing is owed. "
@@ -146,3 +143,22 @@ def list_warnings(line: Line) -> Iterator[str]:
     if line.credit:
         text = gettext("This leaves a credit of {amount} yuan beyond the dues so far.")
         yield text.format(amount=format_yuan(line.credit))
+
+
+def _describe_recorded(line: Line) -> Iterator[str]:
+    """Yield how a row relates to what is recorded already."""
+    if line.kept_amount is not None:
+        text = gettext("Already assessed at {amount} yuan a month, which stays.")
+        yield text.format(amount=format_yuan(line.kept_amount))
+    elif line.has_unused_base:
+        yield gettext("The row's kind of payer and monthly amount are not stored. Check them on the member's page.")
+    texts = {
+        gettext("Another amount or day is recorded for {month}, which stays."): line.kept,
+        gettext("The payment for {month} is added to one that is already recorded."): line.further,
+        gettext(
+            "The same amount is already recorded for {month}, which is not yet paid in full. "
+            "If this is a further payment, write its day in the sheet."
+        ): line.partial,
+    }
+    for text, months in texts.items():
+        yield from (text.format(month=describe_month(month)) for month in dict.fromkeys(months))

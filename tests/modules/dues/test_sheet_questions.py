@@ -13,6 +13,7 @@ from tests.modules.dues.steps import BY, find_refusal
 
 pytestmark = pytest.mark.slow
 QUARTER = "2018年第一季度党费收缴表\n姓名,应交党费,实交党费\n王师傅,120,120"
+HALF, REST = "20,2018-03-05", "20,2018-04-08"
 RIGHTS = {"where": WholeTree(), "by": BY}
 
 
@@ -109,3 +110,44 @@ def test_the_period_of_the_amount_due_is_remembered_and_that_of_a_payment_is_not
         import_runs.apply_in_transaction(run=run, **RIGHTS)
     assert list_questions(offer(QUARTER.replace("第一", "第二"))) == []
     assert list_questions(offer("2018年党费\n姓名,实交金额\n王师傅,41")) == ["type:B2"]
+
+
+def offer_payments(*payments: str):
+    """Offer a list of payments for March, of which each is an amount and a day."""
+    rows = (f"王师傅,40,2018年3月,{payment}" for payment in payments)
+    return offer("\n".join(["姓名,每月应交,党费月份,实交金额,交纳日期", *rows]))
+
+
+def store(run) -> list[str]:
+    import_runs.apply_in_transaction(run=run, **RIGHTS)
+    return [f"{payment.amount:.0f},{payment.paid_on}" for payment in Payment.objects.order_by("paid_on", "amount")]
+
+
+@pytest.mark.parametrize("files", [[[HALF], [REST]], [[HALF, REST]], [[HALF], [REST, HALF]], [[REST], [HALF]]])
+def test_both_parts_of_a_month_are_stored_once_however_often_their_files_are_imported(town, files):
+    stored = [store(offer_payments(*payments)) for payments in (*files, *files, ["40,"])]
+    assert stored[len(files) - 1] == stored[-1] == [HALF, REST]
+
+
+@pytest.mark.parametrize(("answer", "added"), [("further", ["40,2018-04-08"]), ("total", [REST]), ("recorded", [])])
+def test_an_amount_beyond_what_is_still_owed_is_asked_about(town, answer, added):
+    store(offer_payments(HALF))
+    run = offer_payments("40,2018-04-08")
+    assert list_questions(run) == ["repeated"]
+    for waiting in (run, None):
+        run = waiting or offer_payments("40,2018-04-08")
+        import_runs.answer(run=run, answers={"repeated": answer}, **RIGHTS)
+        assert store(run) == [HALF, *added]
+
+
+def test_each_doubtful_payment_can_have_its_own_answer(town):
+    store(offer_payments("40,2018-03-05"))
+    run = offer_payments("40,2018-03-06", REST)
+    import_runs.answer(run=run, answers={"repeated": "each"}, **RIGHTS)
+    import_runs.answer(run=run, answers=dict(zip(list_questions(run), ["recorded", "further"], strict=True)), **RIGHTS)
+    assert store(run) == ["40,2018-03-05", REST]
+
+
+@pytest.mark.parametrize("payment", ["40,2018-03-05", "40,", "√,"])
+def test_a_whole_month_that_is_listed_twice_is_refused(town, payment):
+    assert [fault["row"] for fault in offer_payments(payment, payment).refused] == [3]

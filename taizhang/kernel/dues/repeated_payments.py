@@ -1,0 +1,63 @@
+"""Tell the payments of a sheet that are recorded already from further payments for the same month."""
+
+from collections.abc import Iterable, Sequence
+from decimal import Decimal
+
+from taizhang.kernel.dues.amounts import ZERO
+from taizhang.kernel.dues.ledger import Receipt
+from taizhang.kernel.dues.sheets import Paid
+
+
+class MonthComparison:
+    """Pairs what a sheet lists for one member and month with the receipts; each receipt stands for one payment."""
+
+    def __init__(self, listed: Iterable[Paid], receipts: Iterable[Receipt]) -> None:
+        self.unlisted = list(receipts)  # those that no payment of the sheet accounts for
+        self._recorded: list[Paid] = []
+        self._counted = ZERO  # the part of the unlisted money that amounts of the sheet were said to include
+        # A payment without a day fits a receipt of any day, so it chooses last.
+        for paid in sorted(listed, key=lambda paid: paid.day is None):
+            self._pair(paid)
+
+    @property
+    def unlisted_total(self) -> Decimal:
+        """The recorded money that the sheet does not list as it was recorded."""
+        return sum((receipt.amount for receipt in self.unlisted), ZERO)
+
+    def take_recorded(self, paid: Paid) -> bool:
+        """Return whether a payment of the sheet is recorded already. Call it once for each payment."""
+        if paid not in self._recorded:
+            return False
+        self._recorded.remove(paid)
+        return True
+
+    def take_difference(self, amount: Decimal) -> Decimal:
+        """Return what an amount adds if it includes the recorded money, which counts only once."""
+        included = min(amount, self.unlisted_total - self._counted)
+        self._counted += included
+        return amount - included
+
+    def is_further(self, paid: Paid, owed: Decimal) -> bool:
+        """Return whether a payment cannot be a recorded one: it has a day of its own, and that much is still owed."""
+        # A payment that was imported without a day has the first day of its month, which tells nothing.
+        has_own_day = all(paid.day and receipt.paid_on not in (paid.day, paid.month) for receipt in self.unlisted)
+        return not self.unlisted or (has_own_day and paid.amount is not None and paid.amount <= owed)
+
+    def _pair(self, paid: Paid) -> None:
+        same_day = [receipt for receipt in self.unlisted if paid.day in (None, receipt.paid_on)]
+        if same := next((receipt for receipt in same_day if receipt.amount == paid.amount), None):
+            self.unlisted.remove(same)
+        elif same_day and paid.amount == self.unlisted_total:  # One cell adds up the part payments.
+            self.unlisted.clear()
+        else:
+            return
+        self._recorded.append(paid)
+
+
+def is_listed_twice(paid: Paid, earlier: Sequence[Paid], due: Decimal) -> bool:
+    """Return whether a payment may repeat an earlier one of its sheet and month, instead of being another part."""
+    payments = [*earlier, paid]
+    if any(payment.amount is None for payment in payments):
+        return bool(earlier)
+    are_distinct = all(payment.day for payment in payments) and paid not in earlier
+    return bool(earlier) and not are_distinct and sum(payment.amount or ZERO for payment in payments) > due
