@@ -106,14 +106,15 @@ def _record_look(filling: Filling) -> Filling:
 
 def _reveal(filling: Filling, because: str, by: Actor) -> None:
     """Put the whole values in the place of the masked ones, with the limits and audit entries of any export."""
-    owners = (
-        cell.raw.owner for column in filling.masked_columns for cell in column.cells if isinstance(cell.raw, Masked)
-    )
+    owners = []
+    for column in filling.masked_columns:
+        column_owners = [cell.raw.owner for cell in column.cells if isinstance(cell.raw, Masked)]
+        require_revealable(filling.context, column.slot.title, column_owners)
+        owners += column_owners
     # The audit entries are written at the end, so the columns cannot count each other's.
     require_daily_allowance({owner.pk if isinstance(owner, Entry) else owner for owner in owners}, by)
     for column in filling.masked_columns:
         masked = {index: cell.raw for index, cell in enumerate(column.cells) if isinstance(cell.raw, Masked)}
-        require_revealable(filling.context, column.slot.title, [value.owner for value in masked.values()])
         for index, text in zip(masked, _open(list(masked.values()), because, by), strict=True):
             column.cells[index] = Cell(text, text)
 
