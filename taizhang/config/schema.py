@@ -11,6 +11,7 @@ from django.core.management import call_command
 from django.db import connection
 from django.db.migrations.loader import MigrationLoader
 from django.db.models import Model
+from django.utils import timezone
 from psycopg import sql
 
 from taizhang.config import database
@@ -18,6 +19,7 @@ from taizhang.config.database import EXTENSIONS_SCHEMA, schema_name
 from taizhang.config.installed_apps import LIBRARY_APPS, PACKAGE
 from taizhang.config.messages import InstallationError, format_message
 from taizhang.config.schema_file import load_schema_file
+from taizhang.core.actor import system_actor
 from taizhang.kernel.errors import N_
 
 EXTENSIONS = ("btree_gist", "pg_trgm")
@@ -40,6 +42,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     A second process waits until the first has finished, and then finds nothing to do.
     """
     from taizhang.core.digests import track_migration
+    from taizhang.domain.assessments.actions.assessments import add_missing_seals
 
     with connection.cursor() as cursor:
         cursor.execute("SELECT pg_advisory_lock(%s)", [MIGRATING])  # ends with this connection
@@ -49,6 +52,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
         load_schema_file()
     with track_migration():
         call_command("migrate", interactive=False, verbosity=verbosity)
+    add_missing_seals(by=system_actor(timezone.now()))
     with connection.cursor() as cursor:
         cursor.execute("SELECT current_user")
         owner = cursor.fetchone()[0]

@@ -183,7 +183,7 @@ def _lock(screen: Page, live: str) -> None:
     press(open_row(screen, live, "lock"), "去定案")
     press(screen, "定案")
     expect(screen.locator(".tz-messages")).to_contain_text("已定案")
-    expect(open_row(screen, live, "lock")).to_contain_text("这一年已锁定")
+    expect(open_row(screen, live, "lock")).to_contain_text("这一年已定案")
 
 
 def _report(screen: Page, live: str, county: Cast) -> None:

@@ -9,7 +9,3 @@ class AssessmentsConfig(AppConfig):
     name = "taizhang.domain.assessments"
     label = "assessments"
     default_auto_field = "django.db.models.BigAutoField"
-
-    def ready(self) -> None:
-        """Connect the signal receivers."""
-        from taizhang.domain.assessments import receivers  # noqa: F401

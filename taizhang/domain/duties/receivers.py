@@ -1,4 +1,4 @@
-"""Receive signals: let duties follow the term of an organisation."""
+"""Receive signals: let duties follow the term of an organisation, and apply the locks to the register."""
 
 from typing import Any
 
@@ -6,7 +6,9 @@ from django.dispatch import receiver
 
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.terms import correct_term_duties
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.reorganizations import Lock, locks_wanted
 from taizhang.domain.orgs.terms import term_changed
 
 
@@ -14,3 +16,11 @@ from taizhang.domain.orgs.terms import term_changed
 def follow_term(organization: Organization, by: Actor, **more: Any) -> None:
     """Correct the duties that were issued for the organisation's former term."""
     correct_term_duties(organizations=[organization.pk], by=by)
+
+
+@receiver(locks_wanted, dispatch_uid="taizhang.tree-of-locked-periods")
+def list_locked_periods(**_signal: Any) -> list[Lock]:
+    """List the locked periods with their offices."""
+    return [
+        Lock(seal.organization.label, seal.period) for seal in Seal.objects.standing().select_related("organization")
+    ]

@@ -1,4 +1,4 @@
-"""Seals on the duties and visits on which published results rest, and what they refuse."""
+"""Seals, which are the only source of whether a period is locked, and what they refuse."""
 
 from collections.abc import Iterable, Sequence
 from datetime import date
@@ -6,14 +6,17 @@ from typing import Protocol, TypeVar
 from uuid import UUID
 
 from django.db import models
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, Value
+from django.db.models.functions import Concat
 from django.db.models.lookups import StartsWith
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.periods import Period
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
 
 D = TypeVar("D", bound="Due")
 
@@ -30,9 +33,22 @@ class SealQuerySet(models.QuerySet["Seal"]):
         end = end_of_day(day)
         return self.filter(Q(lifted_at__isnull=True) | Q(lifted_at__gte=end), at__lt=end)
 
+    def over(self, *paths: str) -> "SealQuerySet":
+        """Filter those of the offices at or above some paths."""
+        return self.filter(organization__label__in=list_office_labels(paths))
+
+    def of(self, organization: UUID | OuterRef) -> "SealQuerySet":
+        """Filter those whose office is or was at or above an organisation."""
+        key = OuterRef(organization) if isinstance(organization, OuterRef) else organization
+        places = Placement.objects.filter(
+            organization=key,
+            path__contains=Concat(Value("/"), OuterRef("organization__label"), Value("/")),
+        )
+        return self.filter(Exists(places))
+
 
 class Seal(BaseModel):
-    """What was due and seen from a day to a day below an office, of some categories: locked results rest on it."""
+    """The lock of a period below an office. Results rest on the duties and visits of the named categories."""
 
     organization = models.ForeignKey(Organization, models.PROTECT, related_name="seals")  # whose office assessed
     categories = models.CharField(max_length=10)  # "ABCD": whose duties were assessed
@@ -59,12 +75,29 @@ class Seal(BaseModel):
     def __str__(self) -> str:
         return self.label
 
+    @property
+    def period(self) -> Period:
+        """The period that is locked."""
+        periods = (Period.containing(self.first_on, kind) for kind in Kind)
+        return next(period for period in periods if (period.first, period.last) == (self.first_on, self.last_on))
+
 
 class Due(Protocol):
     """A duty of an organisation on a day."""
 
     organization_id: UUID
     due_on: date
+
+
+def list_office_labels(paths: Iterable[str]) -> list[str]:
+    """List the labels of the organisations at or above some paths."""
+    return sorted({trees.label(office) for path in paths for office in (*trees.above(path), path)})
+
+
+def find_seal(path: str, days: Period | Span) -> Seal | None:
+    """Find the seal with which an office at or above a path first locked all of some days."""
+    seals = Seal.objects.standing().over(path).filter(first_on__lte=days.first, last_on__gte=days.last)
+    return seals.order_by("at").first()
 
 
 def in_locked_year(on: date) -> Q:

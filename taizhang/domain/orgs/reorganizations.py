@@ -1,4 +1,4 @@
-"""Keep the tree of a locked period as it was assessed."""
+"""Keep the tree of a locked period as it was at the lock."""
 
 from collections.abc import Iterable
 from datetime import date
@@ -11,11 +11,11 @@ from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period, Span
 
-locks_wanted = Signal()  # Each receiver, in an app above this one, returns the `Lock`s that it holds.
+locks_wanted = Signal()  # The duties app, which lies above this one, answers with a `Lock` for each seal.
 
 
 class Lock(NamedTuple):
-    """A period whose results an office has locked."""
+    """A period that an office has locked."""
 
     office: str  # its label
     period: Period
@@ -38,12 +38,10 @@ def refuse_locked_change(on: date, *places: Placement) -> None:
     latest = max(periods, key=lambda period: period.last, default=None)
     if latest is not None and on <= latest.last:
         raise Refused(
+            N_("{period} is locked. A change of {name} from {day} would alter that period."),
             N_(
-                "The assessment results for {period} are locked. A change of {name} from {day} would alter that period."
-            ),
-            N_(
-                "Choose {first} or a later date. If the earlier date is essential, two people must first unlock the "
-                "results on the assessment page."
+                "Choose {first} or a later date. If the earlier date is essential, the period must first be unlocked "
+                "where it was locked: on the assessment page or the year-end page."
             ),
             code="assessments.locked-tree",
             period=latest,
@@ -58,8 +56,8 @@ def refuse_locked_removal(place: Placement, days: Span) -> None:
     for period in sorted(_list_periods(list_locks(), place.path)):
         if period.span.overlaps(days):
             raise Refused(
-                N_("The assessment results for {period} are locked, and {name} is part of that period."),
-                N_("Choose an earlier date, or have two people unlock the results on the assessment page first."),
+                N_("{period} is locked, and {name} is part of that period."),
+                N_("Choose an earlier date, or have the period unlocked first."),
                 code="assessments.locked-tree",
                 period=period,
                 name=place.short_name,

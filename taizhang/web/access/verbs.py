@@ -38,6 +38,7 @@ VERBS: Mapping[str, StrPromise] = {
     "assessments.second-preview": _("created the second preview"),
     "assessments.undo-second-preview": _("withdrew a second preview that was created under a wrong date"),
     "assessments.publish": _("published results"),
+    "assessments.seal": _("locked the period of results that were already locked"),
     "assessments.lock": _("locked results"),
     "assessments.propose": _("proposed a special decision"),
     "assessments.confirm": _("confirmed a special decision"),

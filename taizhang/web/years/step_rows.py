@@ -107,7 +107,8 @@ class StepRows:
                 pgettext("year end", "Go on to lock"), reverse("scores:assessment", args=[stages[Stage.PUBLISHED]])
             )
         note = gettext(
-            "Its duties can then no longer be changed, and those that were missed leave the branches' lights."
+            "The year is then shown as it was known at the lock. Later entries are kept but change no result, and "
+            "missed duties leave the branches' lights."
         )
         return _build_row(step, State.OPEN, note, button)
 

@@ -6,7 +6,8 @@ import pytest
 
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.years.actions import lock_year
+from taizhang.domain.orgs.actions.placements import rename_organization
+from taizhang.domain.years.actions import lock_year, unlock_year
 from tests.domain.refusals import refused
 
 pytestmark = pytest.mark.django_db
@@ -26,3 +27,13 @@ def test_a_year_can_be_locked_in_the_first_minute_of_the_next(cast):
     lock_year(office=cast.district, year=2018, by=officer_at("2019-01-01T00:00"))
     seal = Seal.objects.standing().get()
     assert (seal.first_on, seal.last_on) == (date(2018, 1, 1), date(2018, 12, 31))
+
+
+def test_a_year_that_is_locked_without_an_assessment_keeps_its_tree_until_it_is_unlocked(cast):
+    by = officer_at("2019-01-05T10:00")
+    renaming = {"organization": cast.first, "name": "先锋支部", "short_name": "", "because": "调整", "by": by}
+    lock_year(office=cast.district, year=2018, by=by)
+    with refused("assessments.locked-tree"):
+        rename_organization(**renaming, on=date(2018, 12, 31))
+    unlock_year(office=cast.district, year=2018, by=by)
+    rename_organization(**renaming, on=date(2018, 12, 31))

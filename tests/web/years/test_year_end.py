@@ -155,7 +155,7 @@ def test_a_district_without_a_yearly_scheme_locks_its_year_and_a_street_sees_tha
     for _click in range(2):
         office.post("/year-end/locking/")
     assert Seal.objects.standing().count() == 1
-    assert read_row(street, "lock").endswith("这一年已锁定。孙丽 · 1月8日")
+    assert read_row(street, "lock").endswith("这一年已定案。孙丽 · 1月8日")
     assert street.post("/year-end/skipping/", {"step": "lock"}).status_code == 404
     office.post("/year-end/unlocking/")
     assert not Seal.objects.standing().exists()
@@ -167,7 +167,7 @@ def test_an_assessment_that_was_begun_must_lock_the_year_itself(county, settings
     office = browser_of(county.district_officer)
     assert "考核结果公布后可以办理" in read_row(office, "lock")
     actions.skip_step(office=county.district, step=Step.ASSESS, year=2018, by=job(JANUARY))
-    assert "锁定后" in read_row(office, "lock")
+    assert "定案后" in read_row(office, "lock")
     close_period(office=county.district, period=YEAR, by=job(JANUARY))
     assert "正在公示" in read_row(office, "assess")
     assert list_open_steps(load_facts(county.district), is_district=True)[0] is Step.LOCK

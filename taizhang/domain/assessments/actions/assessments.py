@@ -25,11 +25,11 @@ from taizhang.domain.assessments.schemefile.leaves import MEMBERS
 from taizhang.domain.assessments.schemes import find_main_version, find_overlays, load_scheme_file
 from taizhang.domain.assessments.scores import compare_revisions
 from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import measures
 
@@ -217,6 +217,15 @@ def lock_results(*, assessment: Assessment, by: Actor) -> Assessment:
     return assessment
 
 
+@action
+def add_missing_seals(*, by: Actor) -> None:
+    """Seal the locked results that an earlier release left without a seal, as of the moment of their lock."""
+    sealed = Seal.objects.standing().values("source_id")
+    for assessment in Assessment.objects.filter(stage=Stage.LOCKED).exclude(pk__in=sealed):
+        _seal_judged_records(assessment, Actor(assessment.locked_by_name, assessment.locked_at or by.at))
+        note(_note("assessments.seal", assessment, by))
+
+
 def end_objection_windows(*, on: date, by: Actor) -> int:
     """Publish the second preview where the window is over and no objection is open; return how many.
 
@@ -286,21 +295,16 @@ def _refuse_proposed(assessment: Assessment) -> None:
 def _seal_judged_records(assessment: Assessment, by: Actor) -> None:
     """Seal the duties and visits that were judged: of the categories whose trees read any.
 
-    A year is sealed in any case, since its seal also says that the year is locked.
+    The period is sealed even if there are none, since only a seal says that it is locked.
     """
     period = Period.parse(assessment.period)
     judged = JudgedScope(
         duties=_find_reading_categories(assessment, "duty:"), visits=_find_reading_categories(assessment, VISIT_MARK)
     )
-    if judged.duties or judged.visits or (period.kind is Kind.YEAR and not assessment.scheme.overlay):
-        seal_duties(
-            office=assessment.organization,
-            period=period,
-            label=name_assessment(assessment),
-            source_id=assessment.pk,
-            judged=judged,
-            by=by,
-        )
+    label = name_assessment(assessment)
+    seal_duties(
+        office=assessment.organization, period=period, label=label, source_id=assessment.pk, judged=judged, by=by
+    )
 
 
 def _find_reading_categories(assessment: Assessment, beginning: str) -> str:
