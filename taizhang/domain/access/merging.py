@@ -3,7 +3,6 @@
 from datetime import date
 
 from django.db.models import QuerySet
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, note
 from taizhang.core.cache_states import LOOKS
@@ -16,7 +15,7 @@ from taizhang.domain.access.rights import ADMINISTRATORS, ROLES, excluded
 from taizhang.domain.access.roles import Role
 from taizhang.domain.access.sessions import end_all_sessions
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.merges.merge import Merge, Undoing
+from taizhang.domain.orgs.merges.merge import Merge, Undoing, word_openly
 from taizhang.domain.orgs.merges.references import Actors, TwoActors
 from taizhang.domain.orgs.merges.rules import (
     after_undo,
@@ -26,10 +25,13 @@ from taizhang.domain.orgs.merges.rules import (
     merge_rule,
     name_no_person,
 )
+from taizhang.domain.orgs.merges.topics import Topic, editors
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import N_, Refused, Word
 
 MOVED, CLOSED, ENDED, GRANTS = "account moved", "account closed", "grants ended", "grants"  # keys of the notes
+WORK = Topic(N_("Work done with the account"), Account, seen_by=editors, named_by=("username",))
+GRANTED = Topic(N_("Roles"), Grant, seen_by=editors)
 HARMLESS_VERBS = (*LOOKS, "accounts.password", "accounts.renew")
 
 declare(
@@ -58,6 +60,9 @@ def merge_access(merge: Merge) -> None:
         _close(merge, account)
     else:
         _move(merge, account, survivor)
+    if merge.has_two_accounts:
+        sentence = N_("Drafts, messages, requests for leave, cases and settings stay with the duplicate's account.")
+        merge.report(word_openly(sentence))
     merge.notes[GRANTS] = _list_grants(survivor)
 
 
@@ -134,7 +139,7 @@ def _move(merge: Merge, account: Account, survivor: Person) -> None:
 
 def _withdraw(merge: Merge, account: Account | None) -> None:
     if account is not None and _find_acts(merge.duplicate).exists():
-        merge.object(N_("Work done with the account"), [account.username])
+        merge.object(WORK, WORK.select(account))
     else:
         _close(merge, account)
 
@@ -162,19 +167,19 @@ def _close(merge: Merge, account: Account | None) -> None:
         revoke_all_keys(account, merge.by)
         note(Note("accounts.close", account, merge.by))
         merge.notes[CLOSED] = [str(account.pk)]
-        merge.report(gettext("The account %(username)s is closed.") % {"username": account.username})
+        merge.report(word_openly(N_("The account %(username)s is closed."), username=account.username))
 
 
 def _end_grant(merge: Merge, grant: Grant) -> None:
-    today, stored = merge.by.on, Grant.objects.filter(pk=grant.pk)
+    today = merge.by.on
     note(build_grant_note("grants.end", grant, merge.by, on=today, starts_on=grant.starts_on, ends_on=grant.ends_on))
-    if grant.starts_on >= today:
-        merge.journal.delete(stored)
-    else:
-        merge.journal.update(stored, ends_on=today - ONE_DAY)
+    leaving = {"ends_on": today - ONE_DAY} if grant.starts_on < today else {}
     merge.notes.setdefault(ENDED, []).append(str(grant.pk))
     if merge.survivor is None:
-        merge.count(N_("Roles"), 1)
-    elif not _find_roles(merge.survivor, today).filter(role=grant.role, organization=grant.organization_id).exists():
-        sentence = gettext("The role %(role)s ends. The security administrator can give it to the kept account.")
-        merge.report(sentence % {"role": ROLES[Role(grant.role)].name})
+        merge.remove(GRANTED, GRANTED.select(grant), **leaving)
+        return
+    sentence = N_("The role %(role)s ends. The security administrator can give it to the kept account.")
+    if _find_roles(merge.survivor, today).filter(role=grant.role, organization=grant.organization_id).exists():
+        sentence = N_("Both records have the role %(role)s. The kept record's days and reach count.")
+    why = merge.word(GRANTED, [grant], sentence, role=ROLES[Role(grant.role)].name)
+    merge.drop(GRANTED, grant, None, why, **leaving)

@@ -6,12 +6,14 @@ from uuid import UUID
 
 from django.utils.translation import gettext
 
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import Duty, Fulfilment, Pack, PackDraft, Standard, Waiver
 from taizhang.domain.duties.seals import Seal
-from taizhang.domain.orgs.merges.merge import LostDays, Merge, Option, Undoing
+from taizhang.domain.orgs.merges.merge import LostDays, Merge, Option, Undoing, word_openly
 from taizhang.domain.orgs.merges.references import Actors, Belongings, Reference
 from taizhang.domain.orgs.merges.rules import after_merge, before_undo, declare, name_no_person
+from taizhang.domain.orgs.merges.topics import holders
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
@@ -20,7 +22,7 @@ LOCKED = "locked"  # the key of the option
 LOST_DAYS, SEALS = "lost days", "seals"  # keys of the notes
 
 declare(
-    Reference(N_("Assigned tasks"), Duty, "assignee", named_by=("title",)),
+    Reference(N_("Assigned tasks"), Duty, "assignee", seen_by=holders(Permission.DUTIES_VIEW), named_by=("title",)),
     Actors({Explanation: "by_person_id"}),
     Actors(dict.fromkeys((Fulfilment, Waiver), "by_person_id undone_by_person_id")),
     Belongings(PackDraft, once_per=("shipped",)),
@@ -36,12 +38,12 @@ def ask_about_locked_periods(merge: Merge) -> None:
     merge.notes[LOST_DAYS] = [list(map(str, days)) for days in merge.lost_days]
     merge.notes[SEALS] = [str(seal.pk) for seal in seals]
     if seals:
-        text = gettext(
+        text = N_(
             "Also correct the members and rolls of periods that are locked: %(periods)s. Their scores and grades "
             "stay as they were locked."
         )
         periods = gettext(", ").join(dict.fromkeys(seal.label for seal in seals))
-        merge.ask(LOCKED, Option(text % {"periods": periods}, is_required=True))
+        merge.ask(LOCKED, Option(word_openly(text, periods=periods), is_required=True))
 
 
 @before_undo

@@ -2,19 +2,53 @@
 
 from django.db.models import Q
 
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections import models
+from taizhang.domain.inspections.visits.models import secret
 from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference
 from taizhang.domain.orgs.merges.rules import declare, declare_seat, leave_unchanged, name_no_person
+from taizhang.domain.orgs.merges.topics import Fact, Reader, holders
 from taizhang.kernel.errors import N_
+
+
+def _build_known_visits(reader: Reader) -> Q:
+    """Build the condition that a visit is within reach; only its planners know of a coming unannounced one."""
+    viewed = reader.find_reach(Permission.VISITS_VIEW)
+    planned = reader.find_reach(Permission.VISITS_PLAN)
+    visits = models.Visit.objects.filter(Q(organization__in=viewed) | Q(plan__organization__in=viewed))
+    return Q(visit__in=visits.filter(~secret(reader.on) | Q(plan__organization__in=planned)))
+
 
 declare_seat(models.Inspector)
 declare(
-    DatedReference(N_("Inspectors"), models.Inspector, once_per=("organization_id",)),
-    Reference(
-        N_("Visits"), models.Assignment, once_per=("visit",), prefer=Q(leads=True), named_by=("visit__visits_on",)
+    DatedReference(
+        N_("Inspectors"),
+        models.Inspector,
+        once_per=("organization_id",),
+        seen_by=holders(Permission.VISITS_PLAN),
+        facts={"number": Fact(N_("Number in draws"))},
+        unnamed="starts_on ends_on added_at added_by_name",
     ),
-    Reference(N_("Findings"), models.Rectification, "responsible", named_by=("due_on",)),
-    Reference(N_("Letters"), models.Letter, "signer", named_by=("year", "serial")),
+    Reference(
+        N_("Visits"),
+        models.Assignment,
+        once_per=("visit",),
+        prefer=Q(leads=True),
+        seen_by=_build_known_visits,
+        is_secret=True,
+        named_by=("visit__visits_on",),
+        unnamed="leads assigned_at assigned_by_name",
+    ),
+    Reference(
+        N_("Findings"),
+        models.Rectification,
+        "responsible",
+        seen_by=holders(Permission.FINDINGS_VIEW, "finding__organization"),
+        named_by=("due_on",),
+    ),
+    Reference(
+        N_("Letters"), models.Letter, "signer", seen_by=holders(Permission.FINDINGS_VIEW), named_by=("year", "serial")
+    ),
     Actors(
         {
             models.Plan: "made_by_id",

@@ -3,8 +3,6 @@
 from datetime import date
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.journal import changed_since_error
 from taizhang.domain.orgs import models
 from taizhang.domain.orgs.consequences import NO_ENDING
@@ -12,7 +10,7 @@ from taizhang.domain.orgs.endings import find_deceased, find_departure
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.merges.items import merge_items
-from taizhang.domain.orgs.merges.merge import LostDays, Merge, Undoing
+from taizhang.domain.orgs.merges.merge import LostDays, Merge, Undoing, word_openly
 from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference, Withdrawal
 from taizhang.domain.orgs.merges.rules import (
     after_merge,
@@ -23,18 +21,42 @@ from taizhang.domain.orgs.merges.rules import (
     merge_rule,
     name_no_person,
 )
+from taizhang.domain.orgs.merges.topics import Fact, editors
 from taizhang.domain.orgs.models import Membership, Post
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.signals import ending_changed
 from taizhang.kernel.errors import N_, Refused, Word
 
 FREED_INDEX = "freed index"  # the key of the note
-MEMBERSHIPS = DatedReference(N_("Memberships"), Membership, when_shortened=NO_ENDING)
-POSTS = DatedReference(N_("Posts"), Post, once_per=("organization_id", "kind"))
+MEMBERSHIPS = DatedReference(
+    N_("Memberships"),
+    Membership,
+    seen_by=editors,
+    when_shortened=NO_ENDING,
+    facts={
+        "organization": Fact(N_("Organisation")),
+        "standing": Fact(N_("Standing")),
+        "group": Fact(N_("Party group")),
+        "because": Fact(N_("Reason")),
+        "ending": Fact(N_("Ground of the ending")),
+        "later_ending": Fact(N_("Later ending")),
+        "later_ending_on": Fact(N_("Day of the later ending")),
+    },
+    unnamed="starts_on ends_on ended_with",
+)
+POSTS = DatedReference(
+    N_("Posts"), Post, seen_by=editors, once_per=("organization_id", "kind"), unnamed="starts_on ends_on"
+)
 
 merge_rule({})(merge_items)
 declare(
-    DatedReference(N_("Exemption from attending"), models.Exemption),
+    DatedReference(
+        N_("Exemption from attending"),
+        models.Exemption,
+        seen_by=editors,
+        facts={"ground": Fact(N_("Reason"))},
+        unnamed="starts_on ends_on approved_by_id approved_by_name approved_at",
+    ),
     Reference(N_("Earlier absences"), models.PastAbsence, withdrawal=Withdrawal.DELETE),
     Reference(N_("Group leader"), models.Group, "leader", withdrawal=Withdrawal.CLEAR),
     Actors({models.Exemption: "approved_by_id", models.CalendarChange: "by_person_id"}),
@@ -42,7 +64,7 @@ declare(
 )
 leave_unchanged(
     {
-        models.PersonMerge: "duplicate",
+        models.PersonMerge: "duplicate survivor",  # for the survivor, see `follow_earlier_merges`
         models.MergeUndo: "steps notes",
         models.ImportUndo: "changes notes",
         models.ImportRun: "questions answers",
@@ -82,9 +104,9 @@ def merge_memberships(merge: Merge) -> None:
             )
 
 
-@merge_rule({models.PersonMerge: "survivor"})
+@after_merge
 def follow_earlier_merges(merge: Merge) -> None:
-    """Let the records that were merged into the duplicate lead to the survivor."""
+    """Let the records that were merged into the duplicate lead to the survivor, once the rules have read them."""
     if merge.survivor is not None:
         earlier = models.PersonMerge.objects.standing().filter(survivor=merge.duplicate)
         merge.journal.update(earlier, survivor=merge.survivor)
@@ -139,7 +161,7 @@ def _note_lost_days(merge: Merge, membership: Membership) -> None:
     if kept is None:
         return
     if kept.organization_id != membership.organization_id:
-        merge.report(gettext("The records belong to different branches on %(day)s.") % {"day": first})
+        merge.report(word_openly(N_("The records belong to different branches on %(day)s."), day=first))
     _end_posts(merge, membership.organization_id, first)
 
 
@@ -150,8 +172,7 @@ def _end_posts(merge: Merge, branch_id: UUID, first: date) -> None:
         return
     first = max([first, *(end + ONE_DAY for end in ends if end)])
     posts = Post.objects.filter(person=merge.duplicate, organization=branch_id).exclude(ends_on__lt=first)
-    sentence = gettext("The duplicate's post %(post)s no longer counts from %(day)s, like its membership.")
+    sentence = N_("The duplicate's post %(post)s no longer counts from %(day)s, like its membership.")
     for post in posts:
-        merge.report(sentence % {"post": post, "day": first})
-    merge.journal.delete(posts.filter(starts_on__gte=first))
-    merge.journal.update(posts, ends_on=first - ONE_DAY)
+        leaving = {"ends_on": first - ONE_DAY} if post.starts_on < first else {}
+        merge.drop(POSTS, post, None, merge.word(POSTS, [post], sentence, post=post, day=first), **leaving)

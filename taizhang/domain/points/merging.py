@@ -10,15 +10,17 @@ from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
 from taizhang.core.journal import changed_since_error
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.merges.merge import Merge, Undoing
 from taizhang.domain.orgs.merges.references import find_repeated
 from taizhang.domain.orgs.merges.rules import after_undo, before_undo, leave_unchanged, merge_rule, name_no_person
+from taizhang.domain.orgs.merges.topics import Topic, holders
 from taizhang.domain.points.models import PointEntry, Reversal
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
 from taizhang.kernel.errors import N_, Word
 from taizhang.kernel.ids import uuid7
 
-POINTS = N_("Points")
+POINTS = Topic(N_("Points"), PointEntry, seen_by=holders(Permission.POINTS_VIEW), named_by=("happened_on", "amount"))
 REVERSED, CARRIED = "points reversed", "points carried"  # keys of the notes
 
 leave_unchanged({PointEntry: "posted_by_id", Reversal: "by_person_id"})
@@ -39,17 +41,17 @@ def carry_points(merge: Merge) -> None:
     carried = _post_again([entry for entry in originals if entry not in repeated], merge.survivor.pk)
     merge.notes[REVERSED] = [str(entry.pk) for entry in originals]
     merge.notes[CARRIED] = [str(entry.pk) for entry in carried]
-    merge.count(POINTS, len(carried))
+    merge.count(POINTS.what, len(carried))
     if repeated:
-        sentence = gettext("Points: both records got them for the same occasion (%(count)s). They count once.")
-        merge.report(sentence % {"count": len(repeated)})
+        sentence = N_("Points: both records got them for the same occasion (%(count)s). They count once.")
+        merge.report(merge.word(POINTS, repeated, sentence, count=len(repeated)))
 
 
 @before_undo
 def refuse_reversed_points(undoing: Undoing) -> None:
     """Refuse if somebody has reversed points that were carried over."""
     if len(_find_successors(undoing)) != len(undoing.notes.get(CARRIED, ())):
-        raise changed_since_error(Word(POINTS))
+        raise changed_since_error(Word(POINTS.what))
 
 
 @after_undo
@@ -62,10 +64,10 @@ def carry_points_back(undoing: Undoing) -> None:
 def _withdraw_points(merge: Merge, entries: Sequence[PointEntry]) -> None:
     """Reverse the points that came with lines on rolls, which are removed. All others are facts."""
     of_rolls = [entry for entry in entries if entry.source_kind == ACTIVITY_SOURCE]
-    merge.object(POINTS, [f"{entry.happened_on} {entry.amount:+d}" for entry in entries if entry not in of_rolls])
+    merge.object(POINTS, POINTS.select(*entries).exclude(source_kind=ACTIVITY_SOURCE))
     _reverse(of_rolls, gettext("This person was registered by mistake."), merge.by)
     merge.notes[REVERSED] = [str(entry.pk) for entry in of_rolls]
-    merge.count(POINTS, len(of_rolls))
+    merge.count(POINTS.what, len(of_rolls))
 
 
 def _find_successors(undoing: Undoing) -> list[PointEntry]:

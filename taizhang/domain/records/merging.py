@@ -10,16 +10,15 @@ from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
 from taizhang.core.comparisons import last_recorded_details
 from taizhang.core.journal import changed_since_error
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.orgs.merges.merge import Merge, Option, Undoing
+from taizhang.domain.orgs.merges.merge import REPEATED, Merge, Option, Undoing, word_openly
 from taizhang.domain.orgs.merges.references import (
     Actors,
     Belongings,
     Reference,
     find_repeated,
-    name_rows,
     replace_mentions,
-    report_repeated,
 )
 from taizhang.domain.orgs.merges.rules import (
     after_undo,
@@ -29,6 +28,7 @@ from taizhang.domain.orgs.merges.rules import (
     merge_rule,
     name_no_person,
 )
+from taizhang.domain.orgs.merges.topics import Fact, Topic, fill_empty, holders
 from taizhang.domain.records import models
 from taizhang.domain.records.attendance import BIRTHDAYS, DUES, PRESENCE_LABELS, RecordRequirements
 from taizhang.domain.records.models import Activity, Attendance, Decision, Mention, Presence
@@ -40,20 +40,42 @@ from taizhang.kernel.workflow import State
 CORRECT = "records.correct-roll"
 NOT_PRESENT = "not-present"  # the key of the option
 DIGESTS = "records"  # the key of the note
-ATTENDANCE = N_("Attendance")
 NAME = ("activity__held_on", "activity__title")
 BEST_FIRST = (Presence.PRESENT, Presence.LEAVE, Presence.ABSENT)
 WITHDRAWN = Q(activity__submission__state=State.WITHDRAWN)
+READERS = holders(Permission.RECORDS_VIEW, "activity__organization")
+LINES = Topic(N_("Lines on rolls"), Attendance)
+ATTENDANCE = Topic(
+    N_("Attendance"),
+    Attendance,
+    seen_by=READERS,
+    named_by=NAME,
+    facts={
+        "presence": Fact(N_("Attendance"), lambda presence: gettext(PRESENCE_LABELS[presence])),
+        "reason": Fact(N_("Reason")),
+        "counts": Fact(N_("Counted as expected")),
+        "votes": Fact(N_("Has a vote")),
+        "why_not": Fact(N_("The ground for not being counted"), is_private=True),
+        "guest": Fact(N_("Came as a guest")),
+    },
+    combine=lambda line, kept: fill_empty("reason")(line, kept) if line.presence == kept.presence else {},
+)
 CHAIRS = Reference(
     N_("Gatherings chaired"),
     Activity,
     "chair",
+    seen_by=holders(Permission.RECORDS_VIEW),
     real=~Q(submission__state=State.WITHDRAWN),
     named_by=("held_on", "title"),
 )
-DECISIONS = Reference(N_("Decisions to carry out"), Decision, "owner", real=~WITHDRAWN, named_by=NAME)
+DECISIONS = Reference(N_("Decisions to carry out"), Decision, "owner", real=~WITHDRAWN, seen_by=READERS, named_by=NAME)
 MENTIONS = Reference(
-    N_("Named in records"), Mention, once_per=("activity", "institution"), real=~WITHDRAWN, named_by=NAME
+    N_("Named in records"),
+    Mention,
+    once_per=("activity", "institution"),
+    real=~WITHDRAWN,
+    seen_by=READERS,
+    named_by=NAME,
 )
 
 declare(
@@ -139,16 +161,14 @@ def _remove_from_rolls(merge: Merge) -> None:
     A roll marks everybody present by default, and an approved record cannot be revised, so presence only needs consent.
     """
     lines = Attendance.objects.filter(person=merge.duplicate)
-    if came := name_rows(lines.filter(~WITHDRAWN, presence=Presence.PRESENT), NAME):
-        sentence = gettext("The roll of %(name)s has this person as present.")
-        for name in came:
-            merge.report(sentence % {"name": name})
-        text = gettext("This person was not at these gatherings. Correct their rolls, and reverse the points.")
-        merge.ask(NOT_PRESENT, Option(text, is_required=True))
-    merge.count(N_("Lines on rolls"), merge.journal.delete(lines))
+    for line in lines.filter(~WITHDRAWN, presence=Presence.PRESENT).order_by(*NAME):
+        merge.report(merge.word(ATTENDANCE, [line], N_("The roll of %(name)s has this person as present.")))
+        text = N_("This person was not at these gatherings. Correct their rolls, and reverse the points.")
+        merge.ask(NOT_PRESENT, Option(word_openly(text), is_required=True))
+    merge.remove(LINES, lines)
     mentions = MENTIONS.find(merge.duplicate)
     listed = [mention.pk for mention in mentions.select_related("activity") if _is_from_register(mention)]
-    merge.count(MENTIONS.what, merge.journal.delete(mentions.filter(pk__in=listed)))
+    merge.remove(MENTIONS, mentions.filter(pk__in=listed))
 
 
 def _is_from_register(mention: Mention) -> bool:
@@ -162,24 +182,24 @@ def _join_rolls(merge: Merge) -> None:
     lines, kept = Attendance.objects.filter(person=merge.duplicate), Attendance.objects.filter(person=merge.survivor)
     repeated: QuerySet[Attendance] = find_repeated(lines, kept, ("activity",))
     kept_lines = {line.activity_id: line for line in kept.filter(activity__in=repeated.values("activity"))}
-    for line in repeated.select_related("activity").order_by(*NAME):
+    for line in repeated.order_by(*NAME):
         _join_lines(merge, line, kept_lines[line.activity_id])
-    merge.count(ATTENDANCE, merge.journal.update(lines, person=merge.survivor))
+    merge.move(ATTENDANCE, lines)
 
 
 def _join_lines(merge: Merge, line: Attendance, kept: Attendance) -> None:
     """Keep the line of a member rather than that of a guest, and the better of both presences."""
     stays, goes = (line, kept) if kept.guest and not line.guest else (kept, line)
     best = min(stays, goes, key=lambda candidate: BEST_FIRST.index(Presence(candidate.presence)))
-    name = f"{line.activity.held_on} {line.activity.title}"
-    merge.journal.delete(Attendance.objects.filter(pk=goes.pk))
+    differing = N_("Attendance: the records differ about %(name)s. It counts once, as “%(presence)s”.")
+    template = REPEATED if line.presence == kept.presence else differing
+    why = merge.word(ATTENDANCE, [line], template, presence=gettext(PRESENCE_LABELS[best.presence]))
     if best is goes:
-        merge.journal.update(Attendance.objects.filter(pk=stays.pk), presence=best.presence, reason=best.reason)
-    if line.presence == kept.presence:
-        report_repeated(merge, ATTENDANCE, name)
-    else:
-        sentence = gettext("Attendance: the records differ about %(name)s. It counts once, as “%(presence)s”.")
-        merge.report(sentence % {"name": name, "presence": gettext(PRESENCE_LABELS[best.presence])})
+        # The lines exchange these values, so that those which are overwritten are named as dropped.
+        stays.presence, goes.presence = goes.presence, stays.presence
+        stays.reason, goes.reason = goes.reason, stays.reason
+        merge.journal.update(ATTENDANCE.select(stays), presence=stays.presence, reason=stays.reason)
+    merge.drop(ATTENDANCE, goes, stays, why)
 
 
 def _count_rolls(keys: Collection[UUID]) -> dict[UUID, dict[str, int]]:

@@ -1,26 +1,59 @@
 """Merge the entries about a person, the fields that name one, hours of service and certificates."""
 
-from django.db.models import Exists, OuterRef, Q
+from typing import Any
 
+from django.db.backends.postgresql.psycopg_any import DateTimeTZRange
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.merges.merge import Merge
 from taizhang.domain.orgs.merges.references import (
     Actors,
     Reference,
     find_mentioning,
-    name_rows,
     replace_mentions,
-    report_repeated,
 )
 from taizhang.domain.orgs.merges.rules import declare, merge_rule, name_no_person
+from taizhang.domain.orgs.merges.topics import Fact, Reader, Topic
 from taizhang.domain.registers.models import Certificate, Correction, Entry, Layout, LogRow, Participation, StepTaken
+from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.kernel.errors import N_
 
-ENTRIES, HOURS = N_("Entries in registers"), N_("Volunteer hours")
-NUMBER = ("register__title_zh", "year", "serial")  # not the name of an entry, which may be sealed
+NUMBER = ("register__title_zh", "year", "serial")
+ENTRIES = Reference(
+    N_("Entries in registers"),
+    Entry,
+    real=Q(removed_at=None),
+    seen_by=lambda reader: Q(pk__in=_find_open_entries(reader)),
+    is_secret=True,
+    named_by=NUMBER,
+)
+LOG_ROWS = Topic(
+    ENTRIES.what,
+    LogRow,
+    seen_by=lambda reader: Q(entry__in=_find_open_entries(reader)),
+    is_secret=True,
+    named_by=(*(f"entry__{name}" for name in NUMBER), "on"),
+)
+HOURS = Topic(
+    N_("Volunteer hours"),
+    Participation,
+    seen_by=lambda reader: Q(row__entry__in=_find_open_entries(reader)),
+    is_secret=True,
+    named_by=("row__on",),
+    facts={"row": Fact(N_("Entry of the service"), lambda row: row.entry)},
+    unnamed="during",
+)
 
 declare(
-    Reference(ENTRIES, Entry, real=Q(removed_at=None), named_by=NUMBER),
-    Reference(N_("Certificates"), Certificate, named_by=("title", "until")),
+    ENTRIES,
+    Reference(
+        N_("Certificates"),
+        Certificate,
+        seen_by=lambda reader: Q(register_code__in=_find_open_entries(reader).values("register_code")),
+        named_by=("title", "until"),
+    ),
     Actors({Entry: "added_by_person_id", **dict.fromkeys((Correction, StepTaken, LogRow), "by_person_id")}),
 )
 name_no_person({Layout: "above columns entries"})
@@ -34,11 +67,13 @@ def merge_values(merge: Merge) -> None:
         rows = find_mentioning(
             LogRow.objects.filter(removed_at=None, entry__removed_at=None), merge.duplicate, "values"
         )
-        merge.object(ENTRIES, name_rows(entries, NUMBER))
-        merge.object(ENTRIES, name_rows(rows, [*(f"entry__{name}" for name in NUMBER), "on"]))
+        merge.object(ENTRIES, entries)
+        merge.object(LOG_ROWS, rows)
         return
-    merge.count(ENTRIES, replace_mentions(merge, Entry.objects.all(), "values"))
-    merge.count(ENTRIES, replace_mentions(merge, LogRow.objects.all(), "values"))
+    for topic in (ENTRIES, LOG_ROWS):
+        mentioning = find_mentioning(topic.model._base_manager.all(), merge.duplicate, "values")
+        merge.count_rows(topic, mentioning)
+        replace_mentions(merge, mentioning, "values")
     replace_mentions(merge, Correction.objects.all(), "before")
 
 
@@ -48,9 +83,31 @@ def merge_hours(merge: Merge) -> None:
     if merge.survivor is None:
         return
     rows = Participation.objects.filter(person=merge.duplicate)
-    at_once = Participation.objects.filter(person=merge.survivor, during__overlap=OuterRef("during"))
-    repeated = rows.filter(Exists(at_once))
-    for name in name_rows(repeated, ("row__on",)):
-        report_repeated(merge, HOURS, name)
-    merge.journal.delete(repeated)
-    merge.count(HOURS, merge.journal.update(rows, person=merge.survivor))
+    kept = Participation.objects.filter(person=merge.survivor).order_by("during")
+    for row in rows.filter(Exists(kept.filter(during__overlap=OuterRef("during")))).order_by("during"):
+        _give_way(merge, row, list(kept.filter(during__overlap=row.during)))
+    merge.move(HOURS, rows)
+
+
+def _give_way(merge: Merge, row: Participation, at_once: list[Participation]) -> None:
+    """Keep of a time of service the longest part during which the survivor was nowhere else."""
+    starts = [row.during.lower, *(other.during.upper for other in at_once)]
+    ends = [*(other.during.lower for other in at_once), row.during.upper]
+    start, end = max(zip(starts, ends, strict=True), key=lambda gap: gap[1] - gap[0])
+    if start >= end:
+        merge.drop(HOURS, row, at_once[0])
+        return
+    rest = DateTimeTZRange(start, end)
+    template = N_("%(what)s: the times of %(name)s overlap. Of the duplicate's %(whole)s, only %(rest)s is added.")
+    why = merge.word(HOURS, [row, *at_once], template, whole=_format_times(row.during), rest=_format_times(rest))
+    merge.drop(HOURS, row, None, why, during=rest)
+
+
+def _format_times(during: Any) -> str:
+    return f"{timezone.localtime(during.lower):%H:%M}–{timezone.localtime(during.upper):%H:%M}"
+
+
+def _find_open_entries(reader: Reader) -> QuerySet[Entry]:
+    """Find the entries that a preview may name. It names no sealed one, because each view of these is logged."""
+    entries = Entry.objects.filter(organization__in=reader.find_reach(Permission.REGISTERS_VIEW))
+    return entries.exclude(register__in=list(find_sealed_versions()))

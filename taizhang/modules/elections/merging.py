@@ -5,6 +5,8 @@ from uuid import UUID
 from django.db.models import Q
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.ballots.merging import replace_in_ballots, running_vote_error
 from taizhang.domain.ballots.models import Ballot
 from taizhang.domain.orgs.consequences import find_last_day
@@ -12,20 +14,49 @@ from taizhang.domain.orgs.merges.merge import Merge
 from taizhang.domain.orgs.merges.references import (
     Reference,
     find_mentioning,
-    find_repeated,
-    name_rows,
     replace_mentions,
 )
 from taizhang.domain.orgs.merges.rules import declare, merge_rule
+from taizhang.domain.orgs.merges.topics import Fact, Topic, holders
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import N_
+from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.models import Candidate, Election, ElectionRound, Exclusion
 
-ELECTIONS, CANDIDACIES = N_("Elections"), N_("Candidacies")
+ELECTIONS = Topic(N_("Elections"), Election, seen_by=holders(Permission.RECORDS_VIEW))
+CANDIDACIES = Reference(
+    N_("Candidacies"),
+    Candidate,
+    once_per=("election", "contest"),
+    seen_by=holders(Permission.RECORDS_VIEW, "election__organization"),
+    named_by=("election__held_on",),
+    unnamed="position",
+)
+EXCLUSIONS = Reference(
+    N_("Not counted at an election"),
+    Exclusion,
+    once_per=("election",),
+    prefer=Q(has_vote=False),
+    seen_by=holders(Permission.RECORDS_WRITE, "election__organization"),
+    named_by=("election__held_on",),
+    facts={
+        "ground": Fact(N_("Reason"), lambda code: in_words(list_grounds()[code].name)),
+        "has_vote": Fact(N_("Has a vote")),
+    },
+)
 LISTS = ("absent", "unexcused", "entitled", "posts")
 ROUND_LISTS = ("candidates", "write_ins")
 
-declare(Reference(N_("Elections chaired"), Election, "chair", real=Q(cancelled_on=None), named_by=("held_on",)))
+declare(
+    Reference(
+        N_("Elections chaired"),
+        Election,
+        "chair",
+        real=Q(cancelled_on=None),
+        seen_by=ELECTIONS.seen_by,
+        named_by=("held_on",),
+    )
+)
 
 
 @merge_rule(
@@ -60,22 +91,23 @@ def _find_elections(person: Person) -> set[UUID]:
 def _replace(merge: Merge, election: Election) -> None:
     """Replace or remove the duplicate, before the first round or where the survivor took no part."""
     stored = Election.objects.filter(pk=election.pk)
-    for model, fields in ((Candidate, ("election", "contest")), (Exclusion, ("election",))):
-        rows = model.objects.filter(election=election, person=merge.duplicate)
+    for reference in (CANDIDACIES, EXCLUSIONS):
+        rows = reference.find(merge.duplicate).filter(election=election)
         if merge.survivor is None:
-            merge.journal.delete(rows)
+            merge.remove(reference, rows)
         else:
-            merge.journal.delete(find_repeated(rows, model.objects.filter(person=merge.survivor), fields))
+            reference.drop_repeated(merge, rows, reference.find(merge.survivor))
             merge.journal.update(rows, person=merge.survivor)
     if election.entitled is None and election.absent is not None and election.cancelled_on is None:
         merge.journal.update(stored, absent=None, unexcused=[])
-        merge.report(gettext("The roll of the election on %(day)s must be called again.") % {"day": election.held_on})
+        sentence = N_("The roll of the election on %(day)s must be called again.")
+        merge.report(merge.word(ELECTIONS, [election], sentence, day=election.held_on))
     replace_mentions(merge, stored, *LISTS)
     replace_mentions(merge, election.rounds.all(), *ROUND_LISTS)
     rounds = Q(election_round__election=election) | Q(deleted_round__election=election)
     replace_in_ballots(merge, Ballot.objects.filter(rounds))
     merge.journal.pin(stored)
-    merge.count(ELECTIONS, 1)
+    merge.count(ELECTIONS.what, 1)
 
 
 def _leave(merge: Merge, election: Election) -> None:
@@ -83,9 +115,9 @@ def _leave(merge: Merge, election: Election) -> None:
     last_day = find_last_day(election.organization_id)
     has_lapsed = last_day is not None and last_day < merge.by.on
     if election.confirmed_on is None and election.cancelled_on is None and not has_lapsed:
-        raise running_vote_error(merge, f"{gettext(ELECTIONS)} {election}")
+        raise running_vote_error(merge, f"{gettext(ELECTIONS.what)} {election}")
     if merge.survivor is None and election.cancelled_on is None:
         candidacies = election.candidates.filter(person=merge.duplicate)
-        merge.object(CANDIDACIES, name_rows(candidacies, ("election__held_on",)))
-    sentence = gettext("The election on %(day)s counted this record. Its numbers and its result stay as announced.")
-    merge.report(sentence % {"day": election.held_on})
+        merge.object(CANDIDACIES, candidacies)
+    sentence = N_("The election on %(day)s counted this record. Its numbers and its result stay as announced.")
+    merge.report(merge.word(ELECTIONS, [election], sentence, day=election.held_on))

@@ -1,29 +1,62 @@
 """Merge invitations to courses, attendance at them, and lessons at home."""
 
-from django.db.models import Q
+from django.db.models import Exists, OuterRef, Q
 
 from taizhang.domain.orgs.merges.merge import Merge
-from taizhang.domain.orgs.merges.references import Reference, Withdrawal, find_repeated, name_rows, report_repeated
+from taizhang.domain.orgs.merges.references import Reference, Withdrawal
 from taizhang.domain.orgs.merges.rules import declare, merge_rule
+from taizhang.domain.orgs.merges.topics import Fact, fill_empty, holders
 from taizhang.kernel.errors import N_
+from taizhang.modules.learning.labels import ANSWER_LABELS
+from taizhang.modules.learning.lookups import MEMBERS, VIEW
 from taizhang.modules.learning.models import Answer, HomeLesson, Invitation, SessionAttendance
 
-LESSONS = Reference(N_("Lessons at home"), HomeLesson, real=Q(removed_at=None), named_by=("held_on", "topic"))
+LESSONS = Reference(
+    N_("Lessons at home"),
+    HomeLesson,
+    real=Q(removed_at=None),
+    once_per=("held_on", "starts_at"),
+    seen_by=holders(MEMBERS),
+    named_by=("held_on", "topic"),
+    facts={
+        "organization": Fact(N_("Organisation")),
+        "ends_at": Fact(N_("End of the lesson"), lambda time: f"{time:%H:%M}"),
+        "topic": Fact(N_("Topic of the lesson")),
+        "teacher": Fact(N_("Teacher")),
+    },
+    unnamed="recorded_at",
+    combine=fill_empty("teacher"),
+)
 
 declare(
-    Reference(
-        N_("Invitations to courses"),
-        Invitation,
-        once_per=("course",),
-        prefer=Q(answer=Answer.ACCEPTED),
-        withdrawal=Withdrawal.DELETE,
-        named_by=("course__entry__name",),
-    ),
+    # Its readers are those of the invitation, so it comes before the invitation moves.
     Reference(
         N_("Attendance at courses"),
         SessionAttendance,
         once_per=("session",),
+        seen_by=lambda reader: Q(
+            Exists(
+                Invitation.objects.filter(
+                    holders(VIEW)(reader), course=OuterRef("session__course"), person=OuterRef("person")
+                )
+            )
+        ),
         named_by=("session__held_on", "session__course__entry__name"),
+    ),
+    Reference(
+        N_("Invitations to courses"),
+        Invitation,
+        once_per=("course",),
+        prefer=tuple(Q(answer=answer) for answer in (Answer.ACCEPTED, Answer.WAITING, Answer.DECLINED)),
+        seen_by=holders(VIEW),
+        facts={
+            "organization": Fact(N_("Organisation")),
+            "answer": Fact(N_("Answer to the invitation"), ANSWER_LABELS.get),
+        },
+        unnamed="invited_on turn",
+        combine=lambda row, kept: {"turn": min(row.turn, kept.turn)} if row.answer == kept.answer else {},
+        withdrawal=Withdrawal.DELETE,
+        named_by=("course__entry__name",),
     ),
 )
 
@@ -31,10 +64,9 @@ declare(
 @merge_rule(LESSONS.columns)
 def merge_home_lessons(merge: Merge) -> None:
     """Move the lessons; one that both records have at the same time counts once."""
-    standing = HomeLesson.objects.filter(removed_at=None)
-    lessons, kept = standing.filter(person=merge.duplicate), standing.filter(person=merge.survivor)
-    repeated = find_repeated(lessons, kept, ("held_on", "starts_at"))
-    for name in name_rows(repeated, LESSONS.named_by):
-        report_repeated(merge, LESSONS.what, name)
-    merge.journal.delete(repeated)
-    LESSONS(merge)
+    lessons = LESSONS.find(merge.duplicate)
+    if merge.survivor is None:
+        LESSONS(merge)
+        return
+    LESSONS.drop_repeated(merge, lessons.filter(LESSONS.real), LESSONS.find(merge.survivor).filter(LESSONS.real))
+    merge.move(LESSONS, lessons)

@@ -5,7 +5,7 @@ from datetime import datetime
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, attempt, note
-from taizhang.core.actor import Actor
+from taizhang.core.actor import Actor, Channel
 from taizhang.core.journal import undo_steps
 from taizhang.core.models import AuditEntry
 from taizhang.core.retention import find_retention_rule
@@ -14,7 +14,8 @@ from taizhang.domain.orgs.merges.merge import Merge, Outcome, Undoing
 from taizhang.domain.orgs.merges.places import find_places
 from taizhang.domain.orgs.merges.rules import load_rules
 from taizhang.domain.orgs.merges.survivors import map_records, refuse_merged
-from taizhang.domain.orgs.models import Membership, MergeUndo, Person, PersonMerge
+from taizhang.domain.orgs.merges.topics import Reach, Reader
+from taizhang.domain.orgs.models import Membership, MergeUndo, Organization, Person, PersonMerge
 from taizhang.domain.orgs.signals import ending_changed
 from taizhang.kernel.errors import N_, Refused, Word
 
@@ -22,10 +23,13 @@ RETENTION = "merge-undo"
 MERGE, WITHDRAW = "people.merge", "people.withdraw"
 
 
-def preview_merge(duplicate: Person, survivor: Person | None, by: Actor) -> Outcome:
-    """Return what a merge, or without a survivor a withdrawal, would do; refuse one that is impossible."""
+def preview_merge(duplicate: Person, survivor: Person | None, by: Actor, find_reach: Reach | None = None) -> Outcome:
+    """Return what a merge, or without a survivor a withdrawal, would do; refuse one that is impossible.
+
+    It names only what `find_reach` lets the user see.
+    """
     with attempt():
-        return _apply_rules(_begin(duplicate, survivor, (), by)).outcome
+        return _apply_rules(_begin(duplicate, survivor, (), by, find_reach)).outcome
 
 
 @action
@@ -86,7 +90,9 @@ def _lock(*keys: UUID | None) -> dict[UUID, Person]:
     return {person.pk: person for person in people}
 
 
-def _begin(duplicate: Person, survivor: Person | None, accepted: Collection[str], by: Actor) -> Merge:
+def _begin(
+    duplicate: Person, survivor: Person | None, accepted: Collection[str], by: Actor, find_reach: Reach | None = None
+) -> Merge:
     """Lock both records, and read what the rules need to know of them before anything moves."""
     if duplicate == survivor:
         raise Refused(N_("This is one and the same record."), N_("Choose the other record."), code="people.merge-self")
@@ -98,10 +104,18 @@ def _begin(duplicate: Person, survivor: Person | None, accepted: Collection[str]
         survivor=people[survivor.pk] if survivor else None,
         accepted=accepted,
         by=by,
+        reader=Reader(find_reach or _assume_reach(by), by.on),
         kept_memberships=list(Membership.objects.filter(person=survivor)),
         has_two_accounts=sum(hasattr(person, "account") for person in people.values()) > 1,
         has_acted=hasattr(people[duplicate.pk], "account") or acts.exists(),
     )
+
+
+def _assume_reach(by: Actor) -> Reach:
+    """Let the operator of the server reach everything, and a user whose permissions are not known nothing."""
+    is_operator = by.person_id is None and by.channel in (Channel.COMMAND, Channel.SEED)
+    organizations = list(Organization.objects.values_list("pk", flat=True)) if is_operator else []
+    return lambda _permission: organizations
 
 
 def _apply_rules(merge: Merge) -> Merge:

@@ -7,7 +7,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.orgs.actions.people import check_person
 from taizhang.domain.orgs.fields import ETHNICITIES, FIELD_LABELS
-from taizhang.domain.orgs.merges.merge import Merge
+from taizhang.domain.orgs.merges.merge import Merge, word_openly
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.secrets import reveal
 from taizhang.kernel.errors import N_, Refused
@@ -20,8 +20,8 @@ COMPANIONS = {
     "born_on": ("born_month_only",),
     "joined_on": ("joined_month_only",),
     "confirmed_on": ("confirmed_month_only",),
-    "floating_since": ("floating_to",),
 }
+KNOWN_DAYS = {"born_on": "born", "joined_on": "joined", "confirmed_on": "confirmed"}  # the properties with precision
 FOLLOW_FROM_NUMBER = ("born_on", "sex")
 
 
@@ -78,13 +78,15 @@ def _is_empty(person: Person, item: str) -> bool:
 
 def _read(person: Person, item: str) -> Any:
     """Return a value in a form that can be compared: equal texts have different ciphertexts."""
-    return reveal(getattr(person, item)) if item in ("phone", "address") else getattr(person, item)
+    return (
+        reveal(getattr(person, item)) if item in ("phone", "address") else getattr(person, KNOWN_DAYS.get(item, item))
+    )
 
 
 def _report(merge: Merge, item: str, kept: Person, dropped: Person) -> None:
-    sentence = gettext("%(what)s: “%(kept)s” is kept, and “%(dropped)s” is dropped.")
+    sentence = N_("%(what)s: “%(kept)s” is kept, and “%(dropped)s” is dropped.")
     what = gettext(FIELD_LABELS.get(item, item))
-    merge.report(sentence % {"what": what, "kept": _show(kept, item), "dropped": _show(dropped, item)})
+    merge.report(word_openly(sentence, what=what, kept=_show(kept, item), dropped=_show(dropped, item)))
 
 
 def _show(person: Person, item: str) -> str:
@@ -92,6 +94,8 @@ def _show(person: Person, item: str) -> str:
     masked = {"phone": person.phone_masked, "address": gettext("stored, masked")}
     if item in masked:
         return masked[item]
+    if item in KNOWN_DAYS and getattr(person, COMPANIONS[item][0]):
+        return f"{getattr(person, item):%Y-%m}"
     if item == "ethnicity":
         return ETHNICITIES.get(person.ethnicity, person.ethnicity)
     display = getattr(person, f"get_{item}_display", None)

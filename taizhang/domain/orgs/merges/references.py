@@ -1,7 +1,7 @@
 """Ready-made rules for the usual ways in which a row refers to a person."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import KW_ONLY, dataclass, field
+from dataclasses import dataclass, field
 from datetime import date
 from enum import Enum, auto
 from functools import reduce
@@ -14,9 +14,11 @@ from django.db.models.functions import Cast
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.merges.merge import Merge
+from taizhang.domain.orgs.merges.merge import Merge, word_openly
 from taizhang.domain.orgs.merges.rules import Columns
+from taizhang.domain.orgs.merges.topics import Topic
 from taizhang.domain.orgs.models import Person
+from taizhang.kernel.errors import N_
 
 
 class Withdrawal(Enum):
@@ -28,23 +30,18 @@ class Withdrawal(Enum):
     KEEP = auto()  # nothing shows the person through it
 
 
-@dataclass(frozen=True, slots=True)
-class Reference:
-    """A foreign key, whose rows move to the survivor. `what` is the word for them; without it, none is reported.
+@dataclass(frozen=True, kw_only=True)
+class Reference(Topic):
+    """A foreign key, whose rows move to the survivor. Only rows that meet `real` are facts.
 
-    Of two rows that agree in the fields `once_per`, the survivor's stays, unless only the other meets `prefer`.
-    Only rows that meet `real` are facts; `named_by` lists the lookups that name one to the user.
+    Of two rows that agree in the fields `once_per`, the survivor's stays, unless only the other meets `prefer`; of
+    several conditions, the first that tells them apart decides.
     """
 
-    what: str
-    model: type[Model]
-    name: str = "person"
-    _: KW_ONLY
     once_per: Sequence[str] = ()
-    prefer: Q | None = None
+    prefer: Q | tuple[Q, ...] = ()
     withdrawal: Withdrawal = Withdrawal.REFUSE
     real: Q = field(default_factory=Q)
-    named_by: Sequence[str] = ()
 
     @property
     def columns(self) -> Columns:
@@ -58,40 +55,43 @@ class Reference:
             self._withdraw(merge, rows)
             return
         if self.once_per:
-            self._remove_repeated(merge, rows, self.find(merge.survivor))
-        merge.count(self.what, merge.journal.update(rows, **{self.name: merge.survivor}))
+            self.drop_repeated(merge, rows, self.find(merge.survivor))
+        merge.move(self, rows)
 
     def find(self, person: Person) -> QuerySet[Any]:
         """Find the rows of a person."""
         return self.model._base_manager.filter(**{self.name: person})
 
+    def drop_repeated(self, merge: Merge, rows: QuerySet[Any], kept: QuerySet[Any]) -> None:
+        """Leave one of each two rows that the duplicate and the survivor have for the same occasion."""
+        for row in find_repeated(rows, kept, self.once_per).order_by(*self.named_by, "pk"):
+            other = kept.filter(**{name: getattr(row, name) for name in self.once_per}).earliest("pk")
+            if self._rank(row) > self._rank(other):
+                merge.drop(self, other, row)
+            else:
+                merge.drop(self, row, other)
+
+    def _rank(self, row: Model) -> list[bool]:
+        conditions = [self.prefer] if isinstance(self.prefer, Q) else self.prefer
+        return [self.select(row).filter(condition).exists() for condition in conditions]
+
     def _withdraw(self, merge: Merge, rows: QuerySet[Any]) -> None:
         if self.withdrawal is Withdrawal.REFUSE:
-            merge.object(self.what, name_rows(rows.filter(self.real), self.named_by))
+            merge.object(self, rows.filter(self.real))
         elif self.withdrawal is Withdrawal.DELETE:
-            merge.count(self.what, merge.journal.delete(rows))
+            merge.remove(self, rows)
         elif self.withdrawal is Withdrawal.CLEAR:
-            merge.count(self.what, merge.journal.update(rows, **{self.name: None}))
-
-    def _remove_repeated(self, merge: Merge, rows: QuerySet[Any], kept: QuerySet[Any]) -> None:
-        repeated = find_repeated(rows, kept, self.once_per)
-        for name in name_rows(repeated, self.named_by) if self.what else ():
-            report_repeated(merge, self.what, name)
-        if self.prefer is not None:
-            merge.journal.delete(find_repeated(kept.exclude(self.prefer), rows.filter(self.prefer), self.once_per))
-        merge.journal.delete(repeated)
+            merge.remove(self, rows, **{self.name: None})
 
 
-@dataclass(frozen=True, slots=True)
-class DatedReference:
+@dataclass(frozen=True, kw_only=True)
+class DatedReference(Topic):
     """A foreign key of dated rows, of which those that agree in the fields `once_per` must not overlap.
 
     Where they would, the survivor's row holds, and the duplicate's keeps only the days before it, with the values
     `when_shortened`. A withdrawal deletes the rows.
     """
 
-    what: str
-    model: type[Model]
     once_per: Sequence[str] = ()
     when_shortened: Mapping[str, Any] = field(default_factory=dict)
 
@@ -104,12 +104,12 @@ class DatedReference:
         """Move the rows of the duplicate, as far as those of the survivor leave room."""
         rows: QuerySet[Any] = self.model._base_manager.filter(person=merge.duplicate)
         if merge.survivor is None:
-            merge.count(self.what, merge.journal.delete(rows))
+            merge.remove(self, rows)
             return
         for row in rows.order_by("starts_on"):
             if kept := self.find_overlapping(merge.survivor, row):
                 self._give_way(merge, row, kept)
-        merge.count(self.what, merge.journal.update(rows, person=merge.survivor))
+        merge.move(self, rows)
         merge.journal.pin(self.model._base_manager.filter(person=merge.survivor))
 
     def find_overlapping(self, survivor: Person, row: Any) -> Any:
@@ -119,16 +119,15 @@ class DatedReference:
         return overlapping.order_by("starts_on").first()
 
     def _give_way(self, merge: Merge, row: Any, kept: Any) -> None:
-        sentence = gettext("%(what)s: the duplicate has %(days)s, and the kept record has %(kept)s.")
-        sentence %= {"what": gettext(self.what), "days": format_days(row), "kept": format_days(kept)}
-        stored = self.model._base_manager.filter(pk=row.pk)
+        template = N_("%(what)s: the duplicate has %(days)s, and the kept record has %(kept)s.")
+        conflict = merge.word(self, [row, kept], template, days=format_days(row), kept=format_days(kept))
+        leaving = {}
+        result = gettext("Only the kept record counts.")
         if row.starts_on < kept.starts_on:
-            merge.journal.update(stored, ends_on=kept.starts_on - ONE_DAY, **self.when_shortened)
+            leaving = {"ends_on": kept.starts_on - ONE_DAY, **self.when_shortened}
             result = gettext("The duplicate's earlier days are added; after them, the kept record counts.")
-        else:
-            merge.journal.delete(stored)
-            result = gettext("Only the kept record counts.")
-        merge.report(gettext("%(conflict)s %(result)s") % {"conflict": sentence, "result": result})
+        why = word_openly(N_("%(conflict)s %(result)s"), conflict=conflict, result=result)
+        merge.drop(self, row, kept, why, **leaving)
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,11 +174,11 @@ class TwoActors:
         by_others = rows.filter(**{self.second: old}).exclude(**{self.first: new})
         merge.journal.update_leniently(by_others, **{self.second: new})
         if count := rows.filter(**exchanged).count():
-            sentence = gettext(
+            sentence = N_(
                 "%(what)s: this person decided on their own entry with the other account (%(count)s). These "
                 "decisions stand. Have somebody else check them."
             )
-            merge.report(sentence % {"what": gettext(self.what), "count": count})
+            merge.report(word_openly(sentence, what=gettext(self.what), count=count))
 
 
 @dataclass(frozen=True, slots=True)
@@ -204,25 +203,17 @@ class Belongings:
         rows = self.model._base_manager.filter(person=merge.duplicate)
         if self.once_per is not None:
             kept = self.model._base_manager.filter(person=merge.survivor)
-            rows = rows.exclude(pk__in=find_repeated(rows, kept, self.once_per).values("pk"))
+            repeated = find_repeated(rows, kept, self.once_per)
+            if repeated.exists():
+                sentence = N_("Of messages, settings and requests that both records have, the kept record's count.")
+                merge.report(word_openly(sentence))
+            rows = rows.exclude(pk__in=repeated.values("pk"))
         merge.journal.update_leniently(rows, person=merge.survivor)
 
 
 def find_repeated(rows: QuerySet[Any], others: QuerySet[Any], fields: Sequence[str]) -> QuerySet[Any]:
     """Filter the rows that agree with one of the others in some fields."""
     return rows.filter(Exists(others.filter(**{name: OuterRef(name) for name in fields})))
-
-
-def report_repeated(merge: Merge, what: str, name: str) -> None:
-    """Report something that both records have."""
-    sentence = gettext("%(what)s: both records have %(name)s. It counts once.")
-    merge.report(sentence % {"what": gettext(what), "name": name})
-
-
-def name_rows(rows: QuerySet[Any], lookups: Sequence[str]) -> list[str]:
-    """Name each row by the values of some lookups; without lookups, the names are empty."""
-    values = rows.order_by(*lookups).values_list("pk", *lookups)
-    return [" ".join(str(value) for value in row[1:] if value is not None) for row in values]
 
 
 def find_mentioning(rows: QuerySet[Any], person: Person, *names: str) -> QuerySet[Any]:
@@ -233,17 +224,16 @@ def find_mentioning(rows: QuerySet[Any], person: Person, *names: str) -> QuerySe
     return mentioning
 
 
-def replace_mentions(merge: Merge, rows: QuerySet[Any], *names: str, is_lenient: bool = False) -> int:
-    """Put the survivor in the place of the duplicate in some arrays or JSON values; return the number of rows."""
+def replace_mentions(merge: Merge, rows: QuerySet[Any], *names: str, is_lenient: bool = False) -> None:
+    """Put the survivor in the place of the duplicate in some arrays or JSON values."""
     if merge.survivor is None:
-        return 0
+        return
     update = merge.journal.update_leniently if is_lenient else merge.journal.update
     found = list(find_mentioning(rows, merge.duplicate, *names).values("pk", *names))
     for row in found:
         values = {name: replace_identifier(row[name], merge.duplicate.pk, merge.survivor.pk) for name in names}
         changed = {name: value for name, value in values.items() if value != row[name]}
         update(rows.filter(pk=row["pk"]), **changed)
-    return len(found)
 
 
 def replace_identifier(value: Any, old: UUID, new: UUID) -> Any:

@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 from ninja import Schema
 from pydantic import Field
 
-from taizhang.domain.orgs.actions.merges import merge_people, preview_merge, undo_merge, withdraw_person
+from taizhang.domain.orgs.actions.merges import merge_people, undo_merge, withdraw_person
 from taizhang.domain.orgs.models import Person, PersonMerge
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import run_once
@@ -21,6 +21,7 @@ from taizhang.web.orgs.merges.lookups import (
     find_record,
     find_visible_merge,
     find_visible_merges,
+    preview_for_user,
     require_reach,
 )
 from taizhang.web.ui.pages import PageRequest
@@ -52,7 +53,7 @@ class MergePreview(Schema):
 
     moves: dict[str, int] = Field(description="How many rows of each kind move; for a withdrawal, are removed")
     conflicts: list[str]
-    facts: dict[str, list[str]] = Field(description="What prevents a withdrawal")
+    facts: dict[str, list[str]] = Field(description="What prevents a withdrawal; a hidden row has an empty name")
     options: list[MergeOption]
 
 
@@ -138,8 +139,7 @@ def undone(request: PageRequest, key: UUID, body: Sent) -> MergeOfPeople | Creat
 
 
 def _preview(request: PageRequest, duplicate: Person, survivor: Person | None) -> MergePreview:
-    require_reach(request, duplicate, survivor)
-    outcome = preview_merge(duplicate, survivor, request.by)
+    outcome = preview_for_user(request, duplicate, survivor)
     return MergePreview(
         moves={gettext(what): count for what, count in outcome.moves.items()},
         conflicts=outcome.conflicts,

@@ -13,7 +13,9 @@ from django.urls import reverse
 from taizhang.core.cache import per_request
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.actions.merges import preview_merge
 from taizhang.domain.orgs.merges.likeness import Pair, find_alike, list_alike_pairs
+from taizhang.domain.orgs.merges.merge import Outcome
 from taizhang.domain.orgs.merges.places import describe_record, find_places, find_record_places
 from taizhang.domain.orgs.merges.survivors import find_current_records, find_merge
 from taizhang.domain.orgs.models import Membership, Person, PersonMerge
@@ -80,6 +82,12 @@ def require_reach(request: PageRequest, duplicate: Person, survivor: Person | No
             N_("Ask the office above to do this."),
             code="people.merge-office",
         )
+
+
+def preview_for_user(request: PageRequest, duplicate: Person, survivor: Person | None) -> Outcome:
+    """Preview a merge or a withdrawal within the user's scope, with the facts that the user or the API key may see."""
+    require_reach(request, duplicate, survivor)
+    return preview_merge(duplicate, survivor, request.by, lambda name: _find_reach(request, Permission(name)))
 
 
 def _can_take_over(request: PageRequest, *people: Person) -> bool:

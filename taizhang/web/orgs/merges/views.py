@@ -7,7 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.orgs.actions.merges import can_undo_merge, merge_people, preview_merge, undo_merge, withdraw_person
+from taizhang.domain.orgs.actions.merges import can_undo_merge, merge_people, undo_merge, withdraw_person
 from taizhang.domain.orgs.actions.people import tell_people_apart, update_person
 from taizhang.domain.orgs.merges.likeness import find_namesakes
 from taizhang.domain.orgs.merges.merge import Outcome
@@ -25,7 +25,7 @@ from taizhang.web.orgs.merges.lookups import (
     list_alike,
     list_pairs,
     may_edit,
-    require_reach,
+    preview_for_user,
 )
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -132,8 +132,7 @@ def undoing(request: PageRequest, key: UUID) -> HttpResponse:
 def _preview(request: PageRequest, duplicate: Person, survivor: Person | None) -> dict[str, Any]:
     """Return the `outcome` of a merge, or the `obstacle` that makes it impossible."""
     try:
-        require_reach(request, duplicate, survivor)
-        return {"outcome": preview_merge(duplicate, survivor, request.by), "obstacle": ""}
+        return {"outcome": preview_for_user(request, duplicate, survivor), "obstacle": ""}
     except Refused as refusal:
         return {"outcome": Outcome(), "obstacle": refusal_sentence(refusal)}
 

@@ -148,3 +148,18 @@ def test_a_program_previews_merges_once_and_undoes(town, known):
     assert undone.json()["undone_at"]
     withdrawn = {"id": str(uuid7()), "because": "误登记"}
     assert browser.post(f"/api/v1/people/{duplicate.pk}/withdrawal", withdrawn, "application/json").status_code == 201
+
+
+@pytest.mark.parametrize(
+    ("user", "sees"), [("secretary", True), ("street_officer", False), ("district_officer", False)]
+)
+def test_previews_show_amounts_of_dues_only_to_the_collectors_of_the_branch(town, known, user, sees):
+    duplicate = orgs.person(town.first, name="徐萍")
+    dues.assessment(known)
+    dues.assessment(duplicate, "4321")
+    dues.collection(duplicate, "43.21")
+    browser = browser_of(getattr(town, user))
+    for path in (f"people/{duplicate.pk}/withdrawal", f"people/{duplicate.pk}/merge/{known.pk}"):
+        for address in (f"/{path}/", f"/api/v1/{path}"):
+            response = browser.get(address)
+            assert (response.status_code, "43.21" in response.text) == (200, sees)
