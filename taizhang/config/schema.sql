@@ -72,6 +72,7 @@
 -- Migration: duties.0011_pack_drafts f7d00522e0e2
 -- Migration: elections.0001_initial 414d9ea87332
 -- Migration: elections.0002_second_person f6c2929d2614
+-- Migration: elections.0003_attendance_of_rounds ef588c0b5ea5
 -- Migration: encryption.0001_initial afddff9b3d33
 -- Migration: exams.0001_initial 997f1e86d2e2
 -- Migration: exams.0002_sittings 192a18359861
@@ -1795,6 +1796,7 @@ CREATE TABLE elections_electionround (
     void_papers integer NOT NULL,
     ballot_id uuid,
     election_id uuid NOT NULL,
+    absent uuid[],
     CONSTRAINT a_round_is_counted_or_void CHECK ((((ballot_id IS NOT NULL) AND (void_papers = 0)) OR ((ballot_id IS NULL) AND (void_papers > present)))),
     CONSTRAINT elections_electionround_number_check CHECK ((number >= 0)),
     CONSTRAINT elections_electionround_present_check CHECK ((present >= 0)),

@@ -59,6 +59,7 @@ class RoundCounted(RoundDue):
     other_names: dict[str, int] = Field(description="Votes for names written in that elect nobody")
     elected: list[UUID]
     tie: bool
+    absent: list[UUID] | None = Field(description="In this round; null if only the number present is known")
 
 
 class RoundDropped(Schema):
@@ -124,6 +125,7 @@ def _build_round(counted: CountedRound) -> RoundCounted:
         **RoundDue.model_validate(counted.row).model_dump(),
         **asdict(counted.papers),
         present=counted.row.present,
+        absent=counted.row.absent,
         void=result is None,
         votes=dict(counted.votes),
         other_names=dict(counted.unknown),

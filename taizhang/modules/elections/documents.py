@@ -76,8 +76,8 @@ def _compose_result(proceedings: Proceedings, _on: date) -> Document:
 
 def _compose_minutes(proceedings: Proceedings, _on: date) -> Document:
     rolls = {
-        gettext("Voters who came"): proceedings.present,
-        gettext("Voters absent"): [key for key in proceedings.entitled if key not in proceedings.present],
+        gettext("Voters who came"): [key for key in proceedings.entitled if key not in proceedings.stayed_away],
+        gettext("Voters absent"): [key for key in proceedings.entitled if key in proceedings.stayed_away],
     }
     return Document(
         Form.MINUTES,

@@ -37,7 +37,13 @@ EXCLUSIONS = Reference(
     Exclusion,
     once_per=("election",),
     prefer=Q(has_vote=False),
-    seen_by=holders(Permission.RECORDS_WRITE, "election__organization"),
+    seen_by=lambda reader: Q(
+        election__organization__in=[
+            *reader.find_reach(Permission.RECORDS_WRITE),
+            *reader.find_reach(Permission.RECORDS_REVIEW),
+        ]
+    ),
+    is_secret=True,
     named_by=("election__held_on",),
     facts={
         "ground": Fact(N_("Reason"), lambda code: in_words(list_grounds()[code].name)),
@@ -45,7 +51,7 @@ EXCLUSIONS = Reference(
     },
 )
 LISTS = ("absent", "unexcused", "entitled", "posts")
-ROUND_LISTS = ("candidates", "write_ins")
+ROUND_LISTS = ("candidates", "write_ins", "absent")
 
 declare(
     Reference(

@@ -67,7 +67,7 @@ class Election(BaseModel):
     consent = models.CharField(max_length=120, blank=True, db_default="")  # from above, to not counting some members
     seats = models.PositiveSmallIntegerField()  # of the committee; zero without one
     with_deputy = models.BooleanField(default=False)  # without a committee, the members elect a deputy too
-    absent = ArrayField(models.UUIDField(), null=True)  # null until the roll is called
+    absent = ArrayField(models.UUIDField(), null=True)  # by the latest roll; null until it is called
     unexcused = ArrayField(models.UUIDField(), default=list, db_default=[])  # those of them who had no leave
     entitled = ArrayField(models.UUIDField(), null=True)  # fixed by the first round
     seats_left_empty = models.BooleanField(default=False)  # the meeting agreed to vote no further
@@ -140,6 +140,7 @@ class ElectionRound(BaseModel):
     contest = models.CharField(max_length=20, choices=Contest.choices)
     seats = models.PositiveSmallIntegerField()
     present = models.PositiveSmallIntegerField()  # each got one paper or one code
+    absent = ArrayField(models.UUIDField(), null=True)  # by the roll of that moment; null if only the number is known
     candidates = ArrayField(models.UUIDField())  # as printed
     ballot = models.OneToOneField("ballots.Ballot", models.PROTECT, null=True, related_name="election_round")
     write_ins = models.JSONField(default=dict)  # whom each name means; until the close, of all that may be written in

@@ -90,6 +90,12 @@ class Proceedings:
         """Those of them who are there; all, until the roll is called."""
         return [key for key in self.entitled if key not in (self.election.absent or ())]
 
+    @cached_property
+    def stayed_away(self) -> set[UUID]:
+        """Those who missed the whole meeting; a member who came late or left after a round has attended."""
+        rolls = (row.absent for row in self.rounds if row.absent is not None)
+        return set(self.election.absent or ()).intersection(*rolls)
+
     @property
     def least_present(self) -> int:
         """How many must be there."""

@@ -62,7 +62,16 @@ def describe_count(proceedings: Proceedings, counted: CountedRound) -> str:
     """Say who was there, what became of the papers, and how many votes are a majority."""
     majority = gettext("More than half is {votes} votes.").format(votes=proceedings.least_votes)
     attendance = describe_attendance(proceedings, counted.row.present)
-    return join_sentences(attendance, describe_papers(counted), majority if counted.result else "")
+    return join_sentences(
+        attendance, describe_missed(proceedings, counted), describe_papers(counted), majority if counted.result else ""
+    )
+
+
+def describe_missed(proceedings: Proceedings, counted: CountedRound) -> str:
+    """Name the voters who attended the meeting, but came after a round or had left before it."""
+    missed = set(counted.row.absent or ()) - proceedings.stayed_away
+    names = join_names(proceedings, (key for key in proceedings.entitled if key in missed))
+    return gettext("Attended the meeting, but not this round: {names}.").format(names=names) if names else ""
 
 
 def tell_majority(proceedings: Proceedings, votes: int) -> str:
@@ -179,6 +188,7 @@ def describe_round(proceedings: Proceedings, counted: CountedRound) -> str:
     return join_sentences(
         name_seats(counted),
         attendance.format(entitled=len(proceedings.entitled), present=row.present),
+        describe_missed(proceedings, counted),
         describe_papers(counted),
         votes and gettext("The count: {votes}.").format(votes=votes),
         gettext("{votes} votes named no one member who can be elected.").format(votes=unknown) if unknown else "",

@@ -164,7 +164,7 @@ def _build_record(proceedings: Proceedings, files: Collection[UUID]) -> RecordEn
     duties = open_duties.filter(institution=institutions[0], starts_on__lte=election.held_on)
     # Above a branch the roll of a record is the committee; the minutes have the numbers of the whole meeting.
     roll = load_full_roll(election.organization_id, election.held_on).by_person.keys()
-    absent = roll & set(election.absent or ())
+    absent = roll & proceedings.stayed_away
     is_branch = proceedings.place.kind in BRANCHES
     away = absent if is_branch else absent | (roll & proceedings.exclusions.keys())
     with override(DOCUMENT_LANGUAGE):

@@ -304,6 +304,7 @@ def _add_round(
         contest=due.contest,
         seats=due.seats,
         present=len(proceedings.present),
+        absent=proceedings.election.absent,
         candidates=list(due.candidates),
         ballot=ballot,
         write_ins=_map_write_ins(proceedings, due.candidates) if ballot else {},

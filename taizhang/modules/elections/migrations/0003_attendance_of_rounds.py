@@ -1,0 +1,12 @@
+"""Store who was absent in each round."""
+
+from django.contrib.postgres.fields import ArrayField
+from django.db import migrations, models
+
+
+class Migration(migrations.Migration):
+    """Add the column; it stays null in earlier rounds."""
+
+    dependencies = [("elections", "0002_second_person")]
+
+    operations = [migrations.AddField("electionround", "absent", ArrayField(models.UUIDField(), null=True))]
