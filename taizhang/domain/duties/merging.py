@@ -34,10 +34,7 @@ name_no_person({Seal: "source_id", Duty: "source_id", Fulfilment: "source_id", P
 @after_merge
 def ask_about_locked_periods(merge: Merge) -> None:
     """Require consent if a member disappears from days of a locked period."""
-    seals = _find_seals(merge.lost_days)
-    merge.notes[LOST_DAYS] = [list(map(str, days)) for days in merge.lost_days]
-    merge.notes[SEALS] = [str(seal.pk) for seal in seals]
-    if seals:
+    if seals := _find_seals(merge.lost_days):
         text = N_(
             "Also correct the members and rolls of periods that are locked: %(periods)s. Their scores and grades "
             "stay as they were locked."
@@ -46,9 +43,17 @@ def ask_about_locked_periods(merge: Merge) -> None:
         merge.ask(LOCKED, Option(word_openly(text, periods=periods), is_required=True))
 
 
+@after_merge
+def note_seals(merge: Merge) -> None:
+    """Note the seals that the merge has respected. Money and points may be booked after a membership has ended."""
+    affected = [LostDays(row.organization_id, row.starts_on, date.max) for row in merge.memberships]
+    merge.notes[LOST_DAYS] = [list(map(str, days)) for days in affected]
+    merge.notes[SEALS] = [str(seal.pk) for seal in _find_seals(affected)]
+
+
 @before_undo
 def refuse_later_locks(undoing: Undoing) -> None:
-    """Refuse to bring a member back into a period that has been locked since."""
+    """Refuse to bring a member, money or points back into a period that has been locked since."""
     lost_days = [
         LostDays(UUID(key), date.fromisoformat(first), date.fromisoformat(last))
         for key, first, last in undoing.notes[LOST_DAYS]

@@ -1,9 +1,11 @@
 """Carry points over to the survivor. The ledger is append-only, so an entry is reversed and posted again.
 
-Both new entries bear the time of the one that they replace, so that the points count once as of every day.
+Both new entries bear the time of the one that they replace, so that the points count once as of every day. Only
+if a lock has fixed the entry do they bear the time of the merge, like anything else that is learned after a lock.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime
 from uuid import UUID
 
 from django.utils.translation import gettext
@@ -11,6 +13,7 @@ from django.utils.translation import gettext
 from taizhang.core.actor import Actor
 from taizhang.core.journal import changed_since_error
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.merges.merge import Merge, Undoing
 from taizhang.domain.orgs.merges.references import find_repeated
 from taizhang.domain.orgs.merges.rules import after_undo, before_undo, leave_unchanged, merge_rule, name_no_person
@@ -36,9 +39,9 @@ def carry_points(merge: Merge) -> None:
         _withdraw_points(merge, list(entries))
         return
     repeated = set(find_repeated(entries, standing.of_person(merge.survivor.pk), ("source_id", "rule")))
-    originals = list(entries)
+    originals = _choose_times(merge, list(entries))
     _reverse(originals, gettext("Two records of this person were merged."), merge.by)
-    carried = _post_again([entry for entry in originals if entry not in repeated], merge.survivor.pk)
+    carried = _post_again({entry: at for entry, at in originals.items() if entry not in repeated}, merge.survivor.pk)
     merge.notes[REVERSED] = [str(entry.pk) for entry in originals]
     merge.notes[CARRIED] = [str(entry.pk) for entry in carried]
     merge.count(POINTS.what, len(carried))
@@ -56,16 +59,38 @@ def refuse_reversed_points(undoing: Undoing) -> None:
 
 @after_undo
 def carry_points_back(undoing: Undoing) -> None:
-    """Reverse what the survivor got, and post the duplicate's entries again."""
-    _reverse(_find_successors(undoing), gettext("The merge of two records was undone."), undoing.by)
-    _post_again(list(PointEntry.objects.filter(pk__in=undoing.notes.get(REVERSED, ()))), undoing.merge.duplicate_id)
+    """Reverse what the survivor got, and post the duplicate's entries again, each as of the time of the change."""
+    successors = {entry: entry.posted_at for entry in _find_successors(undoing)}
+    _reverse(successors, gettext("The merge of two records was undone."), undoing.by)
+    originals = PointEntry.objects.filter(pk__in=undoing.notes.get(REVERSED, ())).select_related("reversed_by")
+    _post_again({entry: entry.reversed_by.posted_at for entry in originals}, undoing.merge.duplicate_id)
+
+
+def _choose_times(merge: Merge, entries: Sequence[PointEntry]) -> dict[PointEntry, datetime]:
+    """Choose for each entry the time from which it is no longer the duplicate's."""
+    seals = {key: list(Seal.objects.standing().of(key)) for key in {entry.organization_id for entry in entries}}
+    times = {}
+    for entry in entries:
+        is_fixed = any(_is_fixed(merge, entry, seal) for seal in seals[entry.organization_id])
+        times[entry] = merge.by.at if is_fixed else entry.posted_at
+    return times
+
+
+def _is_fixed(merge: Merge, entry: PointEntry, seal: Seal) -> bool:
+    """Check whether moving an entry would change the points that somebody had at a lock."""
+    if entry.year != seal.last_on.year or entry.happened_on > seal.last_on or entry.posted_at > seal.at:
+        return False
+    # A survivor who was no member then only takes the place of the duplicate, and must show the same points.
+    return merge.survivor is None or any(
+        row.starts_on <= seal.last_on and (row.ends_on or date.max).year >= entry.year for row in merge.kept_memberships
+    )
 
 
 def _withdraw_points(merge: Merge, entries: Sequence[PointEntry]) -> None:
     """Reverse the points that came with lines on rolls, which are removed. All others are facts."""
     of_rolls = [entry for entry in entries if entry.source_kind == ACTIVITY_SOURCE]
     merge.object(POINTS, POINTS.select(*entries).exclude(source_kind=ACTIVITY_SOURCE))
-    _reverse(of_rolls, gettext("This person was registered by mistake."), merge.by)
+    _reverse(_choose_times(merge, of_rolls), gettext("This person was registered by mistake."), merge.by)
     merge.notes[REVERSED] = [str(entry.pk) for entry in of_rolls]
     merge.count(POINTS.what, len(of_rolls))
 
@@ -77,10 +102,11 @@ def _find_successors(undoing: Undoing) -> list[PointEntry]:
     return list(find_repeated(standing, carried, ("source_id", "rule", "round")))
 
 
-def _reverse(entries: Sequence[PointEntry], because: str, by: Actor) -> None:
+def _reverse(entries: Mapping[PointEntry, datetime], because: str, by: Actor) -> None:
     signature = {"posted_by_id": by.person_id, "posted_by_name": by.name, "because": because}
     counters = [
-        _copy(entry, amount=-entry.amount, reverses_id=entry.pk, carries_id=None, **signature) for entry in entries
+        _copy(entry, amount=-entry.amount, reverses_id=entry.pk, carries_id=None, posted_at=at, **signature)
+        for entry, at in entries.items()
     ]
     PointEntry.objects.bulk_create(counters)
     Reversal.objects.bulk_create(
@@ -89,8 +115,10 @@ def _reverse(entries: Sequence[PointEntry], because: str, by: Actor) -> None:
     )
 
 
-def _post_again(entries: Sequence[PointEntry], person_id: UUID) -> list[PointEntry]:
-    return PointEntry.objects.bulk_create([_copy(entry, person_id=person_id, carries_id=entry.pk) for entry in entries])
+def _post_again(entries: Mapping[PointEntry, datetime], person_id: UUID) -> list[PointEntry]:
+    return PointEntry.objects.bulk_create(
+        [_copy(entry, person_id=person_id, carries_id=entry.pk, posted_at=at) for entry, at in entries.items()]
+    )
 
 
 def _copy(entry: PointEntry, **values: object) -> PointEntry:

@@ -105,6 +105,7 @@ def _begin(
         accepted=accepted,
         by=by,
         reader=Reader(find_reach or _assume_reach(by), by.on),
+        memberships=list(Membership.objects.filter(person=duplicate)),
         kept_memberships=list(Membership.objects.filter(person=survivor)),
         has_two_accounts=sum(hasattr(person, "account") for person in people.values()) > 1,
         has_acted=hasattr(people[duplicate.pk], "account") or acts.exists(),

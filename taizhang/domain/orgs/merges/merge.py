@@ -59,6 +59,7 @@ class Merge:
     accepted: Collection[str]
     by: Actor
     reader: Reader
+    memberships: list[Membership]  # those of the duplicate, before anything moved
     kept_memberships: list[Membership]  # those of the survivor, before anything moved
     has_two_accounts: bool  # then the duplicate's is closed
     has_acted: bool  # only then is it worth searching the columns of actors, which have no index
@@ -92,21 +93,13 @@ class Merge:
         for name, value in taken.items():
             setattr(kept, name, value)
         sentence = why or self.word(topic, [row], REPEATED)
-        if kept and (loss := self.describe_loss(topic, row, kept)):
+        if kept and (loss := self._describe_loss(topic, row, kept)):
             sentence = word_openly(N_("%(conflict)s %(result)s"), conflict=sentence, result=loss)
         if topic.what:
             self.report(sentence)
         self._discard(topic.select(row), leaving)
         if kept and taken:
             self.journal.update(topic.select(kept), **taken)
-
-    def describe_loss(self, topic: Topic, row: Model, kept: Model) -> Sentence | None:
-        """Name the facts that only the dropped row has. Other readers do not even learn whether the rows differ."""
-        if not self._may_see(topic, [row, kept]):
-            return word_openly(N_("Details that differ are dropped; you do not have access to them."))
-        if lost := topic.list_lost_facts(row, kept):
-            return word_openly(N_("This is dropped: %(facts)s."), facts=gettext(", ").join(lost))
-        return None
 
     def word(self, topic: Topic, rows: Collection[Model], template: str, **values: Any) -> Sentence:
         """Translate a sentence about rows, with `what` and `name`. Its values are only for those who may see all."""
@@ -129,6 +122,14 @@ class Merge:
         """Offer an option, and return whether the user has accepted it."""
         self.outcome.options[key] = option
         return key in self.accepted
+
+    def _describe_loss(self, topic: Topic, row: Model, kept: Model) -> Sentence | None:
+        """Name the facts that only the dropped row has. Other readers do not even learn whether the rows differ."""
+        if not self._may_see(topic, [row, kept]):
+            return word_openly(N_("Details that differ are dropped; you do not have access to them."))
+        if lost := topic.list_lost_facts(row, kept):
+            return word_openly(N_("This is dropped: %(facts)s."), facts=gettext(", ").join(lost))
+        return None
 
     def _may_see(self, topic: Topic, rows: Collection[Model]) -> bool:
         return topic.select(*rows).filter(topic.seen_by(self.reader)).count() == len(set(rows))
