@@ -1,11 +1,14 @@
 """Merge payments, assessed amounts and relief."""
 
 from calendar import monthrange
+from collections import Counter
 from datetime import date
+from operator import attrgetter
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import Q, QuerySet
 
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.merges.merge import Merge, Option, Undoing
 from taizhang.domain.orgs.merges.references import Actors, Reference, find_repeated
 from taizhang.domain.orgs.merges.rules import after_merge, after_undo, declare, merge_rule, name_no_person
@@ -18,6 +21,7 @@ from taizhang.modules.dues.lookups import COLLECT
 from taizhang.modules.dues.models import Assessment, BandTable, Collection, Payment, Relief, Remittance
 
 PAID_TWICE = "paid-twice"  # the key of the option
+RECEIPT = attrgetter("organization_id", "month", "paid_on", "amount")  # what two entries of one payment agree in
 COLLECTORS = holders(COLLECT)  # An amount reveals the member's income, so all others learn only the month.
 PAYMENTS = Reference(
     N_("Payments of dues"),
@@ -50,18 +54,24 @@ name_no_person({BandTable: "bands", Assessment: "band"})
 
 @merge_rule({Payment: "person"})
 def merge_payments(merge: Merge) -> None:
-    """Move the payments. Where both records paid for a month, it counts once, unless the user says otherwise.
-
-    A refund to the duplicate shows that its money was really received.
-    """
+    """Move the payments. Only one that was entered for both records counts once, unless the user says otherwise."""
     if merge.survivor is None:
         PAYMENTS(merge)
         return
-    monthly = Payment.objects.standing().filter(month__isnull=False, amount__gt=0)
-    repeated = find_repeated(monthly.filter(person=merge.duplicate), monthly.filter(person=merge.survivor), ("month",))
-    has_refund = Payment.objects.standing().filter(person=merge.duplicate, amount__lt=0).exists()
-    if not has_refund and (payments := list(repeated.order_by("month"))):
-        _settle_copies(merge, payments)
+    monthly = Payment.objects.standing().filter(month__isnull=False, amount__gt=0).order_by("month", "pk")
+    kept = monthly.filter(person=merge.survivor)
+    repeated = list(find_repeated(monthly.filter(person=merge.duplicate), kept, ("month",)))
+    # A refund shows that the money was really received.
+    has_refund = Payment.objects.standing().filter(person__in=(merge.duplicate, merge.survivor), amount__lt=0).exists()
+    copies = [] if has_refund else _list_copies(repeated, kept)
+    if further := [payment for payment in repeated if payment not in copies]:
+        template = N_(
+            "Both records have payments of their own for %(name)s. All are kept, and any excess is the member's "
+            "credit. The branch can withdraw one that was entered by mistake."
+        )
+        merge.report(merge.word(MONTHS, further, template))
+    if copies:
+        _settle_copies(merge, copies)
     _move_standing(merge, PAYMENTS)
 
 
@@ -76,6 +86,7 @@ def merge_assessments(merge: Merge) -> None:
     template = N_("Both records have assessed dues for %(name)s. The kept record's amount counts.")
     for assessment in assessments:
         if kept := _find_kept_assessment(merge, assessment.starts_on):
+            _keep_paid_months(merge, assessment, kept)
             why = merge.word(ASSESSMENTS, [assessment], template)
             merge.drop(ASSESSMENTS, assessment, kept, why, **_sign_withdrawal(merge))
     _move_standing(merge, ASSESSMENTS)
@@ -94,6 +105,34 @@ def follow_merged_balance(merge: Merge) -> None:
 def follow_restored_balances(undoing: Undoing) -> None:
     """Do the same for the restored records."""
     after_balance_change([person.pk for person in undoing.people], undoing.by)
+
+
+def _list_copies(payments: list[Payment], kept: QuerySet[Payment]) -> list[Payment]:
+    """List the payments that repeat one of the survivor's; each of these accounts for only one."""
+    unmatched = Counter(map(RECEIPT, kept))
+    copies = []
+    for payment in payments:
+        if unmatched[RECEIPT(payment)]:
+            unmatched[RECEIPT(payment)] -= 1
+            copies.append(payment)
+    return copies
+
+
+def _keep_paid_months(merge: Merge, assessment: Assessment, kept: Assessment) -> None:
+    """Keep the statement that months were paid in other books, or say that the branch must make it again."""
+    if assessment.paid_through is None or assessment.paid_through <= (kept.paid_through or date.min):
+        return
+    seals = Seal.objects.standing().of(kept.organization_id).filter(last_on__gte=kept.starts_on)
+    # The statement covers the months from the start of its assessment.
+    if kept.starts_on == assessment.starts_on and not seals.exists():
+        kept.paid_through = assessment.paid_through
+        merge.journal.update(ASSESSMENTS.select(kept), paid_through=kept.paid_through)
+    else:
+        template = N_(
+            "The duplicate's dues from %(name)s were stated as paid in other books. That statement is dropped, so "
+            "ask the branch to check which months are open."
+        )
+        merge.report(merge.word(ASSESSMENTS, [assessment], template))
 
 
 def _settle_copies(merge: Merge, copies: list[Payment]) -> None:

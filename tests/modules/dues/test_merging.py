@@ -8,7 +8,8 @@ from taizhang.domain.orgs.models import Person
 from taizhang.kernel.dues.sheets import Row
 from taizhang.modules.dues.imports import Line, SheetEntry, plan_import
 from taizhang.modules.dues.members import load_branch
-from tests.domain.orgs.merges.merging import withdraw
+from taizhang.modules.dues.models import Assessment, Payment
+from tests.domain.orgs.merges.merging import merge, withdraw
 from tests.factories import dues, orgs
 from tests.factories.orgs import FOUNDED, SEED
 
@@ -38,3 +39,25 @@ def test_a_withdrawn_entry_is_in_no_list_of_dues_and_no_longer_blocks_the_sheet(
         "胡晓东"
     ]
     assert plan_row(kept, "胡晓东").faults == []
+
+
+@pytest.mark.parametrize(
+    ("payments", "total"),
+    [([(5, 20)], 20), ([(6, 20)], 40), ([(5, 40)], 60), ([(5, 20), (5, 20)], 40)],
+    ids=["a copy", "another day", "another amount", "a copy and a second payment"],
+)
+def test_a_merge_withdraws_only_the_copy_of_a_payment(namesakes, payments, total):
+    kept, duplicate = namesakes
+    for person, rows in ((kept, [(5, 20)]), (duplicate, payments)):
+        for day, amount in rows:
+            dues.collection(person, str(amount)).payments.update(month=date(2018, 3, 1), paid_on=date(2018, 3, day))
+    merge(duplicate, kept)
+    assert sum(payment.amount for payment in Payment.objects.standing().filter(person=kept)) == total
+
+
+def test_months_that_the_duplicate_paid_in_other_books_stay_paid(namesakes):
+    kept, duplicate = namesakes
+    dues.assessment(kept)
+    Assessment.objects.filter(pk=dues.assessment(duplicate).pk).update(paid_through=date(2018, 4, 1))
+    merge(duplicate, kept)
+    assert Assessment.objects.standing().get().paid_through == date(2018, 4, 1)
