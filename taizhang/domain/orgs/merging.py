@@ -6,10 +6,10 @@ from uuid import UUID
 from taizhang.core.journal import changed_since_error
 from taizhang.domain.orgs import models
 from taizhang.domain.orgs.consequences import NO_ENDING
-from taizhang.domain.orgs.endings import find_deceased, find_departure
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.merges.items import merge_items
+from taizhang.domain.orgs.merges.likeness import find_told_apart
 from taizhang.domain.orgs.merges.merge import LostDays, Merge, Undoing, word_openly
 from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference, Withdrawal
 from taizhang.domain.orgs.merges.rules import (
@@ -21,9 +21,9 @@ from taizhang.domain.orgs.merges.rules import (
     merge_rule,
     name_no_person,
 )
+from taizhang.domain.orgs.merges.status import find_status, settle_status
 from taizhang.domain.orgs.merges.topics import Fact, editors
 from taizhang.domain.orgs.models import Membership, Post
-from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.signals import ending_changed
 from taizhang.kernel.errors import N_, Refused, Word
 
@@ -47,6 +47,9 @@ MEMBERSHIPS = DatedReference(
 POSTS = DatedReference(
     N_("Posts"), Post, seen_by=editors, once_per=("organization_id", "kind"), unnamed="starts_on ends_on"
 )
+LEADERS = Reference(
+    N_("Group leader"), models.Group, "leader", withdrawal=Withdrawal.CLEAR, seen_by=editors, named_by=("name",)
+)
 
 merge_rule({})(merge_items)
 declare(
@@ -58,7 +61,6 @@ declare(
         unnamed="starts_on ends_on approved_by_id approved_by_name approved_at",
     ),
     Reference(N_("Earlier absences"), models.PastAbsence, withdrawal=Withdrawal.DELETE),
-    Reference(N_("Group leader"), models.Group, "leader", withdrawal=Withdrawal.CLEAR),
     Actors({models.Exemption: "approved_by_id", models.CalendarChange: "by_person_id"}),
     Actors({models.ImportRun: "offered_by_id"}),
 )
@@ -80,28 +82,30 @@ name_no_person(
 )
 
 
-@merge_rule({Membership: "person", Post: "person"})
+@merge_rule({Membership: "person", Post: "person", models.Group: "leader"})
 def merge_memberships(merge: Merge) -> None:
     """Move memberships and posts. Where memberships overlap, the survivor's holds."""
     survivor = merge.survivor
-    deaths = list(find_deceased([merge.duplicate.pk, *([survivor.pk] if survivor else [])]))
+    of_duplicate = find_status(merge.duplicate)
+    of_survivor = find_status(survivor) if survivor else None
     for membership in Membership.objects.filter(person=merge.duplicate).order_by("starts_on"):
         _note_lost_days(merge, membership)
     MEMBERSHIPS(merge)
     POSTS(merge)
+    LEADERS(merge)
     merge.journal.pin(
         models.Placement.objects.filter(organization__in=[days.organization_id for days in merge.lost_days])
     )
     if survivor is not None:
-        departure = find_departure(survivor)
-        if deaths and (departure is None or departure.ground is not Ending.DIED):
-            raise Refused(
-                N_("One record says that {name} died on {day}, and the other does not."),
-                N_("Enter the death on the other record too, or undo it. Then merge them."),
-                code="people.merge-deceased",
-                name=survivor.name,
-                day=deaths[0].on,
-            )
+        settle_status(merge, survivor, of_duplicate, of_survivor)
+
+
+@merge_rule({})
+def report_distinction(merge: Merge) -> None:
+    """Say so if the merge overrules the statement that the records are of two people."""
+    pair = frozenset(person.pk for person in (merge.duplicate, merge.survivor) if person)
+    if merge.survivor is not None and pair in find_told_apart(pair):
+        merge.report(word_openly(N_("A user has stated earlier that these records are of two different people.")))
 
 
 @after_merge
@@ -176,3 +180,6 @@ def _end_posts(merge: Merge, branch_id: UUID, first: date) -> None:
     for post in posts:
         leaving = {"ends_on": first - ONE_DAY} if post.starts_on < first else {}
         merge.drop(POSTS, post, None, merge.word(POSTS, [post], sentence, post=post, day=first), **leaving)
+    for group in LEADERS.find(merge.duplicate).filter(organization=branch_id):
+        why = merge.word(LEADERS, [group], N_("The duplicate no longer leads %(name)s, which needs a new leader."))
+        merge.drop(LEADERS, group, None, why, leader=None)

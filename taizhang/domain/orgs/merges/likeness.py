@@ -5,11 +5,12 @@ from collections.abc import Collection, Iterable
 from datetime import date
 from itertools import combinations
 from typing import NamedTuple
+from uuid import UUID
 
 from django.db.models import Exists, OuterRef, QuerySet
 
 from taizhang.core.models import AuditSubject
-from taizhang.domain.orgs.merges.survivors import find_current_records
+from taizhang.domain.orgs.merges.survivors import find_current_records, map_records
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Sex
 
@@ -63,6 +64,16 @@ def list_alike_pairs() -> list[Pair]:
     return _filter_alike(pair for people in namesakes.values() for pair in combinations(people, 2))
 
 
+def find_told_apart(people: Collection[UUID]) -> set[frozenset[UUID]]:
+    """Find the pairs among some people that a user has told apart, also under records that were merged into theirs."""
+    records = map_records(people)
+    statements = AuditSubject.objects.filter(
+        subject_id__in=records, entry__subject_id__in=records, entry__verb=TELL_APART
+    )
+    pairs = statements.values_list("subject_id", "entry__subject_id")
+    return {frozenset(records[key] for key in pair if key) for pair in pairs}
+
+
 def _group_by_name(people: Iterable[Person]) -> defaultdict[str, list[Person]]:
     groups = defaultdict[str, list[Person]](list)
     for person in people:
@@ -73,9 +84,7 @@ def _group_by_name(people: Iterable[Person]) -> defaultdict[str, list[Person]]:
 def _filter_alike(pairs: Iterable[Pair]) -> list[Pair]:
     """Leave out the pairs that differ, and those of which a user has said that they are two people."""
     alike = [pair for pair in pairs if are_alike(*pair)]
-    keys = {person.pk for pair in alike for person in pair}
-    statements = AuditSubject.objects.filter(subject_id__in=keys, entry__verb=TELL_APART)
-    told_apart = set(map(frozenset, statements.values_list("subject_id", "entry__subject_id")))
+    told_apart = find_told_apart({person.pk for pair in alike for person in pair})
     return [(one, other) for one, other in alike if frozenset((one.pk, other.pk)) not in told_apart]
 
 

@@ -6,11 +6,15 @@ from decimal import Decimal
 import pytest
 
 from taizhang.core.models import AuditEntry
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.merges import preview_merge, undo_merge
+from taizhang.domain.orgs.actions.people import tell_people_apart
+from taizhang.domain.orgs.endings import find_departure
+from taizhang.domain.orgs.merges.likeness import find_alike
 from taizhang.domain.orgs.merges.references import replace_identifier
 from taizhang.domain.orgs.merges.survivors import find_merge
-from taizhang.domain.orgs.models import Membership, MergeUndo, Person
+from taizhang.domain.orgs.models import Group, Membership, MergeUndo, Person
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.retention import merge_undo
 from taizhang.domain.orgs.secrets import reveal
@@ -18,6 +22,7 @@ from taizhang.domain.points.balances import person_balance
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.models import Participation
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.actions.payments import collect_dues
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
@@ -25,7 +30,7 @@ from taizhang.modules.dues.models import Assessment, Payment
 from taizhang.modules.elections.models import Election
 from tests.domain.orgs.merges.merging import list_discrepancies, merge, read_rows, undo, withdraw
 from tests.domain.refusals import refused
-from tests.factories import appraisal, dues, duties, elections, orgs
+from tests.factories import appraisal, dues, duties, elections, orgs, registers
 from tests.factories.orgs import FOUNDED, SEED
 from tests.snapshots import once_built
 from tests.web.district import actor, district, gathering
@@ -180,7 +185,7 @@ def test_different_identity_numbers_and_one_record_twice_are_refused(cast):
 def test_the_earlier_days_of_the_duplicate_become_the_survivors(cast):
     duplicate, kept = orgs.person(cast.first), orgs.person(cast.second, starts_on=MARCH)
     end_membership(person=duplicate, on=MAY, ground=Ending.MOVED_OUT, because="重复", by=SEED)
-    merge(duplicate, kept)
+    merge(duplicate, kept, accepted=["status"])
     assert list_spans(kept) == [(FOUNDED, date(2018, 2, 28)), (MARCH, None)]
     assert not kept.memberships.exclude(ending="").exists()
 
@@ -190,7 +195,7 @@ def test_a_merge_does_not_bring_the_dead_back(cast):
     end_membership(person=dead, on=MAY, ground=Ending.DIED, because="病故", by=SEED)
     with refused("people.merge-deceased"):
         merge(dead, other)
-    merge(other, dead)
+    merge(other, dead, accepted=["status"])
     assert list_spans(dead) == [(FOUNDED, date(2018, 4, 30))]
 
 
@@ -254,3 +259,88 @@ def test_a_list_or_an_object_that_names_both_records_names_the_survivor_once():
     expected = {"one": str(new), "many": [str(other), str(new)], "by key": {str(new): 2}}
     assert replace_identifier(value, old, new) == expected
     assert replace_identifier([old, other], old, new) == [new, other]
+
+
+@pytest.mark.parametrize("ground", [ground for ground in Ending if ground not in (Ending.DIED, Ending.UNSTATED)])
+@pytest.mark.parametrize("keeps_member", [True, False])
+def test_a_member_and_a_former_member_are_merged_only_with_consent(cast, ground, keeps_member):
+    member = orgs.person(cast.first)
+    former = orgs.person(cast.second)
+    end_membership(person=former, on=MAY, ground=ground, because="支部决议", by=SEED)
+    duplicate, kept = (former, member) if keeps_member else (member, former)
+    with refused("people.confirm-status") as refusal:
+        merge(duplicate, kept)
+    assert f"2018-05-01 {ground.label}" in refusal.value.values["text"]
+    merge(duplicate, kept, accepted=["status"])
+    assert (find_departure(kept) is None) == keeps_member
+
+
+def test_a_suspension_without_a_day_needs_consent_too(cast):
+    records = [orgs.person(cast.first), orgs.person(cast.first)]
+    Person.objects.filter(pk=records[0].pk).update(registration="suspended")
+    for pair in (records, records[::-1]):
+        with refused("people.confirm-status"):
+            merge(*pair)
+
+
+@pytest.mark.parametrize(("ground", "asks"), [(Ending.MOVED_OUT, False), (Ending.LEFT_PARTY, True)])
+def test_a_later_membership_contradicts_an_expulsion_but_not_a_move(cast, ground, asks):
+    former = orgs.person(cast.first)
+    end_membership(person=former, on=MARCH, ground=ground, because="支部决议", by=SEED)
+    assert ("status" in preview_merge(former, orgs.person(cast.first, starts_on=MAY), SEED).options) == asks
+
+
+def test_people_who_were_told_apart_stay_apart_until_the_merge_is_undone(cast):
+    one, other, third = (orgs.person(cast.first, name="徐萍") for _record in range(3))
+    tell_people_apart(person=one, others=[other], by=SEED)
+    done = merge(other, third)
+    assert find_alike(one) == []
+    assert any("不是同一人" in conflict for conflict in preview_merge(one, third, SEED).conflicts)
+    undo(done)
+    assert find_alike(one) == [third]
+
+
+def test_the_survivor_leads_no_group_of_another_branch(cast):
+    duplicate = orgs.person(cast.second)
+    group = Group.objects.filter(pk=orgs.group(cast.second).pk)
+    group.update(leader=duplicate)
+    merge(duplicate, orgs.person(cast.first))
+    assert group.get().leader is None
+
+
+def test_of_overlapping_service_only_the_shared_time_counts_once(cast):
+    kept = registers.participation(orgs.person(cast.first))
+    end = kept.during.upper + timedelta(hours=3)
+    longer = Participation.objects.create(row=kept.row, person=orgs.person(cast.first), during=(kept.during.lower, end))
+    merge(longer.person, kept.person)
+    longer.refresh_from_db()
+    assert (longer.person, longer.during.lower, longer.during.upper) == (kept.person, kept.during.upper, end)
+
+
+@pytest.mark.parametrize("is_withdrawn", [False, True])
+def test_points_stay_as_they_were_known_at_a_lock(twins, is_withdrawn):
+    cast, kept, duplicate, _both, _one = twins
+    locked = SEED.later(SEED.at.replace(month=7, day=5))
+    later = locked.later(locked.at + timedelta(days=2))
+    duties.seal(cast.district.placements.get())
+    Seal.objects.update(first_on=date(2018, 4, 1), last_on=date(2018, 6, 30), at=locked.at)
+
+    def read_points(on: date | None) -> list[int]:
+        return [count_points(kept, on), count_points(duplicate, on)]
+
+    before = read_points(locked.on)
+    consent = {"accepted": ["locked", "not-present"], "by": later}
+    done = withdraw(duplicate, **consent) if is_withdrawn else merge(duplicate, kept, **consent)
+    assert read_points(locked.on) == before
+    assert read_points(None) == [before[0] if is_withdrawn else before[1], 0]
+    undo_merge(merge=done, by=later)
+    assert read_points(locked.on) == read_points(None) == before
+
+
+def test_a_later_lock_ends_the_undoing_even_if_the_memberships_did_not_overlap(cast):
+    former = orgs.person(cast.first)
+    end_membership(person=former, on=JANUARY + timedelta(days=20), ground=Ending.MOVED_OUT, because="外迁", by=SEED)
+    done = merge(former, orgs.person(cast.first, starts_on=MARCH))
+    duties.seal(cast.district.placements.get())
+    with refused("duties.sealed"):
+        undo(done)

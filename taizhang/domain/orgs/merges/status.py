@@ -1,0 +1,65 @@
+"""Let no merge decide by itself whether somebody is a member."""
+
+from datetime import date
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+
+from taizhang.domain.orgs.endings import REGISTRATIONS, find_departure
+from taizhang.domain.orgs.merges.merge import Merge, Option, word_openly
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.kernel.errors import N_, Refused
+
+STATUS = "status"  # the key of the option
+
+
+class Status(NamedTuple):
+    """The ground on which a person is no member, and its day if that is known. A member has neither."""
+
+    ground: Ending | None = None
+    on: date | None = None
+
+    def __str__(self) -> str:
+        if self.ground is None:
+            return gettext("still a member")
+        return f"{self.on or ''} {self.ground.label}".strip()
+
+
+def find_status(person: Person) -> Status | None:
+    """Find what a record says; one that never had a membership may say nothing."""
+    if departure := find_departure(person):
+        return Status(departure.ground, departure.on)
+    for ground, registration in REGISTRATIONS.items():
+        if person.registration == registration:
+            return Status(ground)
+    return Status() if person.memberships.exists() else None
+
+
+def settle_status(merge: Merge, survivor: Person, of_duplicate: Status | None, of_survivor: Status | None) -> None:
+    """Require consent if the merged record contradicts what one of the two said before; never undo a death."""
+    result = find_status(Person.objects.get(pk=survivor.pk)) or Status()
+    for status in (of_duplicate, of_survivor):
+        if status is None or status.ground is result.ground:
+            continue
+        if status.ground is Ending.DIED:
+            raise Refused(
+                N_("One record says that {name} died on {day}, and the other does not."),
+                N_("Enter the death on the other record too, or undo it. Then merge them."),
+                code="people.merge-deceased",
+                name=survivor.name,
+                day=status.on,
+            )
+        # Somebody who moved away and was registered again on returning contradicts nothing: both memberships stay.
+        if status.ground is not Ending.MOVED_OUT or merge.lost_days:
+            _ask(merge, status, result)
+
+
+def _ask(merge: Merge, overruled: Status, result: Status) -> None:
+    conflict = N_(
+        "One record says “%(overruled)s”, but after the merge the register says “%(result)s”. If that is wrong, "
+        "first enter or undo the ending on the record that is mistaken."
+    )
+    merge.report(word_openly(conflict, overruled=overruled, result=result))
+    text = N_("I have checked that “%(result)s” is right, and that “%(overruled)s” does not hold now.")
+    merge.ask(STATUS, Option(word_openly(text, overruled=overruled, result=result), is_required=True))
