@@ -41,6 +41,8 @@ def new_case(request: PageRequest) -> HttpResponse:
     signed_in = signed_in_account(request) is not None
     if request.method == "GET":
         form = CaseForm(signed_in=signed_in, place=describe_page(request.GET.get("page", "")))
+        if (kind := request.GET.get("kind")) in OFFERED_KINDS:
+            form.initial["kind"] = kind
         return _render_case_form(request, form)
     form = CaseForm(request.POST, signed_in=signed_in)
     if form.is_valid():

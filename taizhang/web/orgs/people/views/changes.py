@@ -2,6 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import fields
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -9,6 +10,7 @@ from django.conf import settings
 from django.http import HttpResponse
 from django.utils.translation import gettext
 
+from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.endings import amend_person
 from taizhang.domain.orgs.actions.memberships import (
@@ -22,8 +24,10 @@ from taizhang.domain.orgs.actions.people import (
     register_person,
 )
 from taizhang.domain.orgs.actions.placements import correct_joining_day
+from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.models import Exemption, Membership, Person, Placement
 from taizhang.domain.orgs.models.person import Ground, Registration, Sex, Standing
+from taizhang.domain.registers.models import Register
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.forms import FormPage, handle_form
@@ -43,13 +47,15 @@ from taizhang.web.orgs.people.locked_days import CONSENT, ask_about_locked_days
 from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.pages import PageRequest, page
+from taizhang.web.ui.http import UNPROCESSABLE
+from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 FormData = dict[str, Any]
 EDIT = Permission.PEOPLE_EDIT
 BOTH = ("GET", "POST")
 ITEMS_TEMPLATE = "orgs/people/items.html"
+TRANSFER_REGISTER = "transfers"
 ENTRY_FIELDS = {field.name for field in fields(PersonEntry)}
 
 
@@ -81,13 +87,10 @@ def amendment(request: PageRequest, key: UUID) -> HttpResponse:
 def transfer(request: PageRequest, key: UUID) -> HttpResponse:
     """Let a person belong to another branch."""
     person = find_person(request, key)
+    if not _reaches_another_branch(request, person):
+        return _explain_transfer(request, person)
 
-    def foretell(said: FormData) -> str:
-        values = {"name": person.name, "day": format_day(said["on"]), "to": _name(said)}
-        return (
-            gettext("From %(day)s, %(name)s belongs to %(to)s. Posts in the previous branch end the day before.")
-            % values
-        )
+    foretell = partial(_describe_transfer, person)
 
     def act(said: FormData) -> str:
         transfer_member(person=person, to=said["to"], on=said["on"], because=said["because"], by=request.by)
@@ -244,6 +247,28 @@ def build_form_page(
     back = f"/people/{person.pk}/"
     trail: list[tuple[str, str | None]] = [(gettext("People"), "/people/"), (person.name, back), (title, None)]
     return FormPage(title, lead, button, back, act, trail=trail, **more)
+
+
+def _describe_transfer(person: Person, form_data: FormData) -> str:
+    values = {"name": person.name, "day": format_day(form_data["on"]), "to": _name(form_data)}
+    return (
+        gettext("From %(day)s, %(name)s belongs to %(to)s. Posts in the previous branch end the day before.") % values
+    )
+
+
+def _reaches_another_branch(request: PageRequest, person: Person) -> bool:
+    own = Membership.objects.on(request.today).filter(person=person).values("organization")
+    kinds = [kind for kind, rules in KIND_RULES.items() if rules.members]
+    branches = policy.reachable(request.account, EDIT, on=request.today).filter(kind__in=kinds)
+    return branches.exclude(organization__in=own).exists()
+
+
+def _explain_transfer(request: PageRequest, person: Person) -> HttpResponse:
+    """Show the ways that are open to a user who keeps one branch only, in place of a form that must fail."""
+    has_letters = Register.objects.on(request.today).filter(code=TRANSFER_REGISTER).exists()
+    context = {"person": person, "register_code": TRANSFER_REGISTER if has_letters else ""}
+    status = UNPROCESSABLE if request.method == "POST" else 200
+    return render_page(request, "orgs/people/transfer_ways.html", context, status=status)
 
 
 def _name(form_data: FormData) -> str:
