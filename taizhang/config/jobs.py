@@ -28,12 +28,12 @@ from taizhang.domain.notices.actions.digests import make_digests
 from taizhang.domain.notices.actions.lapses import end_lapsed_grants
 from taizhang.domain.notices.actions.retention import delete_old_notices
 from taizhang.domain.notices.deliveries import deliver
+from taizhang.domain.orgs.actions.waiting import follow_waiting_work
 from taizhang.domain.points.actions.entries import post_missed_duties
 from taizhang.domain.records.actions.facts import follow_all_facts
 from taizhang.domain.records.actions.issuing import issue_due_months
 from taizhang.domain.records.evidence.store import clear_abandoned
 from taizhang.domain.registers.actions.upkeep import follow_registers
-from taizhang.domain.reviews.actions.transitions import reassign_reviewers
 from taizhang.domain.years.actions import announce_year_end
 from taizhang.web.notices.digests import list_digest_sources
 from taizhang.web.ui.clock import now
@@ -56,9 +56,8 @@ def scheduled(cron: str, **options: Any) -> Callable[[Callable[..., Any]], Task[
 
 @scheduled("5 16 * * *", queueing_lock="readdress_reviews")
 def readdress_reviews(timestamp: int) -> None:
-    """Reassign reviews, every night, from an office that is no longer above the organisation to the one that is."""
-    moment = now()
-    log.info("readdressed: %s", reassign_reviewers(on=moment.date(), by=system_actor(moment, Channel.JOB)))
+    """End or pass on, every night, the reviews and other work that wait for a person or an office that is gone."""
+    follow_waiting_work(by=system_actor(now(), Channel.JOB))
 
 
 @scheduled("10 16 * * *", queueing_lock="issue_duties")

@@ -1,7 +1,7 @@
 """Say values of the kernel, which knows no active language, in the one that Django has activated."""
 
 from django.conf import settings
-from django.utils.translation import get_language
+from django.utils.translation import get_language, gettext, override
 
 from taizhang.kernel.errors import Wordy
 from taizhang.kernel.language import localize
@@ -20,3 +20,9 @@ def in_words(value: Wordy) -> str:
 def localized(*, zh: str, en: str) -> str:
     """Choose the wording of the active language."""
     return localize(active_language(), zh=zh, en=en)
+
+
+def in_site_language(text: str) -> str:
+    """Translate a text that is to be stored, so that it does not depend on the language of the user who acts."""
+    with override(settings.LANGUAGE_CODE):
+        return gettext(text)

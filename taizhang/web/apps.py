@@ -13,7 +13,7 @@ class WebConfig(AppConfig):
     verbose_name = _("Pages")
 
     def ready(self) -> None:
-        """Connect the signals of signing in, the inbox, the parts of archives, and the concerns of the menu."""
+        """Connect the signals of signing in, the inbox, archives, the menu's concerns, and waiting work."""
         from taizhang.web.access import receivers  # noqa: F401
         from taizhang.web.archives.additions import register_parts
         from taizhang.web.home.sources import register_sources
@@ -26,3 +26,4 @@ class WebConfig(AppConfig):
         register_parts()
         register_questions()
         autodiscover_modules("concerns")
+        autodiscover_modules("waiting")

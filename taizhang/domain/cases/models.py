@@ -113,6 +113,10 @@ class CaseQuerySet(PlacedQuerySet[PlacedCase]):
         """Return the cases that wait for an answer; after standing()."""
         return self.in_state(CaseState.OPEN)
 
+    def unsolicited(self) -> Self:
+        """Return the offers of help that their organisations have not taken up."""
+        return self.exclude(month="").exclude(steps__move=CaseMove.ASKED)
+
     def overdue(self, on: date) -> Self:
         """Return the cases that still wait after their last day; after standing()."""
         return self.unanswered().filter(due_on__lt=on)

@@ -16,7 +16,6 @@ from django.db.models.functions import Coalesce
 from taizhang.core.cache import SUBTREE, cached, cached_as
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import Keys, Statement, bind_keys, prepare
-from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.models import (
     STATE_RELATIONS,
     Duty,
@@ -28,6 +27,7 @@ from taizhang.domain.duties.models import (
     waived_until_revoked,
 )
 from taizhang.domain.duties.packs import find_pack, pack_in_force
+from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import prepare_places
 from taizhang.domain.policies.queries import is_on
@@ -145,7 +145,8 @@ def _late(on: date) -> tuple[tuple[QuerySet[Any], str, Count], ...]:
 
     What was explained at once is answered at once.
     """
-    records, explanations = Submission.objects.of_records().late_on(on), Explanation.objects.late_on(on)
+    records = Submission.objects.of_records().late_on(on)
+    explanations = find_explanations_to_answer(on).late_on(on)
     return (records, "reviewer_id", Count("pk")), (explanations, "office_id", Count("at", distinct=True))
 
 

@@ -1,7 +1,7 @@
 """Read one's own notices, and write their text in the language of the reader."""
 
 from collections.abc import Mapping
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
@@ -10,55 +10,17 @@ from django.utils import translation
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
-from taizhang.core.statements import Statement, bind_moment, prepare, prepare_all
+from taizhang.core.statements import prepare_all
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
-from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet, Recall
+from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet
 from taizhang.domain.notices.wording import find_rule
 from taizhang.kernel.errors import N_, Refused, Word
-
-LISTED_FOR = timedelta(days=30)  # nobody has to read a notice; an older one is only among the others
-# Notices of these kinds are lines of the to-do list until they are opened. The others only inform, or announce work
-# that has a line of its own there, which stays until the work is done.
-WANTING_AN_ACT = frozenset(
-    {
-        Kind.CIRCULAR,
-        Kind.SIGN_IN_CHANGED,
-        Kind.FACTOR_REMOVED,
-        Kind.IDENTITY_LINKED,
-        Kind.KEY_REVOKED,
-        Kind.RECOVERY_REQUESTED,
-        Kind.ADMINISTRATOR_LEFT,
-        Kind.PAPER_ENTERED,
-        Kind.SCORE_PREVIEW,
-        Kind.OBJECTION_RAISED,
-        Kind.DEVIATION_PROPOSED,
-        Kind.LETTER_ISSUED,
-        Kind.DUES_DISPUTED,
-        Kind.ADVICE_WANTED,
-        Kind.COURSE_INVITATION,
-        Kind.COURSE_CHANGED,
-        Kind.COURSE_CANCELLED,
-        Kind.OWN_SCORE_SHOWN,
-        Kind.STEP_RETURNED,
-    }
-)
 
 
 def count_unread(person_id: UUID) -> int:
     """Count the notices that a person has not opened."""
     return prepare_all(Notice).then(NoticeQuerySet.of, person_id).then(NoticeQuerySet.unread).count()
-
-
-def find_notices_to_act_on(person_id: UUID, now: datetime) -> Statement:
-    """Find a person's recent unread notices that want an act."""
-    return prepare(_select_wanting_an_act, person_id).filter(at__gte=bind_moment(now - LISTED_FOR))
-
-
-def _select_wanting_an_act(person_id: UUID) -> NoticeQuerySet:
-    notices = Notice.objects.of(person_id).unread().filter(kind__in=sorted(WANTING_AN_ACT))
-    return notices.filter(~Exists(Recall.objects.filter(circular=OuterRef("about_id"))))
 
 
 def open_notice(*, key: UUID, person_id: UUID, now: datetime) -> Notice:

@@ -10,3 +10,5 @@ tenures_ended = Signal()
 # by: who acts
 ending_changed = Signal()
 import_undone = Signal()  # run: the import whose rows were removed or restored; by: who acts
+tree_changed = Signal()  # an organisation was moved, merged or closed, perhaps from a later day on; by: who acts
+day_begun = Signal()  # changes that were entered beforehand have taken effect; by: the nightly job

@@ -13,7 +13,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
 from taizhang.core.editions import SuppliedRule
-from taizhang.core.statements import prepare, prepare_all
+from taizhang.core.statements import prepare
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.orgs.names import REVIEWING
@@ -24,7 +24,8 @@ from taizhang.modules.dues import labels
 from taizhang.modules.dues.actions.payments import find_dues_requirement
 from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, may
 from taizhang.modules.dues.members import Entries, load_member, select_entries, select_rows
-from taizhang.modules.dues.models import Assessment, Payment, Relief, Remittance, State
+from taizhang.modules.dues.models import Assessment, Payment, Relief
+from taizhang.modules.dues.waiting import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.ui.desk import Desk
@@ -74,10 +75,11 @@ def list_own_lines(request: PageRequest) -> Iterator[Line]:
 def list_own_sheets(request: PageRequest) -> Iterator[Sheet]:
     """Yield all that is stored about the reader's dues, withdrawn entries too; one query."""
     common = ("amount", "recorded_by_name", "withdrawn_by_name")
+    of_relief = ("first_month", "last_month", "because", "state", "is_lapsed", "answer")
     assessments, payments, reliefs = Person.objects.values_list(
         select_rows(Assessment.objects.all(), "starts_on", "band", "paid_through", *common),
         select_rows(Payment.objects.order_by("paid_on", "month", "id"), "paid_on", "month", *common),
-        select_rows(Relief.objects.order_by("id"), "first_month", "last_month", "because", "state", "answer", *common),
+        select_rows(with_lapse(Relief.objects.order_by("id")), *of_relief, *common),
     ).get(pk=request.account.person_id)
     lines = [
         *([gettext("Assessed dues"), row["starts_on"][:7], _describe_assessment(row), row] for row in assessments),
@@ -99,11 +101,11 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         unticked = prepare(_find_unticked, key, request.on).then(select_entries)
         yield Lookup(unticked, Entries, partial(_describe_open_roll, desk.code, key, request.on))
     if desk.may(REMIT):
-        rows = prepare_all(Remittance).filter(receiver=key, state=State.WAITING, sent_on__lte=request.on)
-        yield Lookup(rows.then(_total_standing), Total, partial(_describe_incoming, url))
+        rows = prepare(find_remittances_to_confirm, key, request.account.person_id, request.on)
+        yield Lookup(rows.then(_total), Total, partial(_describe_incoming, url))
     if desk.may(APPROVE):
-        requests = prepare_all(Relief).filter(office=key, state=State.WAITING)
-        yield Lookup(requests.then(_total_standing), Total, partial(_describe_requests, url))
+        requests = prepare(find_reliefs_to_decide, key, request.account.person_id)
+        yield Lookup(requests.then(_total), Total, partial(_describe_requests, url))
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
@@ -132,8 +134,8 @@ def _find_unticked(organization_id: UUID, on: date) -> QuerySet[Person]:
     )
 
 
-def _total_standing(rows: Any) -> Any:
-    return rows.standing().order_by().values(all=Value(1)).annotate(number=Count("pk"), total=Sum("amount"))
+def _total(rows: Any) -> Any:
+    return rows.order_by().values(all=Value(1)).annotate(number=Count("pk"), total=Sum("amount"))
 
 
 def _describe_open_roll(code: str, organization_id: UUID, on: date, members: list[Entries]) -> Iterator[ToDo]:
@@ -190,4 +192,5 @@ def _describe_span(row: dict[str, Any]) -> str:
 
 
 def _describe_relief(row: dict[str, Any]) -> str:
-    return " · ".join(filter(None, (row["because"], str(labels.RELIEF_STATES[row["state"]]), row["answer"])))
+    state = labels.LAPSED if row["is_lapsed"] else labels.RELIEF_STATES[row["state"]]
+    return " · ".join(filter(None, (row["because"], str(state), row["answer"])))

@@ -23,6 +23,7 @@ RELIEF_STATES: Mapping[str, StrPromise] = {
     State.ACCEPTED: pgettext_lazy("relief", "approved"),
     State.DECLINED: pgettext_lazy("relief", "not approved"),
 }
+LAPSED = pgettext_lazy("relief", "lapsed, as the membership has ended")
 REMITTANCE_STATES: Mapping[str, StrPromise] = {
     State.WAITING: pgettext_lazy("remittance", "waiting for confirmation"),
     State.ACCEPTED: pgettext_lazy("remittance", "confirmed"),
@@ -94,5 +95,7 @@ def describe_state(row: Withdrawable) -> str:
     booking = describe_booking(row.booked_on) if isinstance(row, Payment | Remittance) else ""
     if not isinstance(row, Decidable):
         return booking
+    if getattr(row, "is_lapsed", False):  # of relief from `with_lapse`
+        return str(LAPSED)
     state = (RELIEF_STATES if isinstance(row, Relief) else REMITTANCE_STATES)[row.state]
     return " · ".join(filter(None, (str(state), row.decided_by_name, row.answer, booking)))

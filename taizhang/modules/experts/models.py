@@ -10,6 +10,7 @@ from django_stubs_ext import WithAnnotations
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import BaseModel
+from taizhang.domain.access.models import has_left
 from taizhang.domain.orgs.endings import is_former_member
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.orgs.models.placement import (
@@ -80,12 +81,14 @@ class ConsultationQuerySet(PlacedQuerySet[PlacedConsultation]):
         since = {"consultation__diagnoses__taken_back_at": None, "pk__gt": F("consultation__diagnoses__pk")}
         follow_ups = FollowUp.objects.filter(consultation=OuterRef("pk"), **since)  # not of a withdrawn answer
         last = follow_ups.order_by("-id").values("solved")[:1]
+        # An expert who has left cannot answer, so the consultation waits for another. No ending lies in the future.
+        has_expert = Exists(Expert.objects.filter(~has_left(date.max), pk=OuterRef("expert")))
         return self.annotate(diagnosed=diagnosed, solved=Subquery(last)).annotate(
             stage=Case(
                 When(withdrawn_at__isnull=False, then=Value(str(Stage.WITHDRAWN))),
                 When(diagnosed=True, solved=True, then=Value(str(Stage.SOLVED))),
                 When(diagnosed=True, then=Value(str(Stage.DIAGNOSED))),
-                When(expert__isnull=False, then=Value(str(Stage.ENTRUSTED))),
+                When(has_expert, then=Value(str(Stage.ENTRUSTED))),
                 default=Value(str(Stage.ASKED)),
             )
         )

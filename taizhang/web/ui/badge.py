@@ -13,7 +13,7 @@ from taizhang.core.statements import fetch_each, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.duties.models import Duty, DutyQuerySet
-from taizhang.domain.notices.queries import find_notices_to_act_on
+from taizhang.domain.notices.waiting import find_notices_to_act_on, find_unopened_notices
 from taizhang.domain.records.models import Draft
 from taizhang.web.ui import clock
 from taizhang.web.ui.readers import find_own_subtree
@@ -23,7 +23,8 @@ def find_badge_count(account: Account) -> int | None:
     """Return the length of a user's list today, or None if the list must be read again; two small queries at most."""
     now = clock.now()
     if not policy.held(account, now.date()):
-        return find_notices_to_act_on(account.person_id, now).count()
+        has_unopened = find_unopened_notices(account.person_id, now).exists()
+        return find_notices_to_act_on(account, now).count() if has_unopened else 0
     key, sources = _build_key(account, now.date()), find_own_subtree(account, now.date())
     count: int | None = find_cached(key, sources, lambda: _read_version(account.person_id, now))
     return count
@@ -38,7 +39,7 @@ def begin_count(account: Account, now: datetime) -> Callable[[int], None]:
 def _read_version(person_id: UUID, now: datetime) -> str:
     """Name the rows of a list that come and go without an action in the reader's subtree."""
     personal = (
-        find_notices_to_act_on(person_id, now),
+        find_unopened_notices(person_id, now),  # their subjects change only with an action or with the day
         prepare_all(Draft).filter(person=person_id),
         prepare_all(Duty).filter(assignee=person_id).then(DutyQuerySet.unfinished),
     )

@@ -31,6 +31,7 @@ from taizhang.domain.access.policy import OPERATOR_CHANNELS, require_permission
 from taizhang.domain.access.rights import ADMINISTRATORS
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.access.sessions import end_all_sessions, end_sessions
+from taizhang.domain.access.signals import rights_ended
 from taizhang.domain.orgs.actions.people import hash_ids
 from taizhang.domain.orgs.endings import refuse_deceased
 from taizhang.domain.orgs.kind_rules import KIND_RULES, OFFICE_POSTS
@@ -114,7 +115,9 @@ def close_accounts(*, accounts: Sequence[Account], by: Actor) -> list[Account]:
         )
     end_all_sessions(accounts)  # else they would be open again once the account is
     revoke_keys_of(accounts, by)
-    return [_set_active(account, False, Note("accounts.close", account, by)) for account in accounts]
+    closed = [_set_active(account, False, Note("accounts.close", account, by)) for account in accounts]
+    rights_ended.send(sender=Account, people=[account.person_id for account in accounts], by=by)
+    return closed
 
 
 @action

@@ -16,6 +16,7 @@ from taizhang.domain.access.models import Basis, Grant, GrantQuerySet
 from taizhang.domain.access.policy import require_permission
 from taizhang.domain.access.rights import ADMINISTRATORS, ROLES, excluded
 from taizhang.domain.access.roles import Permission, Reach, Role
+from taizhang.domain.access.signals import rights_ended
 from taizhang.domain.orgs.endings import refuse_deceased
 from taizhang.domain.orgs.fields import ONE_DAY, require_foreseeable, require_near
 from taizhang.domain.orgs.kinds import PostKind
@@ -114,7 +115,9 @@ def end_grant(*, grant: Grant, on: date, by: Actor) -> Grant:
     grant = Grant.objects.select_for_update().select_related("person", "organization").get(pk=grant.pk)
     if grant.ends_on is not None and grant.ends_on < on:
         raise Refused(N_("This grant ended on {last}."), code="access.grant-ended", last=grant.ends_on)
-    return _end(grant, on, by)
+    ended = _end(grant, on, by)
+    rights_ended.send(sender=Grant, people=[grant.person_id], by=by)
+    return ended
 
 
 def close_lapsed_grants(grants: GrantQuerySet, by: Actor) -> list[Grant]:

@@ -96,8 +96,12 @@ def store_reading(*, reading: Reading, entry: ReadingEntry, by: Actor) -> Readin
 @action
 def decline_reading(*, reading: Reading, because: str, by: Actor) -> Reading:
     """Decline with a reason; the next peer is drawn by the same seed. Declining is not counted."""
-    reading = _lock_reading(reading, by)
-    reading.because = clean_text(because, N_("Reason"), MAX_REMARK_LENGTH)
+    return pass_on_reading(_lock_reading(reading, by), clean_text(because, N_("Reason"), MAX_REMARK_LENGTH), by)
+
+
+def pass_on_reading(reading: Reading, because: str, by: Actor) -> Reading:
+    """End a locked reading, and draw the next peer for its record; part of an action."""
+    reading.because = because
     reading.declined_at = by.at
     reading.save(update_fields=["because", "declined_at"])
     note(Note("samples.decline", reading, by, label=reading.draw.month))

@@ -86,6 +86,11 @@ def find_offered_organizations(organizations: Iterable[UUID], on: date) -> set[U
     return found | set(offered.unanswered().values_list("organization_id", flat=True))
 
 
+def needs_help(lights: Lights, organization_id: UUID) -> bool:
+    """Check whether the reason for an offer still holds."""
+    return lights[organization_id].light is Light.RED
+
+
 def _find_red(lines: Lights) -> set[UUID]:
     """Return the red organisations, except offices that only have reviews waiting."""
     return {key for key, line in lines.items() if line.light is Light.RED and not line.reviews}
@@ -129,8 +134,8 @@ def _build_offers(organizations: list[UUID], on: date, month: str, by: Actor) ->
 
 def _end_needless_offers(today: Lights, by: Actor) -> int:
     """End the offers of branches that are red no more, unless the branch asked for help."""
-    waiting = Case.objects.standing().unanswered().exclude(month="").exclude(steps__move=CaseMove.ASKED)
-    ended = [case for case in waiting if today[cast(UUID, case.organization_id)].light is not Light.RED]
+    waiting = Case.objects.standing().unanswered().unsolicited()
+    ended = [case for case in waiting if not needs_help(today, cast(UUID, case.organization_id))]
     CaseStep.objects.bulk_create(
         CaseStep(case=case, move=CaseMove.CLOSED, by_name=SYSTEM_NAME, at=by.at) for case in ended
     )

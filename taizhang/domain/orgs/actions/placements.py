@@ -37,7 +37,7 @@ from taizhang.domain.orgs.reorganizations import (
     refuse_locked_change,
     refuse_locked_removal,
 )
-from taizhang.domain.orgs.signals import tenures_ended
+from taizhang.domain.orgs.signals import tenures_ended, tree_changed
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Span
@@ -93,6 +93,7 @@ def move_organization(
     change_placements(on, rows, put)
     details = {"old": old, "new": new, "under": above.name, "moved": len(rows)}
     note(_note("orgs.move", organization, by, name=place.name, on=on, because=because, **details))
+    tree_changed.send(sender=Placement, by=by)
     return organization
 
 
@@ -270,6 +271,7 @@ def _end_organization(place: Placement, on: date, audit_note: Note) -> Placement
     tenures_ended.send(sender=Post, people=holders, closed=organization.pk, by=audit_note.by)
     audit_note.organization_id, audit_note.label = organization.pk, place.name
     note(audit_note)
+    tree_changed.send(sender=Placement, by=audit_note.by)
     return place
 
 

@@ -162,6 +162,16 @@ def undo_step(*, step: StepTaken, because: str, by: Actor) -> None:
     follow_steps(state.entry, by)
 
 
+@action
+def lapse_step(*, step: StepTaken, because: str, by: Actor) -> None:
+    """Take back a waiting step that can no longer be confirmed, and notify those who keep its entry."""
+    state, taken = _lock_step(step, by)
+    if not taken.confirmed:
+        _undo(state, taken, because, by)
+        notify_returned(state, taken, by)
+        follow_steps(state.entry, by)
+
+
 def _undo(state: EntryState, taken: StepTaken, because: str, by: Actor) -> None:
     step = state.definition.steps[taken.step]
     if not taken.confirmed:

@@ -10,8 +10,7 @@ from django.db import connection
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
-from taizhang.domain.orgs.models import Organization
-from taizhang.domain.orgs.names import reviewers_of
+from taizhang.domain.orgs.waiting import find_current_offices, readdress
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.domain.reviews.rules import check_reason, find_next_state
 from taizhang.kernel.errors import N_, Refused
@@ -128,7 +127,7 @@ def _unknown() -> Refused:
 
 def find_misaddressed(submissions: dict[UUID, tuple[UUID, UUID]], on: date) -> dict[UUID, UUID]:
     """Find submissions (organisation, reviewer) with another reviewer by the tree of a day, and return that one."""
-    now = reviewers_of({organization for organization, _reviewer in submissions.values()}, on)
+    now = find_current_offices({organization for organization, _reviewer in submissions.values()}, on)
     return {
         key: now[organization]
         for key, (organization, reviewer) in submissions.items()
@@ -139,15 +138,11 @@ def find_misaddressed(submissions: dict[UUID, tuple[UUID, UUID]], on: date) -> d
 @action
 def reassign_reviewers(*, on: date, by: Actor) -> int:
     """Reassign waiting records to the offices above on a day; return how many moved. It is safe to repeat."""
-    waiting = Submission.objects.waiting().of_records().select_for_update(of=("self",)).order_by("pk")
+    waiting = Submission.objects.waiting().of_records().order_by("pk")
     submissions = {
         key: (mine, reviewer) for key, mine, reviewer in waiting.values_list("pk", "organization_id", "reviewer_id")
     }
     wrong = find_misaddressed(submissions, on)
-    names = dict(Organization.objects.filter(pk__in=set(wrong.values())).values_list("pk", "code"))
-    for submission in Submission.objects.filter(pk__in=wrong):
-        details = {"to": names[wrong[submission.pk]], "on": on}
-        submission.reviewer_id = wrong[submission.pk]
-        submission.save(update_fields=["reviewer_id"])
-        note(Note("reviews.readdress", submission, by, details=details))
+    for submission in waiting.filter(pk__in=wrong).select_for_update(of=("self",)):
+        readdress(submission, "reviewer", wrong[submission.pk], by)
     return len(wrong)

@@ -29,6 +29,7 @@ from taizhang.modules.dues.actions.checks import (
 from taizhang.modules.dues.entries import ReliefEntry
 from taizhang.modules.dues.members import Member, load_member
 from taizhang.modules.dues.models import Relief, State
+from taizhang.modules.dues.waiting import has_lapsed
 
 MAX_MONTHS = 12  # like the base, hardship is looked at again each year
 
@@ -77,6 +78,12 @@ def decide_relief(*, relief: Relief, accept: bool, answer: str = "", by: Actor) 
     if relief.person_id == by.person_id:
         raise Refused(
             N_("You cannot decide on your own relief."), N_("Ask a colleague on the receiving side."), code="dues.own"
+        )
+    if Relief.objects.standing().filter(has_lapsed(), pk=relief.pk).exists():
+        raise Refused(
+            N_("This request has lapsed, because the membership ended before its first month."),
+            N_("No further action is needed."),
+            code="dues.relief-lapsed",
         )
     store_decision(relief, accept, answer, by)
     withdraw_notices(kind=Kind.RELIEF_REQUESTED, about_ids=[relief.pk])

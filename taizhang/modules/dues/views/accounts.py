@@ -43,9 +43,10 @@ from taizhang.modules.dues.members import (
     load_ever_members,
     load_tables,
 )
-from taizhang.modules.dues.models import Relief, Remittance, State
+from taizhang.modules.dues.models import Relief, Remittance
 from taizhang.modules.dues.statements import compose_statement, list_items
 from taizhang.modules.dues.views.context import account_url, build_context, submit
+from taizhang.modules.dues.waiting import find_reliefs_to_decide, find_remittances_to_confirm, with_lapse
 from taizhang.web.reports.views.printouts import list_years, requested_year
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.http import redirect_back, see_other, show_message
@@ -193,13 +194,13 @@ def _list_left_over(lower: list[tuple[Placement, Account]], on: date) -> list[tu
 
 
 def _find_incoming(request: PageRequest, place: Placement) -> list[Remittance]:
-    rows = Remittance.objects.standing().filter(receiver=place.organization_id, state=State.WAITING)
+    rows = find_remittances_to_confirm(place.organization_id, request.account.person_id, request.today)
     named = rows.annotate(sender_name=select_name("organization", request.today)).order_by("sent_on", "id")
     return [row for row in named[:MAX_WAITING] if is_on_receiving_side(request, row)]
 
 
 def _find_requests(request: PageRequest, place: Placement) -> list[Relief]:
-    rows = Relief.objects.standing().filter(office=place.organization_id, state=State.WAITING).select_related("person")
+    rows = with_lapse(find_reliefs_to_decide(place.organization_id, request.account.person_id)).select_related("person")
     return list(rows.annotate(branch_name=select_name("organization", request.today)).order_by("id")[:MAX_WAITING])
 
 

@@ -17,6 +17,7 @@ from taizhang.modules.dues.labels import describe_months, describe_payment, desc
 from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, is_on_receiving_side, may
 from taizhang.modules.dues.models import Collection, Payment, Relief
 from taizhang.modules.dues.views.context import build_context
+from taizhang.modules.dues.waiting import with_lapse
 from taizhang.web.reports.views.printouts import list_years
 from taizhang.web.ui.lists.filters import Filter, condition, read_identifiers
 from taizhang.web.ui.lists.tables import Column, Table
@@ -206,7 +207,7 @@ def relief_list(request: PageRequest, code: str) -> HttpResponseBase:
     """List the relief that a branch asked for, or that a committee is asked for."""
     place = find_organization(request, code)
     rows = Relief.objects.filter(Q(organization=place.organization_id) | Q(office=place.organization_id))
-    named = rows.select_related("person").annotate(branch_name=select_name("organization", request.on))
+    named = with_lapse(rows).select_related("person").annotate(branch_name=select_name("organization", request.on))
     return _render(request, place, "reliefs", RELIEF_LISTING, ReliefFilter, named)
 
 

@@ -42,6 +42,7 @@ from taizhang.modules.dues.members import (
 )
 from taizhang.modules.dues.models import Assessment, Payment, Relief
 from taizhang.modules.dues.views.context import build_context, submit
+from taizhang.modules.dues.waiting import with_lapse
 from taizhang.web.reports.views.printouts import list_years, requested_year
 from taizhang.web.ui.http import redirect_back, see_other, show_message
 from taizhang.web.ui.lists.exports import workbook_response
@@ -280,7 +281,7 @@ def _list_entries(request: PageRequest, member: Member, reader: UUID | None) -> 
         ],
         "payments": list(paid),
         "assessments": list(Assessment.objects.filter(own).reverse()),
-        "reliefs": list(Relief.objects.filter(own).order_by("-first_month", "-id")),
+        "reliefs": list(with_lapse(Relief.objects.filter(own)).order_by("-first_month", "-id")),
     }
 
 

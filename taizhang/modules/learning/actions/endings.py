@@ -1,11 +1,18 @@
-"""Give up the places in courses of members who have left."""
+"""Give up the places in courses of members who have left, and let the waiting lists move up."""
 
-from taizhang.core.actions import action
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import QuerySet
+
+from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import Membership, Person
-from taizhang.modules.learning.actions.courses import HELD
+from taizhang.modules.learning.actions.courses import HELD, fill_places, lock_course
 from taizhang.modules.learning.actions.invitations import answer_invitation
-from taizhang.modules.learning.models import Answer, Invitation, Session
+from taizhang.modules.learning.models import Answer, Course, Invitation, Session
+from taizhang.modules.learning.seating import Seating
 
 
 @action
@@ -13,9 +20,34 @@ def release_places(*, person: Person, by: Actor) -> None:
     """Decline the invitations to coming courses for somebody who is no longer a member; the waiting list moves up."""
     if Membership.objects.on(by.on).filter(person=person).exists():
         return
-    coming = Session.objects.filter(held_on__gte=by.on, course__entry__removed_at=None).exclude(
-        course__entry__step=HELD
-    )
-    invitations = Invitation.objects.filter(person=person, course__in=coming.values("course"))
+    invitations = Invitation.objects.filter(person=person, course__in=find_coming_courses(by.on))
     for invitation in invitations.exclude(answer=Answer.DECLINED).select_related("course").order_by("course"):
         answer_invitation(invitation=invitation, answer=Answer.DECLINED, by=by)
+
+
+@action
+def advance_waiting_lists(*, by: Actor) -> None:
+    """Give the free places of all coming courses to those who wait."""
+    waiting = Invitation.objects.filter(answer=Answer.WAITING, course__in=find_coming_courses(by.on))
+    for course in Course.objects.filter(pk__in=waiting.values("course")).order_by("pk"):
+        if any(pool.waiting and pool.free > 0 for pool in Seating.load(course, by.on).pools):
+            locked = lock_course(course)
+            fill_places(locked, Seating.load(locked, by.on), by)
+
+
+@action
+def requeue_restored(*, person_id: UUID, by: Actor) -> None:
+    """Put a person back on the waiting list of each course that their restored place overbooks; the turn stays."""
+    places = Invitation.objects.filter(person=person_id, answer=Answer.ACCEPTED, course__in=find_coming_courses(by.on))
+    for invitation in places.select_related("course").order_by("course"):
+        course = lock_course(invitation.course)
+        if any(pool.free < 0 and invitation in pool.invitations for pool in Seating.load(course, by.on).pools):
+            invitation.answer = Answer.WAITING
+            invitation.save(update_fields=["answer"])
+            note(Note("courses.answer", course, by, details={str(Answer.WAITING): 1}, subjects=[person_id]))
+
+
+def find_coming_courses(on: date) -> QuerySet[Session, Any]:
+    """Find the identifiers of the courses that are neither over nor cancelled, as a subquery."""
+    sessions = Session.objects.filter(held_on__gte=on, course__entry__removed_at=None)
+    return sessions.exclude(course__entry__step=HELD).values("course")

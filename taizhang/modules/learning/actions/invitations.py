@@ -97,9 +97,16 @@ def withdraw_invitation(*, invitation: Invitation, by: Actor) -> None:
             code="learning.attended",
             name=invitation.person.name,
         )
-    Invitation.objects.filter(pk=invitation.pk).delete()
+    stored = Invitation.objects.filter(pk=invitation.pk)
+    values = {"had_place": stored.filter(answer=Answer.ACCEPTED).exists()}
+    stored.delete()
     notify(
-        people=[invitation.person_id], kind=Kind.COURSE_UNINVITED, about=describe(course), link=OWN_COURSES_LINK, by=by
+        people=[invitation.person_id],
+        kind=Kind.COURSE_UNINVITED,
+        about=describe(course),
+        link=OWN_COURSES_LINK,
+        values=values,
+        by=by,
     )
     note(Note("courses.withdraw", course, by, subjects=[invitation.person_id]))
     fill_places(course, Seating.load(course, by.on), by)

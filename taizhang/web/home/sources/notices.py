@@ -11,7 +11,8 @@ from django.utils.translation import gettext, pgettext
 
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.notices.queries import find_notices_to_act_on, write_sentence
+from taizhang.domain.notices.queries import write_sentence
+from taizhang.domain.notices.waiting import find_notices_to_act_on
 from taizhang.domain.notices.wording import RULES
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.ui.desk import Desk
@@ -31,9 +32,9 @@ class Unread:
 
 
 def list_messages(request: PageRequest, _desk: Desk | None = None) -> Iterator[Addition]:
-    """Yield the reader's recent messages that want an act; each leaves the list when it is opened."""
+    """Yield the reader's recent messages that want an act; each leaves the list when it is opened or settled."""
     if request.on == request.today:
-        notices = find_notices_to_act_on(request.account.person_id, request.by.at)
+        notices = find_notices_to_act_on(request.account, request.by.at)
         yield Lookup(notices, Unread, lambda rows: map(_describe, rows))
 
 

@@ -8,12 +8,13 @@ from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Exists, F, OuterRef, QuerySet
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
@@ -50,6 +51,8 @@ class Explained:
     """A duty that a branch cannot meet; those explained at one moment are answered at once."""
 
     at: datetime
+    duty: UUID
+    is_in_list: bool  # the office's list of this year's duties has it
 
 
 def list_returned_records(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -98,20 +101,24 @@ def _read_title(title: object) -> str:
 def list_explanations(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield how many branches wait for an office's answer about a duty that they cannot make up."""
     if desk.view is not View.OWN and desk.may(Permission.RECORDS_REVIEW):
-        explanations = prepare(_select_explanations, desk.place.organization_id, request.on)
+        explanations = prepare(_select_explanations, desk.place.organization_id, desk.place.path, request.on)
         yield Lookup(explanations, Explained, partial(_describe_explanations, desk, request.on.year))
 
 
-def _select_explanations(office_id: UUID, on: date) -> QuerySet[Any, Any]:
-    return Explanation.objects.waiting_on(on).filter(office=office_id)
+def _select_explanations(office_id: UUID, path: str, on: date) -> QuerySet[Any, Any]:
+    duties = Duty.objects.filter(pk=OuterRef("duty"), standard__isnull=False, due_on__year=on.year)
+    is_in_list = Exists(duties.placed(F("due_on")).under(path))
+    return find_explanations_to_answer(on).filter(office=office_id).annotate(is_in_list=is_in_list)
 
 
 def _describe_explanations(desk: Desk, year: int, rows: list[Explained]) -> Iterator[ToDo]:
-    if count := len(set(rows)):
+    if count := len({row.at for row in rows}):
         what = ngettext(
             "%(count)s branch can no longer make up a duty and is waiting for your answer",
             "%(count)s branches can no longer make up a duty and are waiting for your answer",
             count,
         )
         url = f"/duties/?state=explained&period={year}&organization={quote(desk.code)}"
+        if unlisted := [row.duty for row in rows if not row.is_in_list]:
+            url = f"/duties/{unlisted[0]}/"
         yield ToDo(what % {"count": count}, gettext("Duties"), url, "inbox", gettext("Answer"), urgent=True)

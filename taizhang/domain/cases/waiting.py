@@ -1,0 +1,45 @@
+"""Let cases, offers of help and peer readings follow their organisations and people."""
+
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.access.models import has_left
+from taizhang.domain.cases.actions.cases import close_case, forward_case
+from taizhang.domain.cases.actions.peer_review import pass_on_reading
+from taizhang.domain.cases.kinds import CaseMove
+from taizhang.domain.cases.models import Case, CaseStep, Reading
+from taizhang.domain.cases.queries import find_responsible_office
+from taizhang.domain.orgs.signals import day_begun, ending_changed, tree_changed
+from taizhang.domain.orgs.waiting import find_current_offices, find_ended
+from taizhang.kernel.errors import N_
+
+
+@receiver([tree_changed, day_begun])
+def pass_on_cases(by: Actor, **_signal: Any) -> None:
+    """Close the offers to organisations that have ended, and forward what is with the wrong office."""
+    cases = Case.objects.standing().unanswered()
+    for offer in cases.exclude(month="").filter(organization__in=find_ended(by.on)):
+        close_case(case=offer, because=in_site_language(N_("The organisation was merged or closed.")), by=by)
+    because = in_site_language(N_("Another office is responsible after a reorganisation."))
+    # An offer follows its branch, unless a user has chosen its office. Other cases stay while their office exists.
+    chosen = CaseStep.objects.filter(case=OuterRef("pk"), move=CaseMove.FORWARDED).exclude(words=because)
+    follows_branch = Q(~Q(month=""), ~Exists(chosen))
+    candidates = list(cases.shared(by.on).filter(follows_branch | Q(office__in=find_ended(by.on))))
+    offices = find_current_offices((case.organization_id for case in candidates if case.organization_id), by.on)
+    for case in candidates:
+        office_id = offices.get(case.organization_id) if case.organization_id else None
+        office_id = office_id or find_responsible_office(None, case.person_id, by.on)
+        if office_id != case.office_id:
+            forward_case(case=case, office=office_id, because=because, by=by)
+
+
+@receiver([ending_changed, day_begun])
+def pass_on_readings(by: Actor, **_signal: Any) -> None:
+    """Draw the next peer for each record whose reader has left or can no longer sign in."""
+    readings = Reading.objects.waiting().filter(has_left(by.on) | Q(person__account__is_active=False))
+    for reading in readings.select_for_update(of=("self",)):
+        pass_on_reading(reading, in_site_language(N_("The reader is no longer available.")), by)

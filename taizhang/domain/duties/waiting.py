@@ -1,0 +1,51 @@
+"""Say which explanations still wait for an answer, and which duties have nobody to record them."""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.lookups import StartsWith
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.models import Grant
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.duties.explanations import Explanation, ExplanationQuerySet, handed_in
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.signals import day_begun, tree_changed
+from taizhang.domain.orgs.waiting import find_current_offices, readdress
+
+
+def find_explanations_to_answer(on: date) -> ExplanationQuerySet:
+    """Find the unanswered explanations of duties that are still asked for, and were not made up after all."""
+    duties = Duty.objects.filter(~handed_in(on), pk=OuterRef("duty")).unfinished(on).within_reach(on)
+    return Explanation.objects.waiting_on(on).filter(Exists(duties))
+
+
+def find_places_without_recorder(on: date) -> QuerySet[Placement]:
+    """Find the organisations that owe a duty of a requirement, and for which no open account may record."""
+    roles = [role for role, form in ROLES.items() if Permission.RECORDS_WRITE in form.permissions]
+    grants = Grant.objects.on(on).filter(role__in=roles, person__account__is_active=True)
+    own = grants.exclude(reach=Reach.BELOW).values("organization")
+    places = Placement.objects.on(on)
+    above = places.filter(
+        StartsWith(OuterRef("path"), F("path")),
+        ~Q(pk=OuterRef("pk")),
+        organization__in=grants.exclude(reach=Reach.OWN).values("organization"),
+    )
+    duties = Duty.objects.filter(organization=OuterRef("organization"), standard__isnull=False)
+    owes = Exists(duties.begun(on).unfinished(on).within_reach(on))
+    return places.exclude(organization__in=own).filter(owes, ~Exists(above))
+
+
+@receiver([tree_changed, day_begun])
+def pass_on_explanations(by: Actor, **_signal: Any) -> None:
+    """Pass waiting explanations to the office that is now above their organisation."""
+    explanations = list(find_explanations_to_answer(by.on).waiting().select_related("duty"))
+    offices = find_current_offices((explanation.duty.organization_id for explanation in explanations), by.on)
+    for explanation in explanations:
+        office_id = offices.get(explanation.duty.organization_id)
+        if office_id and office_id != explanation.office_id:
+            readdress(explanation, "office", office_id, by, subject=explanation.duty)

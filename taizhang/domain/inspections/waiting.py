@@ -1,0 +1,63 @@
+"""Let planned visits, their inspectors, and the notices of letters follow their subjects."""
+
+from datetime import date
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q
+from django.dispatch import receiver
+
+from taizhang.core.actions import note
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.inspections.findings.models import OPEN_STATES, Finding, Letter
+from taizhang.domain.inspections.texts import MAX_LENGTHS
+from taizhang.domain.inspections.visits.actions.visits import cancel_visit, lock_visit
+from taizhang.domain.inspections.visits.models import Assignment, Visit
+from taizhang.domain.inspections.visits.rules import build_visit_note
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
+from taizhang.domain.orgs.endings import is_former_member
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.past_places import ended_before, find_nearest_place
+from taizhang.domain.orgs.signals import day_begun, ending_changed, tree_changed
+from taizhang.kernel.errors import N_
+
+
+@receiver([tree_changed, day_begun])
+def cancel_impossible_visits(by: Actor, **_signal: Any) -> None:
+    """Cancel the coming visits whose organisation or office will have ended by their day."""
+    concerned = Q(organization=OuterRef("organization")) | Q(organization=OuterRef("plan__organization"))
+    ended = Placement.objects.filter(concerned, ended_before(date.max), ends_on__lt=OuterRef("visits_on"))
+    for visit in Visit.objects.coming(by.on).filter(Exists(ended)):
+        cancel_visit(visit=visit, because=in_site_language(N_("The organisation was merged or closed.")), by=by)
+
+
+@receiver([ending_changed, day_begun])
+def release_inspectors(by: Actor, **_signal: Any) -> None:
+    """Take former members off the coming visits on which they have observed nothing; the next inspector leads."""
+    assignments = Assignment.objects.filter(is_former_member(by.on), visit__in=Visit.objects.coming(by.on))
+    for assignment in assignments.select_related("visit"):
+        visit = lock_visit(assignment.visit)
+        if not visit.observations.filter(person=assignment.person_id).exists():
+            assignment.delete()
+            _name_remaining(visit, by)
+
+
+def _name_remaining(visit: Visit, by: Actor) -> None:
+    remaining = list(visit.assignments.select_related("person"))
+    if remaining:
+        visit.assignments.filter(pk=remaining[0].pk).update(leads=True)
+    names = "、".join(assignment.person.name for assignment in remaining)
+    visit.visitors = (names or find_nearest_place(visit.plan.organization_id, by.on).short_name)[
+        : MAX_LENGTHS["visitors"]
+    ]
+    visit.save(update_fields=["visitors"])
+    note(build_visit_note("visits.assign", visit, by, inspectors=len(remaining)))
+
+
+@listed_while(Kind.LETTER_ISSUED)
+def _awaits_answer(recipient: Recipient) -> Q:
+    findings = Finding.objects.filter(organization__in=recipient.find_reached(Permission.FINDINGS_RECTIFY))
+    letters = Letter.objects.standing().filter(answered_at=None, issued_at__gte=OuterRef("at"))
+    return is_about(findings.in_state(*OPEN_STATES)) & is_about(letters, "finding")

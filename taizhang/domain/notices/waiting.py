@@ -1,0 +1,119 @@
+"""Decide which notices are lines of the to-do list: unread ones whose subject still waits for the reader.
+
+A kind of notice gets onto the list only through `listed_while`, in the `waiting.py` of the app that owns its subject.
+The condition is checked whenever the list is read, so a line returns if the ending of its subject is undone. Other
+kinds only inform, or announce work that has a line of its own.
+"""
+
+from collections.abc import Callable
+from dataclasses import dataclass
+from datetime import date, datetime, timedelta
+from functools import reduce
+from operator import or_
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.utils import timezone
+
+from taizhang.core.statements import Statement, bind_moment, prepare
+from taizhang.domain.access import policy
+from taizhang.domain.access.actions.recoveries import CONFIRMING_ROLES
+from taizhang.domain.access.models import Account, Grant, Recovery, has_left, not_ended
+from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
+from taizhang.domain.access.roles import Permission, Role
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet, Recall
+
+LISTED_FOR = timedelta(days=30)  # nobody has to read a notice; an older one is only among the others
+WANTING_AN_ACT: dict[Kind, list["Condition"]] = {}
+
+
+@dataclass(frozen=True, slots=True)
+class Recipient:
+    """The user whose list is read, with the roles that they hold today."""
+
+    person_id: UUID
+    on: date
+    now: Any  # a parameter of the prepared statement
+    grants: tuple[tuple[Role, policy.Reachable], ...]
+
+    def find_reached(self, permission: Permission) -> QuerySet[Any, Any]:
+        """Find the organisations over which the user holds a permission, as a subquery."""
+        parts = tuple(part for role, part in self.grants if permission in ROLES[role].permissions)
+        return policy.standing_in(policy.Scope(parts), on=self.on)
+
+    def has_role(self, *roles: Role) -> Q:
+        """Build the condition that the user holds one of some roles."""
+        return Q() if any(role in roles for role, _part in self.grants) else Q(pk__in=())
+
+
+Condition = Callable[[Recipient], Q]
+
+
+def listed_while(*kinds: Kind) -> Callable[[Condition], Condition]:
+    """Mark a function that builds the condition on which notices of some kinds are listed; it runs no query."""
+
+    def register(condition: Condition) -> Condition:
+        for kind in kinds:
+            WANTING_AN_ACT.setdefault(kind, []).append(condition)
+        return condition
+
+    return register
+
+
+def is_about(subjects: QuerySet[Any, Any], field: str = "pk") -> Q:
+    """Build the condition that a notice is about one of some rows, or about what one of their fields names."""
+    return Q(Exists(subjects.filter(**{field: OuterRef("about_id")})))
+
+
+def find_unopened_notices(person_id: UUID, now: datetime) -> Statement:
+    """Find a person's recent unread notices of the kinds that can be listed, without reading their subjects."""
+    return prepare(_select_unopened, person_id).filter(at__gte=bind_moment(now - LISTED_FOR))
+
+
+def find_notices_to_act_on(account: Account, now: datetime) -> Statement:
+    """Find those of a user whose subjects still wait."""
+    today = timezone.localdate(now)
+    grants = tuple((held.role, held.part) for held in policy.held(account, today))
+    recipient = Recipient(account.person_id, today, bind_moment(now), grants)
+    return find_unopened_notices(account.person_id, now).then(_filter_waiting, recipient)
+
+
+def _select_unopened(person_id: UUID) -> NoticeQuerySet:
+    return Notice.objects.of(person_id).unread().filter(kind__in=sorted(WANTING_AN_ACT))
+
+
+def _filter_waiting(notices: NoticeQuerySet, recipient: Recipient) -> NoticeQuerySet:
+    conditions = (Q(kind=kind) & build(recipient) for kind, builders in WANTING_AN_ACT.items() for build in builders)
+    return notices.filter(reduce(or_, conditions))
+
+
+@listed_while(Kind.CIRCULAR)
+def _is_not_recalled(_recipient: Recipient) -> Q:
+    return ~is_about(Recall.objects.all(), "circular")
+
+
+@listed_while(Kind.SIGN_IN_CHANGED, Kind.FACTOR_REMOVED, Kind.IDENTITY_LINKED, Kind.KEY_REVOKED)
+def _is_unread_warning(_recipient: Recipient) -> Q:
+    """List a warning until it is read: an intruder must not be able to hide it by undoing the change."""
+    return Q()
+
+
+@listed_while(Kind.RECOVERY_REQUESTED)
+def _awaits_confirmation(recipient: Recipient) -> Q:
+    requests = Recovery.objects.current(recipient.now).filter(confirmed_by_id=None, account__is_active=True)
+    return recipient.has_role(*CONFIRMING_ROLES) & is_about(requests, "account")
+
+
+@listed_while(Kind.STEP_RETURNED)
+def _is_recovery_still_rejected(recipient: Recipient) -> Q:
+    is_open = is_about(Account.objects.filter(is_active=True))
+    is_repeated = is_about(Recovery.objects.filter(requested_at__gte=OuterRef("at")), "account")
+    return recipient.has_role(Role.SYSTEM_ADMIN) & is_open & ~is_repeated
+
+
+@listed_while(Kind.ADMINISTRATOR_LEFT)
+def _has_role_after_leaving(recipient: Recipient) -> Q:
+    grants = Grant.objects.filter(not_ended(recipient.on), has_left(recipient.on))
+    return recipient.has_role(*ADMINISTRATORS) & is_about(grants)

@@ -1,0 +1,27 @@
+"""Let the reviews of records, and the notices about them, follow their subjects."""
+
+from typing import Any
+
+from django.db.models import Q
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
+from taizhang.domain.orgs.signals import day_begun, tree_changed
+from taizhang.domain.records.models import Activity
+from taizhang.domain.reviews.actions.transitions import reassign_reviewers
+
+
+@receiver([tree_changed, day_begun])
+def pass_on_reviews(by: Actor, **_signal: Any) -> None:
+    """Pass waiting records to the office that is now above their organisation."""
+    reassign_reviewers(on=by.on, by=by)
+
+
+@listed_while(Kind.PAPER_ENTERED)
+def _can_be_checked(recipient: Recipient) -> Q:
+    """List it while a record stands. A notice names only the first of several, so the others may still do."""
+    records = Activity.objects.filter(organization__in=recipient.find_reached(Permission.RECORDS_WRITE))
+    return is_about(records.standing()) | Q(is_about(records), values__count__gt=1)

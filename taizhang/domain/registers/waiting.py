@@ -1,0 +1,89 @@
+"""Let the steps that wait for a confirmation, and the notices of returned ones, follow their subjects."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
+from taizhang.domain.orgs.belonging import find_non_members
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.domain.orgs.signals import day_begun, tenures_ended, tree_changed
+from taizhang.domain.orgs.waiting import find_ended, readdress
+from taizhang.domain.registers.actions.deadlines import SUBJECT
+from taizhang.domain.registers.actions.steps import lapse_step
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.closures import Reviewers, find_receiver
+from taizhang.domain.registers.definitions.steps import Change
+from taizhang.domain.registers.models import LogRow, StepTaken
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_
+
+
+@receiver([tree_changed, day_begun])
+def pass_on_steps(by: Actor, **_signal: Any) -> None:
+    """Pass steps to the office that is now above; a transfer to a branch that has ended goes back to its sender."""
+    submissions = {submission.subject_id: submission for submission in _find_misaddressed(by.on)}
+    ended = set(find_ended(by.on).values_list("organization", flat=True)) if submissions else set()
+    for taken in _find_waiting_steps().filter(pk__in=submissions):
+        submission = submissions[taken.pk]
+        [state] = load_states([taken.entry], by.on)
+        step = state.definition.steps[taken.step]
+        if not find_receiver(state, step):
+            readdress(submission, "reviewer", Reviewers([state], by.on).find(state, step), by)
+        elif submission.reviewer_id in ended and taken.reopens_id is None:
+            lapse_step(step=taken, because=in_site_language(N_("The receiving branch was merged or closed.")), by=by)
+
+
+@receiver([tenures_ended, day_begun])
+def end_overtaken_transfers(by: Actor, **_signal: Any) -> None:
+    """Take back the waiting transfers of members who have left their branch in another way."""
+    waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT)
+    for taken in _find_waiting_steps().filter(pk__in=waiting.values("subject_id"), reopens=None):
+        person_id = _find_moving_member(taken)
+        if person_id and find_non_members(taken.entry.organization_id, [person_id], by.on):
+            lapse_step(step=taken, because=in_site_language(N_("The member has already left this branch.")), by=by)
+
+
+def _find_moving_member(taken: StepTaken) -> UUID | None:
+    definition = taken.entry.register.readable
+    change = definition.steps[taken.step].membership if definition and taken.step in definition.steps else None
+    if change is None or change.change is not Change.MOVES:
+        return None
+    key = taken.entry.values.get(change.person) if change.person else taken.entry.person_id
+    return UUID(str(key)) if key else None
+
+
+def _find_waiting_steps() -> QuerySet[StepTaken]:
+    steps: QuerySet[StepTaken] = StepTaken.objects.standing().filter(confirmed=False, entry__removed_at=None)
+    return steps.select_related("entry").prefetch_related("entry__register")  # each definition is parsed once
+
+
+def _find_misaddressed(on: date) -> list[Submission]:
+    """Find the submissions of steps whose reviewer has ended, or is not above their organisation."""
+    submissions = list(Submission.objects.waiting().filter(subject_kind=SUBJECT))
+    reviewers = Placement.objects.on(on).filter(organization__in={row.reviewer_id for row in submissions})
+    paths = dict(reviewers.values_list("organization", "path"))
+    places = find_last_places((row.organization_id for row in submissions), on)
+    return [
+        row
+        for row in submissions
+        if row.reviewer_id not in paths or not trees.under(places[row.organization_id].path, paths[row.reviewer_id])
+    ]
+
+
+@listed_while(Kind.STEP_RETURNED)
+def _is_not_entered_again(recipient: Recipient) -> Q:
+    is_kept = Q(entry__removed_at=None, entry__organization__in=recipient.find_reached(Permission.REGISTERS_WRITE))
+    later = Q(entry=OuterRef("entry"), removed_at=None, at__gt=OuterRef("removed_at"))
+    steps = StepTaken.objects.filter(is_kept, ~Exists(StepTaken.objects.filter(later, step=OuterRef("step"))))
+    rows = LogRow.objects.filter(is_kept, ~Exists(LogRow.objects.filter(later, log=OuterRef("log"), on=OuterRef("on"))))
+    return is_about(steps) | is_about(rows)

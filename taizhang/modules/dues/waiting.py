@@ -1,0 +1,69 @@
+"""Say which requests for relief and which remittances still wait, and for whom."""
+
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import TruncMonth
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.signals import day_begun, tree_changed
+from taizhang.domain.orgs.waiting import find_current_offices, find_ended, readdress
+from taizhang.modules.dues.models import Relief, Remittance, State
+
+
+def has_lapsed() -> Q:
+    """Build the condition that a request for relief is undecided, and its person is a member in none of its months."""
+    memberships = Membership.objects.filter(person=OuterRef("person")).alias(first_month=TruncMonth("starts_on"))
+    lasting = Q(ends_on=None) | Q(ends_on__gte=OuterRef("first_month"))
+    return Q(~Exists(memberships.filter(lasting, first_month__lte=OuterRef("last_month"))), state=State.WAITING)
+
+
+def with_lapse(reliefs: QuerySet[Any]) -> QuerySet[Any]:
+    """Annotate `is_lapsed`, and `member_until`: the last day of the membership of a person who has left."""
+    memberships = Membership.objects.filter(person=OuterRef("person")).order_by("-starts_on")
+    annotated: QuerySet[Any] = reliefs.annotate(
+        is_lapsed=has_lapsed(), member_until=Subquery(memberships.values("ends_on")[:1])
+    )
+    return annotated
+
+
+def find_reliefs_to_decide(office_id: UUID, person_id: UUID) -> QuerySet[Relief]:
+    """Find the requests to an office on which a person can decide: neither lapsed ones nor their own."""
+    reliefs = Relief.objects.standing().filter(~has_lapsed(), office=office_id, state=State.WAITING)
+    return reliefs.exclude(person=person_id).exclude(recorded_by_id=person_id)
+
+
+def find_remittances_to_confirm(organization_id: UUID, person_id: UUID, on: date) -> QuerySet[Remittance]:
+    """Find the money that others sent to an organisation, or passed up to a committee below it that has ended."""
+    is_orphaned = Q(receiver__in=find_ended(on).filter(parent=organization_id), is_return=False)
+    remittances = Remittance.objects.standing().filter(state=State.WAITING, sent_on__lte=on)
+    return remittances.filter(Q(receiver=organization_id) | is_orphaned).exclude(recorded_by_id=person_id)
+
+
+@receiver([tree_changed, day_begun])
+def pass_on_reliefs(by: Actor, **_signal: Any) -> None:
+    """Pass the requests to a committee that has ended to the one that is now above their branch."""
+    reliefs = list(Relief.objects.standing().filter(state=State.WAITING, office__in=find_ended(by.on)))
+    offices = find_current_offices((relief.organization_id for relief in reliefs), by.on)
+    for relief in reliefs:
+        readdress(relief, "office", offices[relief.organization_id], by)
+
+
+@listed_while(Kind.DUES_DISPUTED)
+def _is_still_disputed(recipient: Recipient) -> Q:
+    """List it until the money is confirmed after all, withdrawn, or sent again."""
+    remittances = Remittance.objects.standing()
+    # Money that is passed up goes to whichever committee is above by then.
+    same_way = Q(is_return=OuterRef("is_return")) & (Q(is_return=False) | Q(receiver=OuterRef("receiver")))
+    again = remittances.filter(
+        same_way, organization=OuterRef("organization"), recorded_at__gt=OuterRef(OuterRef("at"))
+    )
+    own = remittances.filter(~Exists(again), organization__in=recipient.find_reached(Permission.DUES_REMIT))
+    return is_about(own.exclude(state=State.ACCEPTED))

@@ -1,0 +1,77 @@
+"""Let invitations, waiting lists and their notices follow their courses and people."""
+
+from typing import Any
+
+from django.db.models import Q, QuerySet
+from django.dispatch import receiver
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.models import has_left
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.waiting import Recipient, is_about, listed_while
+from taizhang.domain.orgs.merges.merge import Merge, Undoing
+from taizhang.domain.orgs.merges.rules import after_merge, after_undo
+from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.signals import day_begun, ending_changed, tree_changed
+from taizhang.modules.learning.actions.endings import (
+    advance_waiting_lists,
+    find_coming_courses,
+    release_places,
+    requeue_restored,
+)
+from taizhang.modules.learning.models import Answer, Invitation, Session
+
+EXPECTED = (Answer.ACCEPTED, Answer.WAITING)
+
+
+@receiver(ending_changed)
+def follow_ending(person: Person, by: Actor, **_signal: Any) -> None:
+    """Give up the places in coming courses of somebody who has left."""
+    release_places(person=person, by=by)
+
+
+@receiver([tree_changed, day_begun])
+def follow_shares(by: Actor, **_signal: Any) -> None:
+    """Give away the places that were kept for an organisation which has ended."""
+    advance_waiting_lists(by=by)
+
+
+@after_merge
+def follow_merge(merge: Merge) -> None:
+    """Give away the place of a record that was merged or withdrawn."""
+    advance_waiting_lists(by=merge.by)
+
+
+@after_undo
+def follow_undone_merge(undoing: Undoing) -> None:
+    """Let a restored record wait if its place has gone to somebody else."""
+    requeue_restored(person_id=undoing.merge.duplicate_id, by=undoing.by)
+
+
+@listed_while(Kind.COURSE_INVITATION)
+def _awaits_answer(recipient: Recipient) -> Q:
+    invitations = _find_invitations(recipient).filter(answer=Answer.NONE, course__in=find_coming_courses(recipient.on))
+    return is_about(invitations, "course")
+
+
+@listed_while(Kind.COURSE_CHANGED)
+def _is_expected(recipient: Recipient) -> Q:
+    invitations = _find_invitations(recipient).filter(answer__in=EXPECTED, course__in=find_coming_courses(recipient.on))
+    return is_about(invitations, "course")
+
+
+@listed_while(Kind.COURSE_CANCELLED)
+def _might_come_to_cancelled(recipient: Recipient) -> Q:
+    sessions = Session.objects.filter(held_on__gte=recipient.on, course__entry__removed_at__isnull=False)
+    return is_about(sessions, "course") & is_about(_find_invitations(recipient), "course")
+
+
+@listed_while(Kind.COURSE_UNINVITED)
+def _might_come_uninvited(recipient: Recipient) -> Q:
+    is_coming = is_about(Session.objects.filter(held_on__gte=recipient.on), "course")
+    is_invited_again = is_about(_find_invitations(recipient), "course")
+    return Q(is_coming, ~is_invited_again, ~has_left(recipient.on), values__had_place=True)
+
+
+def _find_invitations(recipient: Recipient) -> QuerySet[Any]:
+    return Invitation.objects.filter(~has_left(recipient.on), person=recipient.person_id)
