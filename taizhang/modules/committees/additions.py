@@ -72,7 +72,7 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         return
     own = desk.place.organization_id
     yield Lookup(prepare(_select_planned, own).limit(MOST_MEETINGS), Planned, partial(_describe_planned, request.today))
-    yield Lookup(prepare(_select_open, own), Open, partial(_describe_open, own))
+    yield Lookup(prepare(_select_open, own, request.today), Open, partial(_describe_open, own))
 
 
 def _select_planned(office_id: UUID) -> QuerySet[Any, Any]:
@@ -80,9 +80,9 @@ def _select_planned(office_id: UUID) -> QuerySet[Any, Any]:
     return planned.order_by("meeting_sheet__planned_on")
 
 
-def _select_open(office_id: UUID) -> QuerySet[Any, Any]:
+def _select_open(office_id: UUID, today: date) -> QuerySet[Any, Any]:
     concerning = Resolution.objects.filter(Q(entry__organization=office_id) | Q(duty__organization=office_id))
-    return concerning.filter(duty__fulfilment=None, duty__waiver=None)
+    return concerning.filter(duty__fulfilment=None, duty__waiver=None, duty__closes_on__gte=today)
 
 
 def _describe_planned(today: date, meetings: list[Planned]) -> Iterator[ToDo]:

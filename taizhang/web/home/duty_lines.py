@@ -3,14 +3,16 @@
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
+from urllib.parse import quote
 
 from django.utils.http import urlencode
 from django.utils.translation import gettext
 
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import calculate_lights_of, list_current_duties
-from taizhang.web.additions import Act, ToDo
+from taizhang.web.additions import Act, Section, ToDo
 from taizhang.web.duties.labels import Backlog, DutyDetail, LightDetail, describe_duty, group_backlog
 from taizhang.web.ui.desk import Desk, View, may_record
 from taizhang.web.ui.pages import PageRequest, cached_for_user
@@ -44,12 +46,21 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
     """Add the unfinished duties to the lines of the sources, except those that one of the lines will meet."""
     owed, on = _list_unfinished(request, desk), request.on
     left = [detail for detail in owed if not any(_meets(line, detail.duty, on) for line in lines)]
+    if not desk.may(Permission.RECORDS_WRITE):
+        return [*_take_due_days(lines, owed, on), *_link_to_ledger(desk, len(left))]
     code, may_act = desk.code, may_record(request, desk)
     added = [
         _describe_backlog(row, code, may_act) if isinstance(row, Backlog) else _describe(row, code, may_act, on)
         for row in group_backlog(left, on)
     ]
     return [*_take_due_days(lines, owed, on), *added]
+
+
+def _link_to_ledger(desk: Desk, unfinished: int) -> Iterator[ToDo]:
+    """Lead a user who cannot record the duties to the ledger, which explains the light; they are no tasks of theirs."""
+    if unfinished:
+        what = gettext("Our own unfinished duties: %(count)s") % {"count": unfinished}
+        yield ToDo(what, "", f"/organizations/{quote(desk.code)}/ledger/", ICON, section=Section.SHORTCUT)
 
 
 def _list_unfinished(request: PageRequest, desk: Desk) -> list[DutyDetail]:

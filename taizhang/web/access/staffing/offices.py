@@ -26,6 +26,7 @@ from taizhang.domain.access.staffing import (
     find_unstaffed_offices,
     find_waiting,
 )
+from taizhang.domain.duties.waiting import find_places_without_recorder
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Placement, Post
 from taizhang.web.access.staffing.forms import SecretaryForm, StaffForm
@@ -104,9 +105,10 @@ def overview(request: PageRequest) -> HttpResponse:
     """Show where nobody works yet, and who waits for which administrator."""
     place, scope = _find_scope(request)
     lists = build_task_lists(request, (scope,), partial(_find_tasks, scope, request.by.at), MOST_LISTED)
+    unrecorded = find_places_without_recorder(request.today).filter(scope.condition())
     gaps = {
         key: cap_rows_at_once(rows.select_related("organization").order_by("path"), MOST_LISTED)
-        for key, rows in _find_gaps(scope, request.today).items()
+        for key, rows in {**_find_gaps(scope, request.today), "unrecorded": unrecorded}.items()
     }
     administrators = Grant.objects.on(request.today).filter(role__in=ADMINISTRATORS, person__account__is_active=True)
     context = {

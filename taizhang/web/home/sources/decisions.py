@@ -12,6 +12,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.core.statements import prepare
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.models import Duty
 from taizhang.web.additions import Addition, Lookup, ToDo
@@ -32,7 +33,7 @@ class OpenDecision:
 
 def list_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the open decisions of a branch, each with the person responsible."""
-    if desk.view is View.OWN:
+    if desk.view is View.OWN and desk.may(Permission.RECORDS_WRITE):
         duties = prepare(_select_open, desk.place.organization_id, request.on)
         yield Lookup(duties, OpenDecision, partial(_describe, may_record(request, desk)))
 
@@ -40,17 +41,18 @@ def list_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
 def list_assigned_decisions(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield those that were given to the reader in another organisation than that of a branch's desk."""
     if request.on == request.today:
-        branch_id = desk.place.organization_id if desk.view is View.OWN else None
-        yield Lookup(prepare(_select_assigned, request.account.person_id, branch_id), OpenDecision, _describe_assigned)
+        branch_id = desk.place.organization_id if desk.view is View.OWN and may_record(request, desk) else None
+        duties = prepare(_select_assigned, request.account.person_id, branch_id, request.today)
+        yield Lookup(duties, OpenDecision, _describe_assigned)
 
 
 def _select_open(organization_id: UUID, on: date) -> QuerySet[Any, Any]:
     duties = Duty.objects.filter(organization=organization_id, source_id__isnull=False)
-    return duties.begun(on).unfinished(on).exclude(accounted_for(on)).order_by("due_on", "id")
+    return duties.begun(on).unfinished(on).within_reach(on).exclude(accounted_for(on)).order_by("due_on", "id")
 
 
-def _select_assigned(person_id: UUID, branch_id: UUID | None) -> QuerySet[Any, Any]:
-    duties = Duty.objects.filter(assignee=person_id).unfinished().order_by()
+def _select_assigned(person_id: UUID, branch_id: UUID | None, today: date) -> QuerySet[Any, Any]:
+    duties = Duty.objects.filter(assignee=person_id).unfinished().within_reach(today).order_by()
     return duties.exclude(organization=branch_id) if branch_id else duties
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, datetime
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Count, Min, Q, QuerySet, Value
 from django.utils import timezone
@@ -37,12 +38,13 @@ def is_reviewed_by(path: str, today: date) -> Q:
 def list_own_queue(request: PageRequest, desk: Desk) -> Iterator[Addition]:
     """Yield the records to review; the line is late when the oldest has waited for over a week."""
     if desk.may(Permission.RECORDS_REVIEW):
-        yield Lookup(prepare(_select_queue, desk.place.path, request.on, request.today), OwnQueue, _describe)
+        queue = prepare(_select_queue, request.account.person_id, desk.place.path, request.on, request.today)
+        yield Lookup(queue, OwnQueue, _describe)
 
 
-def _select_queue(path: str, on: date, today: date) -> QuerySet[Any, Any]:
+def _select_queue(person_id: UUID, path: str, on: date, today: date) -> QuerySet[Any, Any]:
     offices = Placement.objects.on(on).under(path).filter(is_reviewed_by(path, today))
-    waiting = Submission.objects.waiting().of_records().known_on(on)
+    waiting = Submission.objects.waiting().of_records().known_on(on).exclude(submitted_by_id=person_id)
     rows = waiting.filter(reviewer__in=offices.values("organization")).order_by().values(all=Value(1))
     late = Count("pk", filter=Q(submitted_at__date__lt=on - LATE_AFTER))
     return rows.annotate(count=Count("pk"), late=late, oldest=Min("submitted_at"))
