@@ -1,0 +1,170 @@
+"""What waits, waits for something that still exists: every line opens, can be settled, and ends with its subject."""
+
+from copy import deepcopy
+from datetime import date
+from functools import cache, partial
+
+import pytest
+from django.conf import settings as django_settings
+from django.test import RequestFactory
+
+from taizhang.core.actions import attempt
+from taizhang.domain.access.actions.grants import end_grant
+from taizhang.domain.access.models import Account
+from taizhang.domain.notices.kinds import Kind
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.notices.waiting import WANTING_AN_ACT
+from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.merges import merge_people
+from taizhang.domain.orgs.actions.placements import close_organization, merge_organizations, move_organization
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.years.actions import lock_year, skip_step
+from taizhang.domain.years.models import Step
+from taizhang.kernel.errors import Refused
+from taizhang.web.additions import home_page, read_lines
+from taizhang.web.home.inbox import LISTED
+from taizhang.web.home.sources.notices import list_messages
+from taizhang.web.ui import clock
+from taizhang.web.ui.desk import desks
+from taizhang.web.ui.pages import Gate, prepare_request
+from tests.factories import orgs
+from tests.invariants.waiting_district import TODAY, build_district
+from tests.invariants.waiting_matters import MATTERS, WHY, WITHOUT_ROW
+from tests.snapshots import once_built
+from tests.web.district import browser_of
+
+pytestmark = pytest.mark.slow
+STAFF = ("secretary", "colleague")
+
+
+@pytest.fixture
+def town(db, settings):
+    settings.TODAY = TODAY
+    return once_built("waiting", build_district)
+
+
+def now():
+    return orgs.SEED.later(clock.now())
+
+
+def dated():
+    return {"on": TODAY, "because": WHY, "by": now()}
+
+
+def leave(*people):
+    for person in people:
+        end_membership(person=person, ground=Ending.MOVED_OUT, **dated())
+
+
+def end_roles(town):
+    for part in STAFF:
+        end_grant(grant=getattr(town, part).person.grants.get(), on=TODAY, by=now())
+
+
+def close_branch(town):
+    for membership in town.first.memberships.on(TODAY):
+        transfer_member(person=membership.person, to=town.joint, **dated())
+    close_organization(organization=town.first, **dated())
+
+
+def merge_member(town):
+    survivor = orgs.person(town.first, name=town.member.person.name)
+    merge_people(duplicate=town.member.person, survivor=survivor, because=WHY, by=now())
+
+
+def lock(town):
+    skip_step(office=town.district, step=Step.ASSESS, year=2018, by=now())
+    lock_year(office=town.district, year=2018, by=now())
+
+
+def let_weeks_pass(_town):
+    django_settings.TODAY = date(2019, 2, 5)  # the fixture `settings` restores it
+
+
+# Each event, and the users whose lines end with it.
+EVENTS = {
+    "nothing": (lambda town: None, ()),
+    "expired": (let_weeks_pass, ()),
+    "locked": (lock, ()),
+    "member left": (lambda town: leave(town.member.person), ("member",)),
+    "member moved": (lambda town: transfer_member(person=town.member.person, to=town.unit_branch, **dated()), ()),
+    "member merged": (merge_member, ()),
+    "holders left": (lambda town: leave(town.secretary.person, town.colleague.person), STAFF),
+    "roles ended": (end_roles, STAFF),
+    "branch moved": (lambda town: move_organization(organization=town.first, under=town.new_street, **dated()), ()),
+    "branch merged": (
+        lambda town: merge_organizations(organization=town.first, into=town.joint, **dated()),
+        ("secretary",),
+    ),
+    "branch closed": (close_branch, ("secretary",)),
+    "office merged": (
+        lambda town: merge_organizations(organization=town.street, into=town.new_street, **dated()),
+        ("street_officer",),
+    ),
+}
+
+
+def build_request(town, part):
+    request = RequestFactory().get("/inbox/")
+    request.user = Account.objects.get(pk=getattr(town, part).pk)
+    return prepare_request(request, Gate())
+
+
+def find_addresses(town, matter, request) -> set[str]:
+    """Return where the lines of a matter on a user's list lead."""
+    mark = matter.mark.format(town=town)
+    if isinstance(matter.source, Kind):
+        keys = [line.url.split("/")[-2] for line in read_lines(list_messages(request))]
+        return {notice.link for notice in Notice.objects.filter(pk__in=keys, kind=matter.source, link__contains=mark)}
+    _order, source = home_page.sources[matter.source]
+    lines = [line for desk in desks(request) for line in read_lines(source(request, desk)) if line.section in LISTED]
+    return {line.action_url or line.url for line in lines if mark in line.what + line.note + line.url}
+
+
+def settle(town, matter, request, act, by):
+    """Yield what is wrong when a matter is settled, and roll that back."""
+    try:
+        with attempt():
+            act(deepcopy(town), by)
+            if find_addresses(town, matter, request):
+                yield f"{matter}: stays after it was settled"
+    except Refused as refusal:
+        yield f"{matter}: refused with {refusal.code}"
+
+
+def test_every_source_of_lines_and_every_listed_notice_has_a_row():
+    assert {matter.source for matter in MATTERS} | WITHOUT_ROW == {*home_page.sources, *WANTING_AN_ACT}
+
+
+@pytest.mark.parametrize("event", EVENTS)
+def test_after_an_event_each_line_is_with_somebody_who_can_open_and_settle_it(town, event):
+    happen, gone = EVENTS[event]
+    happen(town)
+    request_of = cache(partial(build_request, town))
+    faults = []
+    pages = set()
+    for matter in MATTERS:
+        holder = matter.after.get(event, None if matter.holder in gone else matter.holder)
+        if holder != matter.holder and find_addresses(town, matter, request_of(matter.holder)):
+            faults.append(f"{matter}: stays")
+        if holder is None:
+            continue
+        request = request_of(holder)
+        addresses = find_addresses(town, matter, request)
+        pages |= {(holder, address) for address in addresses}
+        if not addresses:
+            faults.append(f"{matter}: is not listed for {holder}")
+        elif matter.answer:
+            faults += settle(town, matter, request, matter.answer, request.by)
+    for holder, address in sorted(pages):
+        if (status := browser_of(request_of(holder).account).get(address, follow=True).status_code) != 200:
+            faults.append(f"{address}: answers {status} to {holder}")
+    assert not faults, "\n".join(faults)
+
+
+def test_a_line_ends_when_its_subject_is_withdrawn(town):
+    faults = []
+    for matter in MATTERS:
+        if matter.withdraw:
+            faults += settle(town, matter, build_request(town, matter.holder), matter.withdraw, now())
+    assert not faults, "\n".join(faults)
