@@ -28,6 +28,7 @@ from taizhang.kernel.identity import mask_numbers
 P = ParamSpec("P")
 R = TypeVar("R")
 
+action_finishing = Signal()  # changes, notes: of the outermost action; a receiver may add notes, or raise to undo it
 action_committing = Signal()  # sent when an action has changed something and is about to commit
 
 _JSON = DjangoJSONEncoder(allow_nan=False, ensure_ascii=False)
@@ -68,6 +69,7 @@ def action(function: Callable[P, R]) -> Callable[P, R]:
             with transaction.atomic():
                 with track_changes() as changes:
                     result = function(*args, **values)
+                action_finishing.send(sender=None, changes=changes, notes=notes)
                 _finish(notes, changes)
             return result
         finally:

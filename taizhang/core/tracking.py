@@ -26,7 +26,7 @@ _WRITE = re.compile(r'(?P<verb>INSERT INTO|UPDATE|DELETE FROM)\s+"?(?P<table>\w+
 _READ = re.compile(r"[\s(]*(SELECT|EXPLAIN|EXECUTE)\b", re.I)
 _RETURNING = re.compile(r"\bRETURNING\b", re.I)
 _UPSERT = re.compile(r"\bDO UPDATE\b", re.I)
-_ADDED_COLUMNS = ("tracked_key", "tracked_before", "tracked_number")
+_ADDED_COLUMNS = ("tracked_values", "tracked_key", "tracked_before", "tracked_number")
 
 _declared: dict[str, "TrackedTable"] = {}
 _current: ContextVar["Changes | None"] = ContextVar("the rows that the action has written", default=None)
@@ -40,6 +40,7 @@ class TrackedTable:
     model: type[models.Model]
     what: str
     named_by: Sequence[str]
+    remembered: Sequence[str] = ()  # columns whose earlier values are at hand until the action ends
 
     @property
     def name(self) -> str:
@@ -61,14 +62,17 @@ class TableChanges:
 
     before: dict[str, str] = field(default_factory=dict)
     read_after: int | None = None
+    earlier: dict[str, str] = field(default_factory=dict)  # the remembered columns as JSON, of rows that are not new
 
 
 Changes = defaultdict[str, TableChanges]  # by the name of the table
 
 
-def track(what: str, *tracked: type[models.Model], named_by: Sequence[str] = ()) -> None:
+def track(
+    what: str, *tracked: type[models.Model], named_by: Sequence[str] = (), remembered: Sequence[str] = ()
+) -> None:
     """Declare models whose rows only actions write. `named_by` goes into logs, so it names nothing personal."""
-    _declared.update({model._meta.db_table: TrackedTable(model, what, named_by) for model in tracked})
+    _declared.update({model._meta.db_table: TrackedTable(model, what, named_by, remembered) for model in tracked})
 
 
 @cache
@@ -145,13 +149,16 @@ def _follow_statement(execute: Callable[..., Any], sql: Any, params: Any, many: 
 
 
 def _add_returning(text: str, write: re.Match[str]) -> str:
-    """Let a statement return three more columns; a subquery there still sees the rows as they were."""
+    """Let a statement return four more columns; a subquery there still sees the rows as they were."""
     table = tracked_tables()[write["table"]]
     key = f'"{write["alias"] or table.name}"."{table.key}"'
-    before = "NULL"
+    before = remembered = "NULL"
     if write["verb"].upper() != "INSERT INTO" or _UPSERT.search(text):
-        before = f'(SELECT {digest_sql("earlier")} FROM "{table.name}" earlier WHERE earlier."{table.key}" = {key})'  # noqa: S608  # names of models
-    values = (f"{key}::text", before, LAST_NUMBER)
+        source = f'FROM "{table.name}" earlier WHERE earlier."{table.key}" = {key}'
+        before = f"(SELECT {digest_sql('earlier')} {source})"
+        if pairs := ", ".join(f"'{column}', earlier.{column}" for column in table.remembered):
+            remembered = f"(SELECT json_build_object({pairs})::text {source})"
+    values = (remembered, f"{key}::text", before, LAST_NUMBER)
     columns = ", ".join(f"{value} AS {name}" for value, name in zip(values, _ADDED_COLUMNS, strict=True))
     return f"{text}, {columns}" if _RETURNING.search(text) else f"{text} RETURNING {columns}"
 
@@ -161,6 +168,8 @@ def _collect(cursor: Any, changes: TableChanges) -> None:
     cursor.row_factory = lambda _cursor: tuple
     rows = cursor.fetchall()
     for row in rows:
+        if row[-4] and row[-3] not in changes.before:
+            changes.earlier[row[-3]] = row[-4]
         changes.before.setdefault(row[-3], row[-2] or ABSENT)
     if rows:
         changes.read_after = rows[0][-1] if changes.read_after is None else changes.read_after

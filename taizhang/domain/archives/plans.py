@@ -7,6 +7,7 @@ from datetime import date
 from uuid import UUID
 
 from django.db.models import QuerySet
+from django.utils import timezone
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
@@ -14,7 +15,7 @@ from taizhang.domain.access.policy import Scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.parts import NOT_PERMITTED, Folder, Omission
 from taizhang.domain.archives.readers import Reader
-from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.kernel.errors import N_, Refused
@@ -88,8 +89,8 @@ def plan_archive(organization: Organization, year: int, by: Actor) -> Plan:
 
 def find_lock_day(path: str, year: Period) -> date | None:
     """Find the day on which an office at or above a path locked the results of a whole year."""
-    day = find_known_day(path, year, date.max)
-    return None if day == date.max else day
+    seal = find_seal(path, year)
+    return timezone.localdate(seal.at) if seal else None
 
 
 def _walk(place: Placement, children: Children) -> Iterator[Placement]:

@@ -105,7 +105,7 @@ class ScoreEvidence:
 
     @cached_property
     def _gatherings(self) -> list[EvidenceRow]:
-        activities = Activity.objects.standing().known_on(self.on).in_period(self.period)
+        activities = Activity.objects.standing_on(self.on).in_period(self.period)
         rows = activities.filter(organization=self.organization_id).order_by("held_on", "pk")
         return [
             EvidenceRow("record", row.pk, row.held_on, f"{row.present}/{row.expected}", title=row.title) for row in rows

@@ -158,7 +158,7 @@ def _load_post_values(organization_id: UUID, period: Period, on: date) -> Values
 
 
 def _load_record_values(organization_id: UUID, period: Period, on: date) -> Values:
-    rows = Activity.objects.standing().known_on(on).in_period(period).filter(organization_id=organization_id)
+    rows = Activity.objects.standing_on(on).in_period(period).filter(organization_id=organization_id)
     totals = rows.aggregate(count=Count("id"), came=Sum("attended"), present=Sum("present"), expected=Sum("expected"))
     rate = f"{100 * totals['present'] / totals['expected']:.1f}%" if totals["expected"] else None
     theme_days = rows.of_institution(THEME_DAY).count()

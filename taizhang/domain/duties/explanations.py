@@ -126,7 +126,7 @@ class LastSubmission:
 def handed_in(on: date) -> Q:
     """Return the condition that enough was submitted for a duty by the end of a day, even if some awaits review."""
     waits = _records().waiting_on(on)
-    standing = _records().known_on(on).filter(state__in=(State.SUBMITTED, State.APPROVED))
+    standing = _records().in_states((State.SUBMITTED, State.APPROVED), on)
     count = standing.order_by().values(DUTY).annotate(count=Count("pk")).values("count")
     others = DutySubmission.objects.filter(submission__in=Submission.objects.waiting_on(on)).values("duty")
     return Q(Exists(waits)) & (Q(needed=1) | Q(needed__lte=Subquery(count))) | Q(pk__in=others)
@@ -147,11 +147,12 @@ def last_handed_in(on: date) -> Subquery:
         record="subject_id",
         office=office_name("reviewer", on),
         since=TruncDate("submitted_at"),
-        state="state",
+        state="known_state",
         because=last_return_reason("pk"),
     )
-    submissions = _records().known_on(on).filter(state__in=(State.SUBMITTED, State.RETURNED))
-    return Subquery(submissions.order_by("-state", "-submitted_at").values(told=data)[:1])  # "submitted" comes first
+    submissions = _records().in_states((State.SUBMITTED, State.RETURNED), on)
+    ordered = submissions.order_by("-known_state", "-submitted_at")  # "submitted" comes first
+    return Subquery(ordered.values(told=data)[:1])
 
 
 def parse_last_submission(told: dict[str, Any] | None) -> LastSubmission | None:

@@ -10,7 +10,7 @@ from django.db.models import Case, F, Q, Value, When
 from django.utils import timezone
 from django_stubs_ext import WithAnnotations
 
-from taizhang.core.days import end_of_day
+from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.explanations import Explanation as Explanation
 from taizhang.domain.duties.explanations import accounted_for, handed_in, last_explained, last_handed_in
@@ -211,9 +211,13 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         """Return the duties due within a period."""
         return self.filter(due_on__gte=period.first, due_on__lte=period.last)
 
+    def issued_by(self, on: date) -> Self:
+        """Leave out of a locked day the decisions of records that were approved after the lock."""
+        return self.exclude(standard=None, issued_at__gte=on.cutoff) if isinstance(on, LockedDay) else self
+
     def owed(self, on: date | None = None) -> Self:
         """Return the duties that count: not waived (by the end of a day)."""
-        return self.filter(~waived(on))
+        return (self.issued_by(on) if on else self).filter(~waived(on))
 
     def met(self, on: date | None = None) -> Self:
         """Return the duties met (held, and known to us, by the end of a day)."""

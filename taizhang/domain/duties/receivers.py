@@ -4,9 +4,12 @@ from typing import Any
 
 from django.dispatch import receiver
 
+from taizhang.core.actions import Note, action_finishing
 from taizhang.core.actor import Actor
+from taizhang.core.tracking import Changes
 from taizhang.domain.duties.actions.terms import correct_term_duties
-from taizhang.domain.duties.seals import Seal
+from taizhang.domain.duties.corrections import note_corrections
+from taizhang.domain.duties.seals import list_seals
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.reorganizations import Lock, locks_wanted
 from taizhang.domain.orgs.terms import term_changed
@@ -21,6 +24,10 @@ def follow_term(organization: Organization, by: Actor, **more: Any) -> None:
 @receiver(locks_wanted, dispatch_uid="taizhang.tree-of-locked-periods")
 def list_locked_periods(**_signal: Any) -> list[Lock]:
     """List the locked periods with their offices."""
-    return [
-        Lock(seal.organization.label, seal.period) for seal in Seal.objects.standing().select_related("organization")
-    ]
+    return [Lock(seal.organization.label, seal.period) for seal in list_seals()]
+
+
+@receiver(action_finishing, dispatch_uid="taizhang.corrections-of-locked-periods")
+def follow_corrections(changes: Changes, notes: list[Note], **_signal: Any) -> None:
+    """Note it if an action has corrected the members of a locked period."""
+    note_corrections(changes, notes)

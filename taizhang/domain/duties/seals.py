@@ -1,7 +1,7 @@
 """Seals, which are the only source of whether a period is locked, and what they refuse."""
 
 from collections.abc import Iterable, Sequence
-from datetime import date
+from datetime import date, datetime, timedelta
 from typing import Protocol, TypeVar
 from uuid import UUID
 
@@ -9,8 +9,10 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q, Value
 from django.db.models.functions import Concat
 from django.db.models.lookups import StartsWith
+from django.utils import timezone
 
-from taizhang.core.days import end_of_day
+from taizhang.core.cache import cached
+from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.kernel import trees
@@ -32,6 +34,14 @@ class SealQuerySet(models.QuerySet["Seal"]):
         """Filter those that stood at the end of a day."""
         end = end_of_day(day)
         return self.filter(Q(lifted_at__isnull=True) | Q(lifted_at__gte=end), at__lt=end)
+
+    def at_moment(self, moment: OuterRef) -> "SealQuerySet":
+        """Filter those that stood at a moment, even if they have been lifted since."""
+        return self.filter(Q(lifted_at=None) | Q(lifted_at__gt=moment), at__lt=moment)
+
+    def holding(self, day: date) -> "SealQuerySet":
+        """Filter those in whose period a day lies."""
+        return self.filter(first_on__lte=day, last_on__gte=day)
 
     def over(self, *paths: str) -> "SealQuerySet":
         """Filter those of the offices at or above some paths."""
@@ -81,6 +91,11 @@ class Seal(BaseModel):
         periods = (Period.containing(self.first_on, kind) for kind in Kind)
         return next(period for period in periods if (period.first, period.last) == (self.first_on, self.last_on))
 
+    def limit(self, on: date) -> LockedDay:
+        """Return a day, or that of the lock if it is earlier, as it was known at the moment of the lock."""
+        day = min(on, timezone.localdate(self.at))
+        return LockedDay(day.year, day.month, day.day, self.at + timedelta.resolution)
+
 
 class Due(Protocol):
     """A duty of an organisation on a day."""
@@ -94,10 +109,17 @@ def list_office_labels(paths: Iterable[str]) -> list[str]:
     return sorted({trees.label(office) for path in paths for office in (*trees.above(path), path)})
 
 
+@cached(Seal._meta.db_table)
+def list_seals() -> list[Seal]:
+    """List the seals that stand, with their offices, in the order in which they were set."""
+    return list(Seal.objects.standing().select_related("organization").order_by("at", "id"))
+
+
 def find_seal(path: str, days: Period | Span) -> Seal | None:
     """Find the seal with which an office at or above a path first locked all of some days."""
-    seals = Seal.objects.standing().over(path).filter(first_on__lte=days.first, last_on__gte=days.last)
-    return seals.order_by("at").first()
+    offices = list_office_labels([path])
+    covering = (seal for seal in list_seals() if seal.first_on <= days.first and days.last <= seal.last_on)
+    return next((seal for seal in covering if seal.organization.label in offices), None)
 
 
 def in_locked_year(on: date) -> Q:
@@ -113,13 +135,17 @@ def in_locked_year(on: date) -> Q:
     return Q(due_on__lte=year.last, standard__isnull=False, organization__in=locked.values("organization"))
 
 
-def require_unsealed(duties: Iterable[Due]) -> None:
-    """Refuse to change how duties were met on which locked results rest; one query while nothing is sealed."""
+def require_unsealed(duties: Iterable[Due], since: datetime | None = None) -> None:
+    """Refuse to change how duties were met on which locked results rest; one query while nothing is sealed.
+
+    What was entered only `since` a moment can be changed unless it was locked afterwards.
+    """
     owed = list(duties)
     if not owed:
         return
     days = [due.due_on for due in owed]
-    for seal in Seal.objects.standing().filter(first_on__lte=max(days), last_on__gte=min(days)):
+    seals = Seal.objects.standing().filter(first_on__lte=max(days), last_on__gte=min(days))
+    for seal in seals.filter(at__gte=since) if since else seals:
         due_dates = {due.organization_id: due.due_on for due in owed if seal.first_on <= due.due_on <= seal.last_on}
         place = _below(due_dates, seal, seal.categories) if due_dates else None
         if place is not None:
@@ -150,7 +176,7 @@ def leave_out_sealed(duties: Sequence[D]) -> list[D]:
 
 def require_visit_unsealed(organization_id: UUID, held_on: date) -> None:
     """Refuse to change what a visit came to on which locked results rest."""
-    for seal in Seal.objects.standing().filter(first_on__lte=held_on, last_on__gte=held_on):
+    for seal in Seal.objects.standing().holding(held_on):
         place = _below([organization_id], seal, seal.visited)
         if place is not None:
             raise _sealed(

@@ -4,10 +4,20 @@ from taizhang.core.tracking import track
 from taizhang.domain.orgs import models
 from taizhang.kernel.errors import N_
 
+# What the lists of members show: its earlier values tell whether an action has corrected a locked period.
+DATED = ("person_id", "starts_on", "ends_on")
+OF_MEMBERSHIP = (*DATED, "organization_id", "standing", "ending", "later_ending", "later_ending_on")
+OF_PERSON = (
+    *("id", "name", "sex", "born_on", "ethnicity", "education", "job", "registration", "id_masked", "phone_masked"),
+    *("joined_on", "confirmed_on", "floating_since", "lost_contact_on"),
+)
+
 track(N_("organisation"), models.Organization, named_by=("code",))
 track(N_("organisation"), models.Placement, models.Office, models.Group, named_by=("organization__code", "starts_on"))
-track(N_("person"), models.Person, models.Exemption, models.PastAbsence)
+track(N_("person"), models.Person, remembered=OF_PERSON)
+track(N_("person"), models.Exemption, remembered=(*DATED, "ground"))
+track(N_("person"), models.PastAbsence, remembered=(*DATED, "kind"))
 track(N_("person"), models.PersonMerge)
-track(N_("membership"), models.Membership, named_by=("organization__code",))
-track(N_("post held"), models.Post, named_by=("organization__code", "kind"))
+track(N_("membership"), models.Membership, named_by=("organization__code",), remembered=OF_MEMBERSHIP)
+track(N_("post held"), models.Post, named_by=("organization__code", "kind"), remembered=(*DATED, "kind"))
 track(N_("holiday calendar"), models.CalendarDay, models.CalendarChange)

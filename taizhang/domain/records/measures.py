@@ -97,7 +97,7 @@ def dual_life(on: date, path: str = ROOT) -> ActivityQuerySet:
 
 
 def _of_year(on: date, path: str) -> ActivityQuerySet:
-    return Activity.objects.standing().known_on(on).filter(held_on__gte=date(on.year, 1, 1)).within(path, on)
+    return Activity.objects.standing_on(on).filter(held_on__gte=date(on.year, 1, 1)).within(path, on)
 
 
 def _months(on: date) -> list[Period]:

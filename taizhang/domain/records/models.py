@@ -11,10 +11,11 @@ from django.db import models
 from django.db.models import Exists, F, OuterRef, Q, Subquery
 from django_stubs_ext import WithAnnotations
 
+from taizhang.core.days import end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
-from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.models import Submission, select_state
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import State
@@ -60,7 +61,16 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
 
     def known_on(self, day: date) -> Self:
         """Find those held and known by the end of a day."""
-        return self.filter(held_on__lte=day, recorded_at__date__lte=day)
+        return self.filter(held_on__lte=day, recorded_at__lt=end_of_day(day))
+
+    def with_state(self, day: date) -> Self:
+        """Add `known_state`: the state of the review today or, for a locked day, at the lock."""
+        return self.annotate(known_state=select_state("submission", day))
+
+    def standing_on(self, day: date) -> Self:
+        """Find those known by a day that stand or, for a locked day, stood at the lock."""
+        rows = self.known_on(day).alias(known_state=select_state("submission", day))
+        return rows.filter(Q(known_state__in=STANDING_STATES))
 
 
 class Activity(BaseModel):

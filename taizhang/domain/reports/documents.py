@@ -13,13 +13,15 @@ from typing import Any
 from uuid import UUID
 
 from django.utils import timezone
+from django.utils.translation import override
 
 from taizhang import packs
 from taizhang.core.yaml_cursor import Cursor, read_file
 from taizhang.core.yaml_syntax import FileRefused
-from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.duties.corrections import describe_corrected_view, describe_correction
 from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.duties.packfile.sections import read_wording as words_of
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.inspections.models import Letter
 from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.orgs.models import Membership, Organization, Placement
@@ -28,7 +30,7 @@ from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.printouts import attendance_rolls
-from taizhang.domain.reports.fields.scope import Scope, Subject
+from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, Scope, Subject
 from taizhang.domain.reports.models import Citation, Report, Template, packed
 from taizhang.domain.reports.typesetting.document import (
     Block,
@@ -305,14 +307,19 @@ def compose_printout(
 ) -> Document:
     """Build a document of what is known on a day; `about` is its gathering or person, if it has one.
 
-    Names, members and rules are those of the gathering's day, or of the end of the period. The printout of an
-    organisation's locked period leaves out what became known after the lock, unless it is asked for `with_late`.
+    Names, members and rules are those of the gathering's day, or of the end of the period. The printout of a
+    locked period leaves out what became known after the lock, unless it is asked for `with_late`.
     """
     held_on = Activity.objects.get(pk=str(about)).held_on if kind.of is Subject.GATHERING else None
     place = find_nearest_place(organization.pk, held_on or min(period.last, on))
-    is_kept = kind.of is Subject.ORGANIZATION and not with_late
-    scope = Scope(place, period, find_known_day(place.path, period, on) if is_kept else on, kind.of, about, held_on)
+    seal = find_seal(place.path, period) if kind.of in (Subject.ORGANIZATION, Subject.MEMBER) else None
+    is_later = bool(seal and with_late and on >= timezone.localdate(seal.at))
+    scope = Scope(place, period, seal.limit(on) if seal and not is_later else on, kind.of, about, held_on)
     document, _filled = compose_document(kind, apply_template(kind, place, on).wording, scope)
+    if seal:
+        with override(DOCUMENT_LANGUAGE):
+            note = describe_corrected_view(seal) if is_later else describe_correction(seal, place.path)
+        document = replace(document, blocks=(*document.blocks, Paragraph((note,)))) if note else document
     rolls = attendance_rolls(scope) if kind.form is Form.MINUTES and kind.of is Subject.GATHERING else ()
     return replace(document, rolls=rolls, signed_by="" if rolls else document.signed_by)  # minutes bear no signature
 

@@ -1,12 +1,13 @@
 """Store submissions and every step of their review."""
 
-from datetime import date, timedelta
+from collections.abc import Collection
+from datetime import date, datetime, timedelta
 from typing import Self
 
 from django.db import models
-from django.db.models import OuterRef, Q, Subquery
+from django.db.models import F, OuterRef, Q, Subquery
 
-from taizhang.core.days import end_of_day
+from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import AppendOnly, BaseModel
 from taizhang.domain.orgs.models import Organization, PlacedQuerySet
 from taizhang.kernel.ids import uuid7
@@ -24,8 +25,16 @@ class SubmissionQuerySet(PlacedQuerySet["Submission"]):
 
     def waiting_on(self, day: date) -> Self:
         """Find those that waited for review at the end of a day, whatever happened since."""
+        if isinstance(day, LockedDay):
+            return self.in_states([State.SUBMITTED], day)
         undecided = Q(state=State.SUBMITTED) | Q(decided_at__gte=end_of_day(day))
         return self.known_on(day).filter(undecided)
+
+    def in_states(self, states: Collection[State], day: date) -> Self:
+        """Find those submitted by a day that are in one of some states, or on a locked day were: `known_state`."""
+        if isinstance(day, LockedDay):
+            return self.alias(known_state=_select_state_at(end_of_day(day), "pk")).filter(Q(known_state__in=states))
+        return self.known_on(day).alias(known_state=F("state")).filter(state__in=states)
 
     def late_on(self, day: date) -> Self:
         """Find those waiting for over a week at the end of a day."""
@@ -106,3 +115,13 @@ def last_return_reason(submission: str) -> Subquery:
     """Return the last return's reason, for the submission in a column."""
     returns = Step.objects.filter(submission=OuterRef(submission), move=Move.RETURN).order_by("-at")
     return Subquery(returns.values("because")[:1])
+
+
+def select_state(submission: str, on: date | None) -> F | Subquery:
+    """Select the state of the submission in a column: today's, but for a locked day the one at the lock."""
+    return _select_state_at(on.cutoff, submission) if isinstance(on, LockedDay) else F(f"{submission}__state")
+
+
+def _select_state_at(cutoff: datetime, submission: str) -> Subquery:
+    steps = Step.objects.filter(submission=OuterRef(submission), at__lt=cutoff)
+    return Subquery(steps.order_by("-at", "-id").values("after")[:1])

@@ -39,7 +39,7 @@ from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import act_once, refuse_used_identifier, run_once
 from taizhang.web.api.responses import Created, Items, Page, paginate
 from taizhang.web.api.schemas import Body, Sent, Word, build_body, read_body
-from taizhang.web.ui.locked_periods import show_as_locked
+from taizhang.web.ui.locked_periods import mention_corrections, show_as_locked
 from taizhang.web.ui.pages import PageRequest, find_organization, tree_day
 
 People = Annotated[list[UUID], Field(max_length=MAX_PLACES)]
@@ -219,6 +219,7 @@ def _find_place(request: PageRequest, code: str) -> Placement:
     year = Period.of_year(follow_year(request).year)
     place = find_organization(request, code)
     show_as_locked(request, place, year)
+    mention_corrections(request, place, year)
     return place
 
 

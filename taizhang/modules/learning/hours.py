@@ -13,7 +13,7 @@ from django.contrib.postgres.aggregates import ArrayAgg
 from django.db.models import Case, DateTimeField, F, Func, Q, QuerySet, Value, When
 from django.db.models.functions import Least
 
-from taizhang.core.days import end_of_day
+from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_pack
@@ -22,6 +22,7 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Person, Post
 from taizhang.domain.orgs.models.person import Registration
 from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
+from taizhang.domain.reviews.models import select_state
 from taizhang.modules.learning.calculation import (
     Days,
     History,
@@ -76,18 +77,18 @@ def find_hours_rule(on: date) -> HoursRule | None:
 
 
 def load_histories(
-    people: Collection[UUID] | QuerySet[Any], rule: HoursRule, on: date, known_at: datetime | None = None
+    people: Collection[UUID] | QuerySet[Any], rule: HoursRule, on: date, known_on: date | None = None
 ) -> defaultdict[UUID, History]:
     """Load what is recorded of people, without the days of joining; one query for any number.
 
-    With `known_at`, lessons that were recorded at that moment or later are left out, here and below.
+    With `known_on`, lessons that were recorded after that day are left out, here and below.
     """
     keys = people if isinstance(people, QuerySet) else bind_keys(people)
-    return _read_histories(prepare(_select_histories, keys, tuple(rule.codes), on, known_at).fetch_tuples())
+    return _read_histories(prepare(_select_histories, keys, tuple(rule.codes), on, known_on).fetch_tuples())
 
 
-def _select_histories(people: People, codes: Sequence[str], on: date, known_at: datetime | None) -> QuerySet[Any]:
-    sources = _find_lessons(people, codes, on, known_at)
+def _select_histories(people: People, codes: Sequence[str], on: date, known_on: date | None) -> QuerySet[Any]:
+    sources = _find_lessons(people, codes, on, known_on)
     lessons = (_select(name, rows, *_get_times(prefix)) for name, rows, prefix in sources)
     return _select_spans(people, people).union(*lessons, all=True)
 
@@ -97,11 +98,11 @@ def load_spans(people: People | None, newcomers: People) -> defaultdict[UUID, Hi
     return _read_histories(_select_spans(people, newcomers))
 
 
-def select_lessons(people: People | None, rule: HoursRule, on: date, known_at: datetime | None) -> QuerySet[Any]:
+def select_lessons(people: People | None, rule: HoursRule, on: date, known_on: date | None) -> QuerySet[Any]:
     """Select person, start and end of each lesson in the year up to a day; of everybody for None."""
     first, *others = (
         rows.filter(**{f"{prefix}held_on__year": on.year}).order_by().values_list("person", *_get_times(prefix))
-        for _name, rows, prefix in _find_lessons(people, rule.codes, on, known_at)
+        for _name, rows, prefix in _find_lessons(people, rule.codes, on, known_on)
     )
     return first.union(*others, all=True)
 
@@ -112,18 +113,18 @@ def find_absent_members() -> QuerySet[Person]:
 
 
 def load_member_histories(
-    people: Collection[Person], rule: HoursRule, on: date, known_at: datetime | None = None
+    people: Collection[Person], rule: HoursRule, on: date, known_on: date | None = None
 ) -> Mapping[UUID, History]:
     """Load the whole histories of a few people; one query."""
-    histories = load_histories([person.pk for person in people], rule, on, known_at)
+    histories = load_histories([person.pk for person in people], rule, on, known_on)
     for person in people:
         histories[person.pk].joined_on, histories[person.pk].confirmed_on = person.joined_on, person.confirmed_on
     return histories
 
 
-def list_study_rows(person_id: UUID, rule: HoursRule, on: date, known_at: datetime | None = None) -> list[StudyRow]:
+def list_study_rows(person_id: UUID, rule: HoursRule, on: date, known_on: date | None = None) -> list[StudyRow]:
     """List what is behind a member's hours of a year, newest first."""
-    rows = list(_find_study_rows([person_id], rule, on, known_at))
+    rows = list(_find_study_rows([person_id], rule, on, known_on))
     rows.sort(key=lambda row: (row.held_on, row.lesson or (), row.key))
     credits = iter(credit_minutes([row.lesson for row in rows if row.lesson]))
     for index, row in enumerate(rows):
@@ -134,66 +135,67 @@ def list_study_rows(person_id: UUID, rule: HoursRule, on: date, known_at: dateti
     return rows[::-1]
 
 
-def _find_study_rows(people: People, rule: HoursRule, on: date, known_at: datetime | None) -> Iterator[StudyRow]:
-    for attendance in _find_attendances(people, rule.codes, on, known_at).select_related("activity"):
+def _find_study_rows(people: People, rule: HoursRule, on: date, known_on: date | None) -> Iterator[StudyRow]:
+    for attendance in _find_attendances(people, rule.codes, on, known_on).select_related("activity"):
         activity, lesson = attendance.activity, None
         day, starts_at, ends_at = activity.held_on, activity.starts_at, activity.ends_at
         if starts_at is not None and ends_at is not None and starts_at < ends_at:
             lesson = Lesson(datetime.combine(day, starts_at), datetime.combine(day, ends_at))
         yield StudyRow(GATHERING, activity.pk, activity.title, day, lesson)
-    attended = _find_session_attendances(people, on, known_at).filter(session__held_on__year=on.year)
+    attended = _find_session_attendances(people, on, known_on).filter(session__held_on__year=on.year)
     for session in (row.session for row in attended.select_related("session__course__entry")):
         yield StudyRow(COURSE, session.course_id, str(session.course), session.held_on, session.lesson)
-    for home_lesson in _find_home_lessons(people, on, known_at):
+    for home_lesson in _find_home_lessons(people, on, known_on):
         yield StudyRow(HOME, home_lesson.pk, home_lesson.topic, home_lesson.held_on, home_lesson.lesson)
 
 
 def _find_lessons(
-    people: People | None, codes: Sequence[str], on: date, known_at: datetime | None
+    people: People | None, codes: Sequence[str], on: date, known_on: date | None
 ) -> Iterator[tuple[str, QuerySet[Any], str]]:
     """Yield for each source its list of a history, its rows, and the way from a row to its day and times."""
-    timed = _find_attendances(people, codes, on, known_at).filter(activity__ends_at__gt=F("activity__starts_at"))
+    timed = _find_attendances(people, codes, on, known_on).filter(activity__ends_at__gt=F("activity__starts_at"))
     yield "lessons", timed, "activity__"
-    yield "lessons", _find_home_lessons(people, on, known_at), ""
-    yield "courses", _find_session_attendances(people, on, known_at), "session__"
+    yield "lessons", _find_home_lessons(people, on, known_on), ""
+    yield "courses", _find_session_attendances(people, on, known_on), "session__"
 
 
 def _find_attendances(
-    people: People | None, codes: Sequence[str], on: date, known_at: datetime | None
+    people: People | None, codes: Sequence[str], on: date, known_on: date | None
 ) -> QuerySet[Attendance]:
-    return Attendance.objects.filter(
+    return Attendance.objects.alias(known_state=select_state("activity__submission", known_on)).filter(
         _is_of(people),
-        _is_known(known_at, "activity__"),
+        _is_known(known_on, "activity__"),
         presence=Presence.PRESENT,
         activity__held_on__range=(on.replace(month=1, day=1), on),
         activity__institutions__overlap=list(codes),
-        activity__submission__state__in=STANDING_STATES,
+        known_state__in=STANDING_STATES,
     )
 
 
-def _find_session_attendances(
-    people: People | None, on: date, known_at: datetime | None
-) -> QuerySet[SessionAttendance]:
+def _find_session_attendances(people: People | None, on: date, known_on: date | None) -> QuerySet[SessionAttendance]:
     """Find those of earlier years too: a year of probation lies in two."""
     stood = Q(session__course__entry__removed_at=None) | Q(session__course__entry__removed_at__gte=end_of_day(on))
     return SessionAttendance.objects.filter(
-        stood, _is_of(people), _is_known(known_at, "session__"), session__held_on__lte=on
+        stood, _is_of(people), _is_known(known_on, "session__"), session__held_on__lte=on
     )
 
 
-def _find_home_lessons(people: People | None, on: date, known_at: datetime | None) -> QuerySet[HomeLesson]:
+def _find_home_lessons(people: People | None, on: date, known_on: date | None) -> QuerySet[HomeLesson]:
     days = (on.replace(month=1, day=1), on)
-    return HomeLesson.objects.filter(_is_of(people), _is_known(known_at), held_on__range=days, removed_at=None)
+    stands = Q(removed_at=None)
+    if isinstance(known_on, LockedDay):
+        stands |= Q(removed_at__gte=known_on.cutoff)
+    return HomeLesson.objects.filter(stands, _is_of(people), _is_known(known_on), held_on__range=days)
 
 
 def _is_of(people: People | None, field: str = "person") -> Q:
     return Q() if people is None else Q(**{f"{field}__in": people})
 
 
-def _is_known(known_at: datetime | None, prefix: str = "") -> Q:
-    return (
-        Q() if known_at is None else Q(**{f"{prefix}recorded_at__lt": known_at}) | Q(**{f"{prefix}recorded_at": None})
-    )
+def _is_known(known_on: date | None, prefix: str = "") -> Q:
+    if known_on is None:
+        return Q()
+    return Q(**{f"{prefix}recorded_at__lt": end_of_day(known_on)}) | Q(**{f"{prefix}recorded_at": None})
 
 
 def _read_histories(rows: Iterable[Any]) -> defaultdict[UUID, History]:

@@ -2,14 +2,13 @@
 
 from collections.abc import Collection
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from typing import TypeVar
 from uuid import UUID
 
 from django.db.models import Count, Model, OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import Coalesce
 
-from taizhang.core.days import end_of_day
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Person, Placement
@@ -67,15 +66,15 @@ def follow_year(request: PageRequest) -> date:
     return tree_day(request)
 
 
-def get_known_at(request: PageRequest) -> datetime | None:
-    """Return the moment from which entries are too late for a page of another day; None for today's."""
-    return None if request.on == request.today else end_of_day(request.on)
+def get_known_on(request: PageRequest) -> date | None:
+    """Return the last day whose entries count for a page of another day; None for today's."""
+    return None if request.on == request.today else request.on
 
 
 def calculate_member_hours(request: PageRequest, people: list[Person], rule: HoursRule) -> list[MemberHours]:
     """Calculate where people stand as of the day of the page; one query."""
     on, names = tree_day(request), distinct_names(people)
-    histories = load_member_histories(people, rule, on, get_known_at(request))
+    histories = load_member_histories(people, rule, on, get_known_on(request))
     return [
         MemberHours(
             person,
@@ -98,7 +97,7 @@ def list_place_hours(request: PageRequest, place: Placement) -> list[PlaceHours]
     children = Placement.objects.filter(parent=place.organization_id).select_related("organization")
     places = [place, *within_then(request, children, TOTALS, until=tree_day(request)).order_by("path")]
     totals = dict.fromkeys((row.path for row in places), Totals())
-    for path, branch_totals in count_by_branch(place.path, tree_day(request), get_known_at(request)).items():
+    for path, branch_totals in count_by_branch(place.path, tree_day(request), get_known_on(request)).items():
         for key in totals.keys() & {path, *trees.above(path)}:
             totals[key] += branch_totals
     return [PlaceHours(row, totals[row.path]) for row in places]

@@ -9,7 +9,7 @@ from django.utils.translation import gettext, pgettext
 from taizhang.modules.learning.calculation import Outcome, calculate_progress
 from taizhang.modules.learning.hours import find_hours_rule, load_histories
 from taizhang.modules.learning.labels import ANSWER_LABELS, SOURCE_LABELS, format_times
-from taizhang.modules.learning.lookups import get_known_at
+from taizhang.modules.learning.lookups import get_known_on
 from taizhang.modules.learning.models import Answer, HomeLesson, Invitation, SessionAttendance
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.ui.formats import format_day, format_number
@@ -21,7 +21,7 @@ def list_hour_lines(request: PageRequest) -> Iterator[Line]:
     rule, person_id = find_hours_rule(request.on), request.account.person_id
     if rule is None:
         return
-    history = load_histories([person_id], rule, request.on, get_known_at(request))[person_id]
+    history = load_histories([person_id], rule, request.on, get_known_on(request))[person_id]
     if not any(days.holds(request.on) for days in history.memberships):
         return
     progress = calculate_progress(history, rule.norm, request.on)

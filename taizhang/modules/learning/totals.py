@@ -6,7 +6,7 @@ What they owe is kept until the roster changes, and the database sums up their l
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import date, datetime
+from datetime import date
 from decimal import Decimal
 from fractions import Fraction
 from functools import cache, partial
@@ -88,13 +88,13 @@ class Totals:
         return Decimal(round(10 * self.exact_hours / self.expected)).scaleb(-1) if self.expected else None
 
 
-def count_by_branch(path: str, on: date, known_at: datetime | None = None) -> dict[str, Totals]:
+def count_by_branch(path: str, on: date, known_on: date | None = None) -> dict[str, Totals]:
     """Add up the members of each branch at or below a path, by the branch's path."""
     rule = find_hours_rule(on)
     if rule is None:
         return {}
-    key = ("hours", path, on, known_at, rule.norm, rule.codes)
-    return cached_as(key, partial(_count_by_branch, path, rule, on, known_at), TABLES, find_records_version())
+    key = ("hours", path, on, known_on, rule.norm, rule.codes)
+    return cached_as(key, partial(_count_by_branch, path, rule, on, known_on), TABLES, find_records_version())
 
 
 def check_hours(path: str, on: date) -> dict[str, bool]:
@@ -117,8 +117,8 @@ def find_records_version() -> str:
     return entries.values_list("hash", flat=True).last() or ""
 
 
-def _count_by_branch(path: str, rule: HoursRule, on: date, known_at: datetime | None) -> dict[str, Totals]:
-    minutes = _sum_minutes(path, rule, on, known_at)
+def _count_by_branch(path: str, rule: HoursRule, on: date, known_on: date | None) -> dict[str, Totals]:
+    minutes = _sum_minutes(path, rule, on, known_on)
     return {branch: _add_up(owed, minutes, rule.norm) for branch, owed in _load_owed(path, rule.norm, on).items()}
 
 
@@ -138,8 +138,8 @@ def _select_people(path: str, on: date) -> People | None:
     return Membership.objects.on(on).placed(on).under(path).values("person") if above(path) else None
 
 
-def _sum_minutes(path: str, rule: HoursRule, on: date, known_at: datetime | None) -> dict[str, int]:
-    lessons = select_lessons(_select_people(path, on), rule, on, known_at)
+def _sum_minutes(path: str, rule: HoursRule, on: date, known_on: date | None) -> dict[str, int]:
+    lessons = select_lessons(_select_people(path, on), rule, on, known_on)
     by_person = Subquery(lessons, output_field=JSONField(), template=MINUTES)
     return Organization.objects.values_list(by_person, flat=True).first() or {}
 

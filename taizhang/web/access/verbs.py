@@ -433,6 +433,7 @@ VERBS: Mapping[str, StrPromise] = {
     "years.let-end": _("let a rule pack or scheme end with a year"),
     "years.skip": _("skipped a step of the year end"),
     "years.revoke": _("revoked a decision about the year end"),
+    "periods.correct": _("corrected the members of a locked period"),
     "years.lock": _("locked a year without an assessment"),
     "years.unlock": _("unlocked a year that was locked without an assessment"),
 }

@@ -29,6 +29,8 @@ TEXT = """The same actions and permissions as the pages, for programs. Every num
 * Every refusal is a problem (RFC 9457) with a `code` that does not change with the language.
 * A register with personal details needs the permission `people.reveal` as well; without it the answer is 403
   `registers.sealed`. Each reading of its entries is noted in the audit trail, with the name of the key.
+* The answer to a change that concerns locked periods also has `locked_periods`, such as `["2026"]`. An answer that
+  shows a locked period with later corrections has the header `Corrected-After-Lock`.
 * Lists come in parts: follow `next` and `previous`, which stand in the header `Link` too.
 """
 ALWAYS = (400, 401, 403, 404, 405, 406, 422, 429)

@@ -1,6 +1,7 @@
 """Build responses: JSON with its version, lists in parts, receipts for items sent together."""
 
 import hashlib
+import json
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
@@ -18,6 +19,7 @@ from pydantic import BaseModel, Field
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.problems import api_error
 from taizhang.web.ui.lists.paging import slice_rows
+from taizhang.web.ui.locked_periods import get_lock_note
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.templating import change_query
 
@@ -65,12 +67,16 @@ def json_response(request: HttpRequest, answer: BaseModel | Created) -> HttpResp
     assert isinstance(model, BaseModel)  # noqa: S101  # for the type checker
     content = model.model_dump_json().encode()
     tag = _tag(content)
+    if periods := getattr(request, "locked_periods", None):  # about this request, and so no part of the version
+        content = json.dumps({**model.model_dump(mode="json"), "locked_periods": periods}, ensure_ascii=False).encode()
     if request.method in ("GET", "HEAD") and _known(request, "If-None-Match", tag):
         response = HttpResponse(status=304)
         del response.headers["Content-Type"]
     else:
         response = HttpResponse(content, status=status, content_type="application/json")
     response.headers["ETag"] = tag
+    if get_lock_note(request):
+        response.headers["Corrected-After-Lock"] = "true"
     if isinstance(model, Page):
         links = [f'<{url}>; rel="{rel}"' for rel, url in (("next", model.next), ("prev", model.previous)) if url]
         if links:

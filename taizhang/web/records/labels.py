@@ -1,6 +1,6 @@
 """Labels of records: why a person does not count, the state of a record, when a duty is due."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
@@ -9,8 +9,12 @@ from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.core.language import in_words
+from taizhang.domain.duties.late_changes import (
+    Effect,
+)
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.records.attendance import (
     BIRTHDAYS,
     DUES,
@@ -25,10 +29,11 @@ from taizhang.domain.records.entry import ABSENCE_REASONS, ABSENT_CODE, OTHER_CO
 from taizhang.domain.records.models import Presence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import Move, State
 from taizhang.web.duties.labels import describe_missed
 from taizhang.web.ui.formats import format_period
+from taizhang.web.ui.late_changes import describe_effect
 
 STATES: dict[str, tuple[StrPromise, str]] = {
     State.SUBMITTED: (_("Waiting for review"), "waiting"),
@@ -172,3 +177,11 @@ def name_themes(activities: Sequence[Any]) -> None:
     packs = PacksByDay.load()
     for activity in activities:
         activity.theme_name = theme_name(packs.on(activity.held_on), activity.theme)
+
+
+def describe_lock(path: str | None, held_on: date, duties: Iterable[Duty] = ()) -> str:
+    """Say what becomes of a record whose day, or one of whose duties, lies in a locked period; else nothing."""
+    for day in (held_on, *(duty.due_on for duty in duties)):
+        if path and (seal := find_seal(path, Span(day, day))):
+            return describe_effect(Effect.KEPT, [seal.period])
+    return ""

@@ -19,7 +19,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.measures import list_red_themes
-from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision, Draft
+from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet, Decision, Draft
 from taizhang.kernel.period_kind import Kind as Every
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
@@ -30,6 +30,7 @@ from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ASKED, FILE, Column, Table
 from taizhang.web.ui.lists.views import Bar, Listing, Summary, render_list
+from taizhang.web.ui.locked_periods import show_as_locked
 from taizhang.web.ui.pages import PageRequest, page, tree_day, within, within_or_past, within_then
 from taizhang.web.ui.readers import find_own_subtree
 
@@ -45,7 +46,7 @@ TABLE = Table(
         Column("held_on", _("Held on"), by=("held_on",)),
         Column("present", _("Present"), by=("present",), align="end"),
         Column("expected", _("Expected"), align="end", shown=FILE),
-        Column("state", _("State"), lambda row: labels.state(row.submission.state)["word"]),
+        Column("state", _("State"), lambda row: labels.state(row.known_state)["word"]),
         Column("recorded_at", _("Recorded"), by=("recorded_at",)),
         Column("recorded_by", _("Recorded by"), "submission.submitted_by_name", shown=ASKED),
         Column("theme", _("Theme of the gathering"), "theme_name", shown=FILE),
@@ -62,7 +63,7 @@ STANDING = "standing"  # handed in, and neither sent back nor withdrawn
 
 
 def _at_state(rows: Any, state: str) -> Any:
-    return rows.standing() if state == STANDING else rows.filter(submission__state=state)
+    return rows.filter(known_state__in=STANDING_STATES if state == STANDING else [state])
 
 
 def _states() -> list[tuple[str, str]]:
@@ -113,6 +114,7 @@ def records(request: PageRequest) -> HttpResponseBase:
     """List everything submitted in scope, whatever its state."""
     chosen = RecordPageFilter.from_query(request.GET)
     place = _place(request, chosen.organization) if chosen.organization else None
+    show_as_locked(request, place, chosen.period if chosen.on else None)  # as the summary that links here
     listing = Listing(
         _("Records"),
         TABLE,
@@ -151,7 +153,8 @@ def find_records(request: PageRequest, code: str = "", place: Placement | None =
     """
     narrow = within_or_past if code else within  # the new office of an organisation reads its earlier records too
     rows: ActivityQuerySet = narrow(request, Activity.objects.select_related("submission"), VIEW)
-    rows = rows.known_on(request.on) if request.on < request.today else rows.filter(held_on__lte=request.on)
+    rows = rows.filter(held_on__lte=request.on) if request.on == request.today else rows.known_on(request.on)
+    rows = rows.with_state(request.on)
     if not code:
         return rows
     place = place or _place(request, code)

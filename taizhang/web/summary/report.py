@@ -18,7 +18,7 @@ from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.models import Activity, ActivityQuerySet, Decision
+from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet, Decision
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
@@ -86,8 +86,8 @@ def _counted(rows: ActivityQuerySet) -> Iterable[Mapping[str, Any]]:
         .values("institutions")
         .annotate(
             held=Count("pk"),
-            waiting=Count("pk", filter=Q(submission__state=State.SUBMITTED)),
-            approved=Count("pk", filter=Q(submission__state=State.APPROVED)),
+            waiting=Count("pk", filter=Q(known_state=State.SUBMITTED)),
+            approved=Count("pk", filter=Q(known_state=State.APPROVED)),
             came=Sum("present", default=0),
             counted=Sum("expected", default=0),
             decided=Count("pk", filter=Q(pk__in=Decision.objects.order_by().values("activity_id"))),
@@ -127,7 +127,7 @@ class SummaryReport:
     request: PageRequest
     place: Placement
     period: Period
-    locked_on: date | None = None  # records that were entered after this day do not count
+    locked_on: date | None = None
 
     @property
     def parts(self) -> list[SummaryPart]:
@@ -158,8 +158,8 @@ class SummaryReport:
 
     def rows(self) -> ActivityQuerySet:
         """Return the records of the period, as their list shows them."""
-        rows = find_records(self.request, self.place.organization.code, self.place).in_period(self.period).standing()
-        return rows.known_on(self.locked_on) if self.locked_on else rows
+        rows = find_records(self.request, self.place.organization.code, self.place).in_period(self.period)
+        return rows.filter(Q(known_state__in=STANDING_STATES))
 
     @cached_property
     def gatherings(self) -> Gatherings:

@@ -19,7 +19,7 @@ from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
-from taizhang.web.ui.locked_periods import show_as_locked
+from taizhang.web.ui.locked_periods import get_lock_note, mention_corrections, show_as_locked
 from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past, page, render_page
 from taizhang.web.ui.templating import organization_options
@@ -43,11 +43,13 @@ def summary(request: PageRequest) -> HttpResponseBase:
     period = filters.period or Period.containing(request.on, Kind.WEEK)
     place, spans = _place(request, filters.organization), _spans(filters, request.on, period)
     report = SummaryReport(request, place, period, locked_on=show_as_locked(request, place, period))
+    mention_corrections(request, place, period)
     with recent_counts(request):
         parts, title = report.parts, f"{report.place.short_name} · {written(period)}"
     lines = [replace(line, part=part.name) for part in parts for line in part.lines]
     if (output_format := request.GET.get("format", "")) == "xlsx":
-        return workbook_response(TABLE, lines, f"{report.place.short_name}-{period}", Origin(title, request.path))
+        origin = Origin(title, request.path)
+        return workbook_response(TABLE, lines, f"{place.short_name}-{period}", origin, note=get_lock_note(request))
     if output_format == "print":
         return print_response(request, TABLE, lines, title, [(gettext("Days"), _days(period))])
     context = {

@@ -25,6 +25,7 @@ from taizhang.kernel.files import file_name
 from taizhang.web.ui import clock
 
 TYPED = "typed:"  # before what comes back with a refusal
+CAME_FROM = "came_from"  # the input that names the page of a form, after a question has come between
 WORTH = 20  # characters: less is typed again sooner than copied
 SECRET = ("password", "csrf", "secret", "token", "income")
 UNREADABLE_FORM = "web.unseen"  # of a form that was refused before its page read it
@@ -179,9 +180,14 @@ def redirect_to_sign_in(request: HttpRequest) -> HttpResponse:
 
 def redirect_back(request: HttpRequest, otherwise: str = "/") -> HttpResponse:
     """303 to the page the form was on."""
-    came_from = request.headers.get("Referer", "")
+    return see_other(find_origin(request, otherwise))
+
+
+def find_origin(request: HttpRequest, otherwise: str = "/") -> str:
+    """Return the address of the page that the form was on, if it is one of ours."""
+    came_from = request.POST.get(CAME_FROM) or request.headers.get("Referer", "")
     is_own_page = url_has_allowed_host_and_scheme(came_from, {request.get_host()}, require_https=request.is_secure())
-    return see_other(came_from if is_own_page else otherwise)
+    return came_from if is_own_page else otherwise
 
 
 def wants_json(request: HttpRequest) -> bool:

@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from datetime import date
 
 from django.db.models import F
-from django.utils import timezone
 from django.utils.translation import gettext
 
+from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.parts import NOT_PERMITTED, Folder, Item, Omission
@@ -83,7 +83,7 @@ def _compose_minutes(folder: Folder, record: PlacedActivity, known_on: date) -> 
     lines = [roll.label + gettext(": ") + SEPARATOR.join(roll.names) for roll in minutes.rolls]
     if record.submission.state != State.APPROVED:
         lines.append(gettext("(This record had not been reviewed when the archive was made.)"))
-    if timezone.localdate(record.recorded_at) > known_on:
+    if record.recorded_at >= end_of_day(known_on):
         lines.append(gettext("(This record was entered after the year was locked, and is not in the year book.)"))
     title = f"{record.held_on:%Y-%m-%d} {minutes.title}"
     return Annex(title, (*minutes.blocks, *(Paragraph((line,)) for line in lines)))

@@ -301,7 +301,7 @@ def _counts_of_totals(kind: Kind, totals: IntArray) -> PeriodCounts:
 
 def count_attendance(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     """Count people present and expected at each month's valid gatherings."""
-    activities = Activity.objects.standing().known_on(asked.on).in_period(Period.of_year(asked.year))
+    activities = Activity.objects.standing_on(asked.on).in_period(Period.of_year(asked.year))
     grouped = asked.within(activities).order_by().values_list("organization_id", ExtractMonth("held_on"))
     rows = grouped.annotate(came=Sum("present"), awaited=Sum("expected"))
     return {"attendance": (counts.of(Kind.MONTH, rows, known=True),)}

@@ -73,7 +73,9 @@ def unfulfil(*, source_ids: Iterable[UUID], remaining: Sequence[Claimed] = (), b
     """
     wait_for_lock(Lock.SEALS, shared=True)  # in case these duties are being sealed
     standing = Fulfilment.objects.standing().filter(source_id__in=list(source_ids))
-    require_unsealed(cast(Duty, fulfilment.duty) for fulfilment in standing.select_related("duty"))
+    fulfilments = list(standing.select_related("duty"))
+    since = min((fulfilment.learnt_at for fulfilment in fulfilments), default=None)
+    require_unsealed((cast(Duty, fulfilment.duty) for fulfilment in fulfilments), since)
     undone = standing.take_back(by)
     if remaining:
         Fulfilment.objects.filter(pk__in=_find_unsupported(remaining)).take_back(by)

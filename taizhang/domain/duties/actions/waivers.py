@@ -35,6 +35,7 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
     """Let an organisation off a duty, with a reason; it leaves the denominator. Sending it twice is harmless."""
     because = clean_reason(because)
     lock_open_duty(duty, by)
+    require_unsealed([duty])
     if Fulfilment.objects.filter(duty=duty).exists():
         raise already_met_error()
     waiver = Waiver.objects.filter(duty=duty).first()
@@ -52,6 +53,7 @@ def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     """Withdraw a waiver, with a reason; the duty is owed again. The row is kept for the days on which it applied."""
     because = clean_reason(because)
     lock_open_duty(duty, by)
+    require_unsealed([duty])
     waiver = Waiver.objects.filter(duty=duty).first()
     if waiver is None:
         raise Refused(
@@ -97,12 +99,11 @@ def clean_reason(because: str) -> str:
 
 
 def lock_open_duty(duty: Duty, by: Actor) -> None:
-    """Lock the duty; refuse if its books are closed or locked results use it: the past is not judged again."""
+    """Lock the duty; refuse if its books are closed: the past is not judged again."""
     wait_for_lock(Lock.SEALS, shared=True)
     Duty.objects.select_for_update(of=("self",), no_key=True).get(pk=duty.pk)
     if duty.closes_on < by.on:
         raise books_closed_error(duty)
-    require_unsealed([duty])
 
 
 def books_closed_error(duty: Duty) -> Refused:

@@ -15,6 +15,9 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.access.policy import holders
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.late_changes import (
+    report_late_entries,
+)
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import load_rules
 from taizhang.domain.notices.actions.notifications import notify
@@ -48,6 +51,7 @@ def reverse_entry(*, entry: PointEntry, because: str, by: Actor) -> Reversal:
     existing = Reversal.objects.filter(entry=entry).first()
     if existing is not None:
         raise _already(existing)
+    report_late_entries((entry.organization_id, entry.happened_on))
     try:
         with transaction.atomic():
             reversal = _write([entry], because, by)[0]
@@ -179,6 +183,7 @@ def enter_points(*, entry: ManualEntry, by: Actor) -> PointEntry:
     check_entry_day(entry.happened_on, by.on)
     _refuse_holder(entry, by)
     created = _row(entry, _clause(entry), because, by)
+    report_late_entries((entry.organization_id, entry.happened_on))
     try:
         with transaction.atomic():
             created.save()

@@ -6,6 +6,9 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, unfulfil
 from taizhang.domain.duties.actions.waivers import already_waived_error, lock_open_duty
+from taizhang.domain.duties.late_changes import (
+    report_late_entries,
+)
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.records.actions.evidence import Upload
 from taizhang.domain.records.evidence import keep
@@ -25,6 +28,7 @@ def close_decision(*, duty: Duty, done_on: date, words: str, upload: Upload | No
         raise already_waived_error(waiver)
     if fulfilment := Fulfilment.objects.filter(duty=duty).first():
         return _require_same_closing(fulfilment, words, by)
+    report_late_entries((duty.organization_id, done_on))
     evidence = keep(upload=upload, organization=duty.organization, draft_id=None, by=by) if upload else None
     closing: Closing = Closing.objects.create(duty=duty, words=words, evidence=evidence)
     fulfil(claims=[Claimed(duty.pk, duty.needed, CLOSING_SOURCE, closing.pk, done_on, by.at)], by=by)

@@ -14,6 +14,11 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import copy_rows, insert_many
 from taizhang.core.inputs import read_inputs, serialize_inputs
 from taizhang.core.statements import bind_keys, prepare_all
+from taizhang.domain.duties.late_changes import (
+    build_locked_refusal,
+    report_late_entries,
+)
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.names import reviewers_of
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
@@ -36,6 +41,8 @@ Snapshot = dict[str, Any]
 _ATTENDANCE = ("id", "activity_id", "person_id", "presence", "reason", "counts", "votes", "why_not", "guest")
 _SAID = {True: "t", False: "f"}
 REVISABLE = (State.SUBMITTED, State.RETURNED, State.WITHDRAWN)
+# The parts of a snapshot that no number or list of a period shows.
+UNCOUNTED = {"minutes", "topics", "place", "lecturer", "chair", "chair_id", "guest_names", "ballots", "evidence"}
 
 
 def take_snapshot(activity: Activity) -> Snapshot:
@@ -250,6 +257,7 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     _refuse_revision(submission, by)
     before = take_snapshot(activity)
     plan = plan_entries([(entry, by)])[0]
+    seal = _find_showing_seal(activity, entry.held_on)
     delete_related_rows(activity)
     update_activity(activity, plan)
     activity.late = is_recorded_late(timezone.localdate(activity.recorded_at), activity.held_on)
@@ -257,9 +265,25 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     insert_related_rows([plan])
     _hand_in_again(submission, plan, by)
     revised = _stored().get(pk=entry.id)
-    details = {**compare_snapshots(before, take_snapshot(revised)), "sha256": calculate_digests([entry.id])[entry.id]}
+    details: dict[str, Any] = {
+        **compare_snapshots(before, take_snapshot(revised)),
+        "sha256": calculate_digests([entry.id])[entry.id],
+    }
+    if seal and details["before"].keys() - UNCOUNTED:
+        raise build_locked_refusal(
+            seal, N_("Minutes and files can still be added. For other changes, withdraw it and record it again.")
+        )
     note(Note("records.revise", revised, by, details=details))
     return revised
+
+
+def _find_showing_seal(activity: Activity, new_day: date) -> Seal | None:
+    """Find a lock whose view a revision would alter: the record stood then, and its old or new day is locked."""
+    seals = Seal.objects.standing().of(activity.organization_id).filter(at__gte=activity.recorded_at)
+    for seal in seals.holding(activity.held_on) | seals.holding(new_day):
+        if Activity.objects.standing_on(seal.limit(date.max)).filter(pk=activity.pk).exists():
+            return seal
+    return None
 
 
 def _hand_in_again(submission: Submission, plan: Plan, by: Actor) -> None:
@@ -282,6 +306,7 @@ def _hand_in_again(submission: Submission, plan: Plan, by: Actor) -> None:
 def withdraw_record(*, activity: Activity, because: str = "", by: Actor) -> Activity:
     """Withdraw a record that waits or was returned; it can be submitted again."""
     apply_move(submission_id=activity.submission_id, move=Move.WITHDRAW, because=because, by=by)
+    report_late_entries((activity.organization_id, activity.held_on))
     note(Note("records.withdraw", activity, by, details={"because": because.strip()}))
     return _stored().get(pk=activity.pk)
 

@@ -11,6 +11,9 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.decisions import drop_decisions, from_decisions
 from taizhang.domain.duties.actions.fulfil import fulfil, hold, unfulfil
+from taizhang.domain.duties.late_changes import (
+    report_late_entries,
+)
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.points.actions.entries import reverse_sources
@@ -58,6 +61,7 @@ def approve_records(*, submission_ids: Iterable[UUID], by: Actor) -> ApprovalRes
         raise moved.skipped[0].why
     gatherings = load_gatherings(submission.pk for submission in moved.done)
     _refuse_others(moved.done)
+    report_late_entries(*((gathering.organization_id, gathering.held_on) for gathering in gatherings))
     fulfilled = _fulfil_duties(gatherings, by)
     packs = PacksByDay.load() if gatherings else PacksByDay([])
     tally = _Tally()
@@ -204,6 +208,7 @@ def undo_approvals(*, submission_ids: Iterable[UUID], because: str, by: Actor) -
     gatherings = load_gatherings(submission.pk for submission in moved.done)
     sources = [gathering.id for gathering in gatherings]
     _reopen_duties(gatherings, sources, by)
+    report_late_entries(*((gathering.organization_id, gathering.held_on) for gathering in gatherings))
     decisions = [decision.decision_id for gathering in gatherings for decision in gathering.decisions]
     if decisions:
         drop_decisions(decision_ids=decisions, because=because, by=by)

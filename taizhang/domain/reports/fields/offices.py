@@ -123,7 +123,7 @@ def duties_by_month(scope: Scope) -> FieldValues:
 
 def count_gatherings(scope: Scope) -> FieldValues:
     """Count the submitted gatherings, and who came of those expected."""
-    columns = find_gatherings(scope).values_list("pk", "submission__state", "present", "expected")
+    columns = find_gatherings(scope).with_state(scope.on).values_list("pk", "known_state", "present", "expected")
     found = list(columns.order_by("held_on", "pk"))
     keys = tuple(key for key, *_rest in found)
     came = Measure(sum(row[2] for row in found), sum(row[3] for row in found))
@@ -139,7 +139,7 @@ def count_gatherings(scope: Scope) -> FieldValues:
 
 def latest_gatherings(scope: Scope) -> Sequence[FieldValues]:
     """Return the last approved gatherings, one of each organisation."""
-    rows = find_gatherings(scope).approved().order_by("-held_on", "-pk")
+    rows = find_gatherings(scope).filter(Q(known_state=State.APPROVED)).order_by("-held_on", "-pk")
     lines: dict[object, FieldValues] = {}
     for row in rows.values_list("organization_id", "held_on", "org_name", "title")[: MOST_LATEST * 10]:
         lines.setdefault(row[0], {"day": f"{row[1].month}月{row[1].day}日", "organization": row[2], "title": row[3]})
@@ -148,7 +148,7 @@ def latest_gatherings(scope: Scope) -> Sequence[FieldValues]:
 
 def find_gatherings(scope: Scope) -> ActivityQuerySet:
     """Find the gatherings of the period, by their organisation's place then."""
-    return Activity.objects.standing().in_period(scope.period).known_on(scope.on).within(scope.place.path, scope.on)
+    return Activity.objects.standing_on(scope.on).in_period(scope.period).within(scope.place.path, scope.on)
 
 
 def assessment_summary(scope: Scope) -> FieldValues:

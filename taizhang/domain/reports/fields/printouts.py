@@ -204,7 +204,7 @@ def read_membership(scope: Scope) -> FieldValues:
 def read_held_activities(scope: Scope) -> Sequence[FieldValues]:
     """Return what the organisation itself held, by day."""
     names = {rule.code: rule.name.zh for rule in scope.pack.institutions} if scope.pack else {}
-    rows = Activity.objects.standing().in_period(scope.period).known_on(scope.on)
+    rows = Activity.objects.standing_on(scope.on).in_period(scope.period)
     return [
         {
             "day": f"{row.held_on.month}月{row.held_on.day}日",

@@ -3,6 +3,10 @@
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import read_inputs
+from taizhang.domain.duties.late_changes import (
+    find_later_seal,
+    report_late_entries,
+)
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.learning.entries import HomeLessonEntry, check_entry
@@ -29,6 +33,7 @@ def record_home_lesson(*, person: Person, entry: HomeLessonEntry, by: Actor) -> 
     ).first()  # a restored one may be alike
     if lesson is None:
         lesson = HomeLesson.objects.create(**values, recorded_at=by.at)
+        report_late_entries((lesson.organization_id, lesson.held_on))
         note(Note("home-lessons.record", lesson, by, details={"on": lesson.held_on}))
     return lesson
 
@@ -37,11 +42,18 @@ def record_home_lesson(*, person: Person, entry: HomeLessonEntry, by: Actor) -> 
 def remove_home_lesson(*, lesson: HomeLesson, by: Actor) -> None:
     """Remove a lesson that was recorded by mistake."""
     if HomeLesson.objects.filter(pk=lesson.pk, removed_at=None).update(removed_at=by.at):
+        report_late_entries((lesson.organization_id, lesson.held_on))
         note(Note("home-lessons.remove", lesson, by))
 
 
 @action
 def restore_home_lesson(*, lesson: HomeLesson, by: Actor) -> None:
-    """Undo the removal of a lesson."""
-    if HomeLesson.objects.filter(pk=lesson.pk).exclude(removed_at=None).update(removed_at=None):
+    """Undo the removal of a lesson; if its period has been locked without it since, record it as a late entry."""
+    lesson = HomeLesson.objects.select_for_update().get(pk=lesson.pk)
+    if lesson.removed_at is None:
+        return
+    if find_later_seal(lesson.organization_id, lesson.held_on, lesson.removed_at):
+        record_home_lesson(person=lesson.person, entry=HomeLessonEntry(**read_inputs(HomeLessonEntry, lesson)), by=by)
+    else:
+        HomeLesson.objects.filter(pk=lesson.pk).update(removed_at=None)
         note(Note("home-lessons.restore", lesson, by))

@@ -9,6 +9,12 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.domain.duties.late_changes import (
+    build_locked_refusal,
+    find_later_seal,
+    report_late_entries,
+)
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.actions.facts import follow_facts
@@ -81,6 +87,7 @@ def take_roll(*, session: Session, present: Collection[UUID], by: Actor) -> None
             code="learning.no-place",
         )
     before = set(session.attendances.values_list("person", flat=True))
+    _check_locks(session, attendees ^ before)
     session.attendances.exclude(person__in=attendees).delete()
     new = attendees - before
     insert_many(SessionAttendance, [SessionAttendance(session=session, person_id=key) for key in sorted(new)])
@@ -96,6 +103,17 @@ def find_roll(session: Session) -> QuerySet[Person]:
     members = Membership.objects.on(session.held_on).values("person")
     accepted = Invitation.objects.filter(course=session.course_id, answer=Answer.ACCEPTED, person__in=members)
     return Person.objects.filter(Q(pk__in=accepted.values("person")) | Q(pk__in=session.attendances.values("person")))
+
+
+def _check_locks(session: Session, changed: Collection[UUID]) -> None:
+    """Refuse to change a roll with which a period was locked, since it has no history; report one that comes late."""
+    memberships = Membership.objects.on(session.held_on).filter(person__in=changed)
+    branches = set(memberships.values_list("organization", flat=True))
+    if session.log_row is not None and Seal.objects.standing().holding(session.held_on).exists():
+        for key in branches:
+            if seal := find_later_seal(key, session.held_on, session.recorded_at or session.log_row.at):
+                raise build_locked_refusal(seal)
+    report_late_entries(*((key, session.held_on) for key in branches))
 
 
 def _reload(session: Session) -> Session:

@@ -24,7 +24,7 @@ from taizhang.modules.learning.lookups import (
     calculate_member_hours,
     find_home_lesson,
     follow_year,
-    get_known_at,
+    get_known_on,
     list_branch_hours,
     list_place_hours,
     list_removable_lessons,
@@ -39,7 +39,7 @@ from taizhang.web.orgs.people.past_members import find_person_as_of, show_member
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.exports import workbook_response
 from taizhang.web.ui.lists.tables import Table
-from taizhang.web.ui.locked_periods import show_as_locked
+from taizhang.web.ui.locked_periods import get_lock_note, mention_corrections, show_as_locked
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page, tree_day
 from taizhang.web.ui.shortcuts import catch_refusal
 
@@ -54,6 +54,7 @@ def hours(request: PageRequest) -> HttpResponseBase:
     words = plain_words(request.GET.get("q", ""))
     title = gettext("Hours of study: %(name)s") % {"name": place.short_name}
     locked_on = show_as_locked(request, place, Period.of_year(tree_day(request).year))
+    mention_corrections(request, place, Period.of_year(tree_day(request).year))
     context = {"title": title, "place": place, "locked_on": locked_on, **_describe_rule(request, rule)}
     if has_permission_over(request, MEMBERS, place) and (members := list_branch_hours(request, place, rule)):
         totals = Totals.of([member.progress for member in members])
@@ -127,7 +128,7 @@ def _render_member(
         return render_page(request, "learning/no_rule.html")
     locked_on = show_member_as_locked(request, person.pk, on.year)
     [member] = calculate_member_hours(request, [person], rule)
-    rows = list_study_rows(person.pk, rule, on, get_known_at(request))
+    rows = list_study_rows(person.pk, rule, on, get_known_on(request))
     context = {
         "title": gettext("Hours of %(name)s in %(year)s") % {"name": person.name, "year": on.year},
         "member": member,
@@ -155,7 +156,7 @@ def _render_table(
     """Render calculated rows as a page, or with ?format=xlsx as a workbook."""
     table = table.chosen("")
     if request.GET.get("format") == "xlsx":
-        return workbook_response(table, rows, context["title"])
+        return workbook_response(table, rows, context["title"], note=get_lock_note(request))
     return render_page(
         request, template, {**context, "columns": table.columns, "lines": list(table.lines(rows))}, status=status
     )

@@ -222,7 +222,7 @@ class Ledger:
         return within_then(self.request, Placement.objects.filter(near), VIEW, until=self.tree_on).order_by("path")
 
     def _reach(self, duties: DutyQuerySet) -> DutyQuerySet:
-        rows = (within_or_past if self.filter.organization else within)(self.request, duties, VIEW)
+        rows = (within_or_past if self.filter.organization else within)(self.request, duties.issued_by(self.on), VIEW)
         if self.filter.own and self.place:
             return rows.filter(organization_id=self.place.organization_id)
         return rows.under(self.path) if self.filter.organization else rows

@@ -7,8 +7,8 @@ from django.utils.translation import gettext
 
 from taizhang.domain.assessments.lock_days import list_locked_labels
 from taizhang.domain.orgs.models import Membership, Person
+from taizhang.web.ui.late_changes import CONSENT as CONSENT
 
-CONSENT = "corrects_locked"  # the name of the checkbox
 BRANCH_FIELDS = ("to", "organization")
 
 

@@ -25,7 +25,7 @@ def find_person_as_of(request: PageRequest, key: UUID, permission: Permission, o
 def show_member_as_locked(request: PageRequest, person_id: UUID, year: int) -> date | None:
     """Show a past year of a person as known when the results of their branch were locked; return that day, if any."""
     days = Period.of_year(year)
-    if days.last >= request.today:
+    if min(days.last, request.on) >= request.today:
         return None
     last = Membership.objects.filter(person=person_id, starts_on__lte=days.last).order_by("starts_on").last()
     return show_as_locked(request, find_nearest_place(last.organization_id, days.last) if last else None, days)

@@ -23,7 +23,7 @@ from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.lookups import find_readable_record
 from taizhang.web.ui.documents import document_response, list_printouts
 from taizhang.web.ui.formats import format_period as written
-from taizhang.web.ui.locked_periods import find_shown_day
+from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 from taizhang.web.ui.shortcuts import first_or_refuse
 
@@ -52,7 +52,7 @@ def printout_list(request: PageRequest, code: str) -> HttpResponse:
         "years": [(key, label, query + kept_day) for key, label, query in years],
         "kept_day": kept_day,
         "may_see_dues": policy.may(request.account, Permission.DUES_VIEW, on=request.today),
-        "locked_on": known_on if known_on < request.on else None,
+        "locked_on": get_lock_day(known_on),
     }
     return render_page(request, "reports/printouts.html", context)
 
@@ -135,7 +135,8 @@ def member_printout(request: PageRequest, key: UUID, kind: str, ending: str) -> 
     )
     last = memberships.filter(starts_on__lte=year.last).first() or first_or_refuse(memberships, refusal)
     document_kind = _find_printout_kind(Subject.MEMBER, kind)
-    document = compose_printout(document_kind, last.organization, year, request.on, person.pk)
+    with_late = bool(request.GET.get("on"))
+    document = compose_printout(document_kind, last.organization, year, request.on, person.pk, with_late=with_late)
     return document_response(request, document, ending)
 
 

@@ -10,6 +10,7 @@ from typing import IO, Any
 
 from django.db.models import QuerySet
 from django.http import FileResponse, HttpResponse
+from django.utils.translation import gettext
 
 from taizhang.core.workbooks import CellWriter, create_workbook, to_cell_text
 from taizhang.kernel.files import file_name, sheet_name
@@ -33,12 +34,13 @@ def workbook_response(
     name: str,
     origin: Origin | None = None,
     names: ExportNames | None = None,
+    note: str = "",
 ) -> FileResponse:
     """Return the rows of a table as an .xlsx that is streamed from disk; `name` without its extension."""
     names = names or ExportNames()
     file = tempfile.TemporaryFile()  # noqa: SIM115  # FileResponse closes it once it is sent
     found = rows.iterator(chunk_size=CHUNK) if isinstance(rows, QuerySet) else rows
-    write_workbook(file, names.apply(table), found, names.sheet or name, origin or Origin(name))
+    write_workbook(file, names.apply(table), found, names.sheet or name, origin or Origin(name), note)
     file.seek(0)
     return FileResponse(file, as_attachment=True, filename=file_name(f"{name}.xlsx"), content_type=XLSX_TYPE)
 
@@ -50,10 +52,12 @@ def mark_download(response: FileResponse, mark: str) -> FileResponse:
     return response
 
 
-def write_workbook(file: IO[bytes], table: Table, rows: Iterable[Any], name: str, origin: Origin | None = None) -> int:
+def write_workbook(
+    file: IO[bytes], table: Table, rows: Iterable[Any], name: str, origin: Origin | None = None, note: str = ""
+) -> int:
     """Write the rows into a file, with a further sheet when one is full; return how many there were.
 
-    The file says which list it is, so that an import knows it again.
+    The file says which list it is, so that an import knows it again. A `note` stands below the rows.
     """
     book = create_workbook(file, origin or Origin(name))
     cells, bold, count, sheet = CellWriter(book), book.add_format({"bold": True}), 0, None
@@ -64,7 +68,9 @@ def write_workbook(file: IO[bytes], table: Table, rows: Iterable[Any], name: str
             cells.write(sheet, (count % SHEET_ROWS + 1, place), column.of(row), column.kind)
         count += 1
     if sheet is None:
-        _sheet(book, table, bold, sheet_name(name))
+        sheet = _sheet(book, table, bold, sheet_name(name))
+    if note:
+        sheet.write_string(count % SHEET_ROWS + 2, 0, gettext("Note: {sentence}").format(sentence=note))
     book.close()
     return count
 

@@ -29,6 +29,7 @@ from taizhang.web.ui.lists.layout import Layout
 from taizhang.web.ui.lists.names import with_distinct_names
 from taizhang.web.ui.lists.paging import SIZE, Slice, page_links, slice_rows
 from taizhang.web.ui.lists.tables import MOST, Column, Count, Table, count_together
+from taizhang.web.ui.locked_periods import get_lock_note
 from taizhang.web.ui.pages import PageRequest, cached_for_user, render_page, tree_day
 from taizhang.web.ui.templating import change_query
 
@@ -285,7 +286,9 @@ def _workbook(request: PageRequest, listing: Listing, asked: Filter, rows: Query
     """Return the ticked rows, else all, as a workbook."""
     table, chosen = listing.table.chosen(asked.columns, file=True), Selection.of(request.GET).narrow(rows)
     origin = Origin(str(listing.name), request.path, listing.taken_by)
-    response = workbook_response(table, chosen, listing.file or str(listing.name), origin, find_export_names(request))
+    response = workbook_response(
+        table, chosen, listing.file or str(listing.name), origin, find_export_names(request), get_lock_note(request)
+    )
     return mark_download(response, request.GET.get("mark", ""))
 
 

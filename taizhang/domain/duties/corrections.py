@@ -1,0 +1,159 @@
+"""Notice that an action has corrected the members of a locked period, and let that period's lists say so.
+
+Every action passes here when it finishes. What its rows said about the locked days before is compared with what they
+say now, so no action has to know which of its dates reach back.
+"""
+
+import json
+from collections.abc import Collection, Iterator, Sequence
+from datetime import date
+from enum import StrEnum
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.db.models import Model, Q
+from django.utils import timezone
+from django.utils.formats import date_format
+from django.utils.translation import gettext
+
+from taizhang.core.actions import Note
+from taizhang.core.language import in_words
+from taizhang.core.models import AuditEntry
+from taizhang.core.statements import bind_keys
+from taizhang.core.tracking import Changes, tracked_tables
+from taizhang.domain.duties.late_changes import Effect, report_change
+from taizhang.domain.duties.seals import Seal, list_office_labels, list_seals
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Person, Placement, Post
+from taizhang.domain.orgs.models.absence import AbsenceKind
+from taizhang.kernel import trees
+
+VERB = "periods.correct"
+LISTED: tuple[type[Model], ...] = (Person, Membership, Post, Exemption, PastAbsence)
+PREVIEWED_VERBS = ("imports.apply", "people.merge", "people.withdraw")  # whose previews ask about locked periods
+ABSENCES = {"floating_since": AbsenceKind.FLOATING.value, "lost_contact_on": AbsenceKind.LOST_CONTACT.value}
+Columns = dict[str, Any]
+
+
+class Aspect(StrEnum):
+    """What was corrected about a member; a list mentions only corrections of what it shows."""
+
+    DATES = "dates"
+    NAMES = "names"
+    PARTICULARS = "particulars"
+    NUMBERS = "numbers"
+
+
+class MemberFact(NamedTuple):
+    """One thing that a row says about a person in a period."""
+
+    aspect: Aspect
+    person_id: UUID
+    values: tuple[object, ...]
+    organization_id: UUID | None = None  # only of a membership
+
+
+def note_corrections(changes: Changes, notes: list[Note]) -> None:
+    """Add a note to those of an action if it has changed what the lists of a locked period show."""
+    written = [model for model in LISTED if model._meta.db_table in changes and changes[model._meta.db_table].before]
+    seals = [seal for seal in list_seals() if seal.at <= notes[-1].by.at] if written and notes else []
+    corrected = _compare(written, changes, seals) if seals else {}
+    if not corrected:
+        return
+    effect = Effect.CONFIRMED if any(note.verb in PREVIEWED_VERBS for note in notes) else Effect.CORRECTED
+    report_change(effect, (seal for seal, aspects in corrected.items() if Aspect.DATES in aspects))
+    details = {str(seal.period): aspects for seal, aspects in corrected.items()}
+    subjects = [seal.pk for seal in corrected]
+    # It comes first, because what is undone later must be the last entry of its action.
+    notes.insert(0, Note(VERB, None, notes[-1].by, label=" ".join(details), details=details, subjects=subjects))
+
+
+def describe_correction(seal: Seal, path: str, also: Collection[Aspect] = ()) -> str:
+    """Say that dates, names or further aspects of members at or below a path were corrected after a lock, if so."""
+    is_shown = Q()
+    for aspect in (Aspect.DATES, Aspect.NAMES, *also):
+        is_shown |= Q(details__contains={str(seal.period): {aspect.value: [trees.label(path)]}})
+    entries = AuditEntry.objects.filter(is_shown, verb=VERB, subjects__subject_id=seal.pk)
+    corrected_at = entries.values_list("at", flat=True).last()
+    if corrected_at is None:
+        return ""
+    sentence = gettext("The members of {period} were corrected after the lock, last on {day}. Scores and grades stay.")
+    return sentence.format(period=in_words(seal.period), day=date_format(timezone.localdate(corrected_at)))
+
+
+def describe_corrected_view(seal: Seal) -> str:
+    """Say that a locked period is shown with what was entered later."""
+    sentence = gettext("{period} is locked. This is the corrected view, with what was entered or withdrawn later.")
+    return sentence.format(period=in_words(seal.period))
+
+
+def _compare(
+    written: Sequence[type[Model]], changes: Changes, seals: Sequence[Seal]
+) -> dict[Seal, dict[str, list[str]]]:
+    """Return for each corrected period, by aspect, the labels of the organisations whose lists have changed."""
+    before: list[Columns] = []
+    after: list[Columns] = []
+    for model in written:
+        table = changes[model._meta.db_table]
+        before += (_parse(model, text) for text in table.earlier.values())
+        rows = model._default_manager.filter(pk__in=bind_keys([UUID(key) for key in table.before]))
+        after += rows.values(*tracked_tables()[model._meta.db_table].remembered)
+    corrected = {}
+    for seal in seals:
+        differences = _read_facts(before, seal) ^ _read_facts(after, seal)
+        aspects = {
+            aspect.value: _find_labels(differences, aspect, seal) for aspect in {fact.aspect for fact in differences}
+        }
+        if any(seal.organization.label in labels for labels in aspects.values()):
+            corrected[seal] = {aspect: labels for aspect, labels in aspects.items() if labels}
+    return corrected
+
+
+def _parse(model: type[Model], text: str) -> Columns:
+    values = json.loads(text)
+    return {
+        field.attname: field.to_python(values[field.attname]) for field in model._meta.fields if field.attname in values
+    }
+
+
+def _read_facts(rows: Sequence[Columns], seal: Seal) -> set[MemberFact]:
+    return {fact for row in rows for fact in (_read_dated if "person_id" in row else _read_person)(row, seal)}
+
+
+def _read_dated(row: Columns, seal: Seal) -> Iterator[MemberFact]:
+    """Yield the locked days of a membership, post, exemption or absence, and the endings among them."""
+    what = row.get("standing") or row.get("kind") or row.get("ground")
+    first = max(row["starts_on"], seal.first_on)
+    last = min(row["ends_on"] or date.max, seal.last_on)
+    if first <= last:
+        yield MemberFact(Aspect.DATES, row["person_id"], (what, first, last), row.get("organization_id"))
+    left_on = row["ends_on"] and row["ends_on"] + ONE_DAY
+    for ground, day in ((row.get("ending"), left_on), (row.get("later_ending"), row.get("later_ending_on"))):
+        if ground and day and seal.first_on <= day <= seal.last_on:
+            yield MemberFact(Aspect.DATES, row["person_id"], (ground, day), row["organization_id"])
+
+
+def _read_person(row: Columns, seal: Seal) -> Iterator[MemberFact]:
+    key = row["id"]
+    particulars = ("born_on", "ethnicity", "education", "job", "registration")
+    yield MemberFact(Aspect.NAMES, key, (row["name"], row["sex"], row["joined_on"]))
+    yield MemberFact(Aspect.PARTICULARS, key, tuple(row[column] for column in particulars))
+    yield MemberFact(Aspect.NUMBERS, key, (row["id_masked"], row["phone_masked"]))
+    for column in ("joined_on", "confirmed_on"):
+        if row[column] and seal.first_on <= row[column] <= seal.last_on:
+            yield MemberFact(Aspect.DATES, key, (column, row[column]))
+    # A running absence reads like the row that it becomes on the member's return, so a return corrects nothing.
+    for column, kind in ABSENCES.items():
+        if row[column]:
+            yield from _read_dated({"person_id": key, "kind": kind, "starts_on": row[column], "ends_on": None}, seal)
+
+
+def _find_labels(differences: Collection[MemberFact], aspect: Aspect, seal: Seal) -> list[str]:
+    """Find the branches that the differences of one aspect concern in a locked period, and all above them."""
+    facts = [fact for fact in differences if fact.aspect is aspect]
+    people = bind_keys({fact.person_id for fact in facts if fact.organization_id is None})
+    memberships = Membership.objects.between(seal.first_on, seal.last_on).filter(person__in=people)
+    named = {fact.organization_id for fact in facts if fact.organization_id}
+    places = Placement.objects.between(seal.first_on, seal.last_on)
+    concerned = places.filter(Q(organization__in=named) | Q(organization__in=memberships.values("organization")))
+    return list_office_labels(concerned.values_list("path", flat=True))

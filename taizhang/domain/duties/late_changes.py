@@ -1,0 +1,71 @@
+"""Tell the caller of an action that it reaches a locked period, so that a page can ask first and the API can say so."""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
+from datetime import date, datetime
+from enum import Enum, auto
+from uuid import UUID
+
+from taizhang.domain.duties.seals import Seal
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import Period
+
+Listener = Callable[["Effect", Sequence[Period]], None]
+
+_listener: ContextVar[Listener | None] = ContextVar("who is told of changes to locked periods", default=None)
+
+
+class Effect(Enum):
+    """What becomes of a change that concerns a locked period."""
+
+    KEPT = auto()  # It shows only in the corrected view.
+    BOOKED = auto()  # It counts from the first open day.
+    CORRECTED = auto()  # It changes the lists of members.
+    CONFIRMED = auto()  # The same, by an import or a merge, whose preview has asked already.
+
+
+@contextmanager
+def listen_for_late_changes(listener: Listener) -> Iterator[None]:
+    """Call a function for each such change meanwhile; if it raises an exception, the action is rolled back."""
+    token = _listener.set(listener)
+    try:
+        yield
+    finally:
+        _listener.reset(token)
+
+
+def report_change(effect: Effect, seals: Iterable[Seal]) -> None:
+    """Report a change to the periods of some seals, if there are any; without a listener they are not even read."""
+    listener = _listener.get()
+    if listener and (periods := {seal.period for seal in seals}):
+        listener(effect, sorted(periods, key=lambda period: (period.last, period.first)))
+
+
+def report_late_entries(*entries: tuple[UUID, date]) -> None:
+    """Report those of some records, points or lessons, given by organisation and day, that lie in a locked period."""
+    report_change(Effect.KEPT, _find_reached(entries))
+
+
+def find_later_seal(organization_id: UUID, day: date, since: datetime) -> Seal | None:
+    """Find a seal that has locked a day of an organisation since a moment, and so shows what was entered then."""
+    return Seal.objects.standing().of(organization_id).holding(day).filter(at__gte=since).first()
+
+
+def build_locked_refusal(seal: Seal, remedy: str = "") -> Refused:
+    """Build the refusal to overwrite what a locked period shows."""
+    return Refused(
+        N_("{period} was locked with this entry as it stands, so it cannot be rewritten."),
+        remedy or N_("If it must be changed, have the period unlocked first."),
+        code="periods.locked",
+        period=seal.period,
+    )
+
+
+def _find_reached(entries: Sequence[tuple[UUID, date]]) -> Iterator[Seal]:
+    """Yield the seals that hold one of some entries; one query unless a day is locked somewhere."""
+    earliest = min((day for _key, day in entries), default=date.max)
+    for seal in Seal.objects.standing().filter(last_on__gte=earliest):
+        keys = {key for key, day in entries if seal.first_on <= day <= seal.last_on}
+        if any(Seal.objects.filter(pk=seal.pk).of(key).exists() for key in keys):
+            yield seal
