@@ -24,6 +24,9 @@ class Balance:
     def __add__(self, other: "Balance") -> "Balance":
         return Balance(*(getattr(self, name) + getattr(other, name) for name in self.__match_args__))
 
+    def __neg__(self) -> "Balance":
+        return Balance(*(-getattr(self, name) for name in self.__match_args__))
+
     @property
     def collected(self) -> Decimal:
         """What its own members paid, less what was refunded to them."""

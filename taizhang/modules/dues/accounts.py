@@ -1,12 +1,16 @@
 """Sum up the dues of organisations for a year, and find who passes them on to whom."""
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date
+from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, Max, OuterRef, Q, QuerySet, Subquery, Sum
+from django.db.models import Exists, F, Max, OuterRef, Q, QuerySet, Subquery, Sum
+from django.db.models.functions import Coalesce
+from django.utils.formats import date_format
+from django.utils.translation import gettext
 
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.fields import ONE_DAY
@@ -20,7 +24,8 @@ from taizhang.kernel.dues.months import CENTRAL_FROM
 from taizhang.modules.dues.models import Payment, Remittance, State
 
 NOTHING = Balance()
-Movement = tuple[UUID, bool, Balance]  # the organisation, whether it was before the year, and the sums
+GROUPS = ("counts_in", "reversed_on")
+Movement = tuple[UUID, Mapping[str, Any], Balance]  # the organisation, the values of GROUPS, and the sums
 
 
 @dataclass(slots=True)
@@ -29,6 +34,31 @@ class Account:
 
     before: Balance = NOTHING
     year: Balance = NOTHING
+    reversals: dict[date, Balance] = field(default_factory=dict)  # the part of `year` that undoes locked entries
+
+    def add(self, balance: Balance, *, is_before: bool) -> None:
+        """Add sums to the year, or to what came before it."""
+        if is_before:
+            self.before += balance
+        else:
+            self.year += balance
+
+    def reverse(self, balance: Balance, day: date, year: int) -> None:
+        """Take out again, on the first open day, what was withdrawn from a locked period."""
+        self.add(-balance, is_before=day.year < year)
+        if day.year == year:
+            self.reversals[day] = self.reversals.get(day, NOTHING) + -balance
+
+    def describe_reversals(self) -> list[str]:
+        """Say by how much the withdrawals from each locked period change the year's balance."""
+        sentence = gettext(
+            "These sums include reversals of entries up to {day}, which are locked. They change the "
+            "balance by {amount} yuan."
+        )
+        return [
+            sentence.format(day=date_format(day - ONE_DAY), amount=f"{balance.held:+,.2f}")
+            for day, balance in sorted(self.reversals.items())
+        ]
 
     @property
     def total(self) -> Balance:
@@ -40,11 +70,10 @@ def load_accounts(organization_ids: Collection[UUID], on: date) -> dict[UUID, Ac
     """Sum up the accounts for the year of a day, as far as that day; three queries."""
     accounts: dict[UUID, Account] = defaultdict(Account)
     for source in (_sum_payments, _sum_sent, _sum_received):
-        for key, is_before, balance in source(organization_ids, on):
-            if is_before:
-                accounts[key].before += balance
-            else:
-                accounts[key].year += balance
+        for key, group, balance in source(organization_ids, on):
+            accounts[key].add(balance, is_before=group["counts_in"] < on.year)
+            if group["reversed_on"] and group["reversed_on"] <= on:
+                accounts[key].reverse(balance, group["reversed_on"], on.year)
     return {key: accounts[key] for key in organization_ids}
 
 
@@ -53,10 +82,7 @@ def find_first_open_day(organization_id: UUID, on: date) -> date:
 
     What is entered later counts from that day, so that no balance or statement of a locked period changes.
     """
-    below = Placement.objects.filter(
-        organization=organization_id, path__startswith=OuterRef("organization__placements__path")
-    )
-    last = Seal.objects.standing().filter(Exists(below)).aggregate(last=Max("last_on"))["last"]
+    last = Seal.objects.standing().of(organization_id).aggregate(last=Max("last_on"))["last"]
     return min(last + ONE_DAY, on) if last else date.min
 
 
@@ -92,7 +118,7 @@ def load_with_lower(place: Placement, lower: Sequence[Placement], on: date) -> l
 
 def find_remittances(organization_id: UUID) -> QuerySet[Remittance]:
     """Find what an organisation sent, and what was sent to it."""
-    return Remittance.objects.filter(Q(organization=organization_id) | Q(receiver=organization_id))
+    return Remittance.objects.with_reversal().filter(Q(organization=organization_id) | Q(receiver=organization_id))
 
 
 def select_name(field: str, on: date) -> Subquery:
@@ -102,8 +128,8 @@ def select_name(field: str, on: date) -> Subquery:
 
 
 def _sum_payments(keys: Collection[UUID], on: date) -> Iterator[Movement]:
-    rows = Payment.objects.booked("paid_on").filter(organization__in=keys, counts_on__lte=on)
-    sums = rows.values("organization_id", is_before=Q(counts_on__year__lt=on.year)).annotate(
+    rows = Payment.objects.in_books(Coalesce("booked_on", "paid_on")).filter(organization__in=keys, counts_on__lte=on)
+    sums = rows.values("organization_id", *GROUPS).annotate(
         monthly=Sum("amount", filter=Q(month__isnull=False, amount__gt=0), default=ZERO),
         repaid=-Sum("amount", filter=Q(amount__lt=0), default=ZERO),
         voluntary=Sum("amount", filter=Q(month=None), default=ZERO),
@@ -111,13 +137,13 @@ def _sum_payments(keys: Collection[UUID], on: date) -> Iterator[Movement]:
     )
     for row in sums:
         balance = Balance(**{name: row[name] for name in ("monthly", "repaid", "voluntary", "central_in")})
-        yield row["organization_id"], row["is_before"], balance
+        yield row["organization_id"], row, balance
 
 
 def _sum_sent(keys: Collection[UUID], on: date) -> Iterator[Movement]:
-    sent = Remittance.objects.booked("sent_on").exclude(state=State.DECLINED)
+    sent = Remittance.objects.in_books(Coalesce("booked_on", "sent_on")).exclude(state=State.DECLINED)
     rows = sent.filter(organization__in=keys, counts_on__lte=on)
-    sums = rows.values("organization_id", is_before=Q(counts_on__year__lt=on.year)).annotate(
+    sums = rows.values("organization_id", *GROUPS).annotate(
         up=Sum("amount", filter=Q(is_return=False), default=ZERO),
         down=Sum("amount", filter=Q(is_return=True), default=ZERO),
         central_out=Sum("central"),
@@ -127,16 +153,18 @@ def _sum_sent(keys: Collection[UUID], on: date) -> Iterator[Movement]:
         balance = Balance(
             passed_on=row["up"], returned=row["down"], central_out=row["central_out"], in_transit=row["waiting"]
         )
-        yield row["organization_id"], row["is_before"], balance
+        yield row["organization_id"], row, balance
 
 
 def _sum_received(keys: Collection[UUID], on: date) -> Iterator[Movement]:
-    rows = Remittance.objects.standing().filter(receiver__in=keys, state=State.ACCEPTED, decided_on__lte=on)
-    sums = rows.values("receiver_id", is_before=Q(decided_on__year__lt=on.year)).annotate(
+    rows = Remittance.objects.in_books(F("decided_on")).filter(
+        receiver__in=keys, state=State.ACCEPTED, decided_on__lte=on
+    )
+    sums = rows.values("receiver_id", *GROUPS).annotate(
         up=Sum("amount", filter=Q(is_return=False), default=ZERO),
         down=Sum("amount", filter=Q(is_return=True), default=ZERO),
         central_in=Sum("central"),
     )
     for row in sums:
         balance = Balance(received=row["up"], refunded=row["down"], central_in=row["central_in"])
-        yield row["receiver_id"], row["is_before"], balance
+        yield row["receiver_id"], row, balance

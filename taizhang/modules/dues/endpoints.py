@@ -11,6 +11,7 @@ from pydantic import Field
 
 from taizhang.kernel.dues.amounts import ZERO, parse_income
 from taizhang.kernel.dues.payers import Payer
+from taizhang.kernel.periods import Span
 from taizhang.modules.dues.accounts import find_remittances, load_accounts
 from taizhang.modules.dues.actions import assessments, payments, reliefs, remittances
 from taizhang.modules.dues.entries import (
@@ -37,6 +38,7 @@ from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import act_once, run_once
 from taizhang.web.api.responses import Created, Items, Page, paginate
 from taizhang.web.api.schemas import Body, Day, Limit, Sent, Word, Yuan
+from taizhang.web.ui.locked_periods import mention_corrections
 from taizhang.web.ui.pages import PageRequest, find_organization
 
 LONGEST_TEXT = 120  # of a reason for relief, and of its answer
@@ -166,7 +168,9 @@ def account(request: PageRequest, code: str) -> DuesAccount:
 @get("dues/accounts/{code}/members", "dues_members", COLLECT, Items[DuesMember])
 def members(request: PageRequest, code: str) -> Items[DuesMember]:
     """List a branch's members with their dues, for those who collect them."""
-    branch = load_branch(find_organization(request, code).organization_id, request.on, request.on, request.on)
+    place = find_organization(request, code)
+    mention_corrections(request, place, Span(request.on, request.on))
+    branch = load_branch(place.organization_id, request.on, request.on, request.on)
     return Items[DuesMember](items=[_describe_member(member, request.on) for member in branch])
 
 

@@ -13,6 +13,8 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 
 from taizhang.domain.archives.parts import Folder, Item, Omission
 from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.duties.corrections import describe_correction
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
@@ -39,6 +41,7 @@ SUM_LABELS = {
     "for_other_years": pgettext_lazy("ledger of dues", "Plus: received for months of other years"),
     "voluntary": pgettext_lazy("ledger of dues", "Plus: voluntary payments"),
     "repaid": pgettext_lazy("ledger of dues", "Less: refunded to members"),
+    "reversals": pgettext_lazy("ledger of dues", "Adjustment: withdrawn after a lock, reversed in the next period"),
     "collected": pgettext_lazy("ledger of dues", "Received from members in the year"),
 }
 
@@ -64,20 +67,25 @@ def describe_stays(line: LedgerLine, ledger: YearLedger) -> str:
     return "; ".join(_list_changes(line.member, line.place.organization_id, ledger)) if line.member else ""
 
 
-def write_ledger(place: Placement, ledger: YearLedger, totals: Sequence[LedgerLine], named: Collection[UUID]) -> bytes:
+def write_ledger(
+    place: Placement, ledger: YearLedger, totals: Sequence[LedgerLine], named: Collection[UUID], note: str = ""
+) -> bytes:
     """Write the workbook: the total of each branch, after its members if it is among the `named`."""
     amount = partial(Column, kind="money", align="end")
     columns = (
         Column("branch", gettext("Organisation"), "place.name", width="wide"),
         Column("name", pgettext("dues", "Name"), lambda line: line.member.name if line.member else gettext("Total")),
         *(amount(str(number), name_month(number), partial(read_month, number=number)) for number in MONTHS),
-        *(amount(key, label, f"sums.{key}") for key, label in SUM_LABELS.items()),
+        *(amount(key, label, f"sums.{key}") for key, label in SUM_LABELS.items() if key != "reversals"),
         amount("owed", pgettext("ledger of dues", "Still owed")),
         Column("remark", pgettext("ledger of dues", "Remarks"), partial(describe_stays, ledger=ledger), width="wide"),
     )
+    has_reversals = any(line.sums.reversals for line in totals)
+    further = [amount("reversals", SUM_LABELS["reversals"], "sums.reversals")] if has_reversals else []
     grand_total = [] if place.kind in BRANCHES else [LedgerLine(place, sum((line.sums for line in totals), Sums()))]
     file = BytesIO()
-    write_workbook(file, Table(columns, ()), chain(ledger.list_lines(totals, named), grand_total), format_title(ledger))
+    lines = chain(ledger.list_lines(totals, named), grand_total)
+    write_workbook(file, Table((*columns, *further), ()), lines, format_title(ledger), note=note)
     return file.getvalue()
 
 
@@ -92,7 +100,9 @@ def read_archive_part(folder: Folder) -> Iterator[Item | Omission]:
     if not folder.is_top and without_payments == len(totals):
         return
     has_names = is_branch and folder.may(COLLECT)
-    content = write_ledger(place, ledger, totals, [place.organization_id] if has_names else [])
+    seal = find_seal(place.path, folder.year)
+    note = describe_correction(seal, place.path) if seal else ""
+    content = write_ledger(place, ledger, totals, [place.organization_id] if has_names else [], note)
     remark = "" if has_names else gettext("Sums only. Each member's dues are in the archive that a branch makes.")
     yield Item(f"{format_title(ledger)}.xlsx", content, remark)
     if is_branch and not has_names:

@@ -12,6 +12,8 @@ from django.db.models import Exists, F, OuterRef, QuerySet, TextField
 from django.db.models.functions import Cast, JSONObject
 from pydantic import TypeAdapter
 
+from taizhang.core.days import LockedDay
+from taizhang.core.models import AuditEntry
 from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.orgs.endings import Departure, read_departure
 from taizhang.domain.orgs.kinds import Kind
@@ -23,7 +25,7 @@ from taizhang.kernel.dues import bands
 from taizhang.kernel.dues.ledger import Assessed, Ledger, Receipt
 from taizhang.kernel.dues.months import Reduction, Schedule, Stay
 from taizhang.kernel.errors import N_, Refused
-from taizhang.modules.dues.models import Assessment, BandTable, Payment, Relief, State
+from taizhang.modules.dues.models import Assessment, BandTable, Payment, Relief, State, select_seals
 
 NOT_PAYING = (Registration.SUSPENDED, Registration.EXPELLED)  # The register holds these only if their day is unknown.
 DAYS = {"first": "starts_on", "last": "ends_on"}
@@ -185,7 +187,7 @@ def load_members(
 ) -> list[Member]:
     """Load people by name, with their dues as they stood on a day; by default all booked `payments` count."""
     keys = person_ids if isinstance(person_ids, QuerySet) else bind_keys(person_ids)
-    people = prepare(_select_people, keys).then(select_entries, payments).fetch()
+    people = prepare(_select_people, keys).then(select_entries, payments, on).fetch()
     names = distinct_names(people)
     columns = [{column.name: getattr(person, column.name) for column in fields(Entries)} for person in people]
     return [
@@ -198,13 +200,20 @@ def _select_people(keys: Keys | QuerySet[Any, Any]) -> QuerySet[Person]:
     return Person.objects.filter(pk__in=keys).only("name", "search", "born_on", "id_masked", "joined_on")
 
 
-def select_entries(people: QuerySet[Person], payments: QuerySet[Any] | None = None) -> QuerySet[Person]:
-    """Annotate people with the fields of `Entries`."""
+def select_entries(
+    people: QuerySet[Person], payments: QuerySet[Any] | None = None, on: date = date.max
+) -> QuerySet[Person]:
+    """Annotate people with the fields of `Entries`; those of a locked day are the ones that stood at the lock."""
     is_open = Exists(Placement.objects.filter(organization=OuterRef("organization"), ends_on=None))
     memberships = Membership.objects.exclude(person__registration__in=NOT_PAYING)
     temporary = Placement.objects.filter(kind=Kind.TEMPORARY_BRANCH)
-    reliefs = Relief.objects.standing().filter(state=State.ACCEPTED)
-    booked = Payment.objects.booked("paid_on") if payments is None else payments
+    reliefs = Relief.objects.standing_on(on).filter(state=State.ACCEPTED)
+    assessments = Assessment.objects.standing_on(on)
+    if isinstance(on, LockedDay):
+        reliefs = reliefs.exclude(Exists(select_approvals(OuterRef("pk")).filter(at__gte=on.cutoff)))
+    elif on != date.max:
+        assessments = assessments.exclude(Exists(select_seals("recorded_at").filter(last_on__gte=on)))
+    booked = Payment.objects.booked("paid_on", on) if payments is None else payments
     assessed = ("amount", "band", "organization_id", "paid_through", "known_from")
     return people.annotate(
         stays=select_rows(memberships.annotate(is_closed=~is_open), "organization_id", "is_closed", **DAYS),
@@ -212,12 +221,17 @@ def select_entries(people: QuerySet[Person], payments: QuerySet[Any] | None = No
         temporary=select_rows(
             temporary.alias(person=F("organization__memberships__person")), "organization_id", **DAYS
         ),
-        assessed=select_rows(Assessment.objects.standing(), *assessed, first="starts_on"),
+        assessed=select_rows(assessments, *assessed, first="starts_on"),
         reductions=select_rows(
             reliefs, "amount", "organization_id", first="first_month", last="last_month", approved_on="decided_on"
         ),
         receipts=select_rows(booked.exclude(month=None), *Receipt._fields),
     )
+
+
+def select_approvals(relief: UUID | OuterRef) -> QuerySet[AuditEntry]:
+    """Select the audit entries that approved a relief; its row has only the day, which may be that of a lock."""
+    return AuditEntry.objects.filter(subject_id=relief, verb="dues.approve")
 
 
 def select_rows(rows: QuerySet[Any], *names: str, **renamed: str) -> ArraySubquery:

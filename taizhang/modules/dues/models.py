@@ -1,16 +1,20 @@
 """Store bands, assessed amounts, payments, relief and remittances. No table has a column for an income."""
 
+from datetime import date
 from decimal import Decimal
 from typing import Any, Self, TypeVar
 
 from django.db import models
-from django.db.models import F, Q
-from django.db.models.functions import Coalesce
+from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, When
+from django.db.models.functions import Cast, Coalesce, ExtractYear
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.core.actor import Actor
+from taizhang.core.days import LockedDay
 from taizhang.core.models import BaseModel
+from taizhang.domain.duties.seals import Seal, SealQuerySet
+from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models import Organization, Person, PlacedQuerySet
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.dues.bands import Band, Table
@@ -23,6 +27,14 @@ def money_field() -> "models.DecimalField[Decimal, Decimal]":
     return models.DecimalField(max_digits=12, decimal_places=2)
 
 
+def select_seals(moment_field: str) -> SealQuerySet:
+    """Within a query: the seals that stood over a row's organisation at one of its moments.
+
+    Those that were lifted since still count, because a booking stays in the period in which it was made.
+    """
+    return Seal.objects.at_moment(OuterRef(moment_field)).of(OuterRef("organization"))
+
+
 class WithdrawableQuerySet(PlacedQuerySet[M]):
     """Sets of rows that can be withdrawn."""
 
@@ -30,13 +42,38 @@ class WithdrawableQuerySet(PlacedQuerySet[M]):
         """Filter those that were not withdrawn."""
         return self.filter(withdrawn_at=None)
 
+    def standing_on(self, on: date) -> Self:
+        """Filter those that count as of a day: one that was withdrawn while the day was locked still does."""
+        if isinstance(on, LockedDay):
+            return self.filter(Q(withdrawn_at=None) | Q(withdrawn_at__gte=on.cutoff), recorded_at__lt=on.cutoff)
+        if on == date.max:
+            return self.standing()
+        return self.filter(Q(withdrawn_at=None) | Exists(select_seals("withdrawn_at").filter(last_on__gte=on)))
+
+    def with_reversal(self) -> models.QuerySet[Any]:
+        """Annotate `reversed_on`: the first day that was open when a row was withdrawn; None if none was locked."""
+        days = (
+            select_seals("withdrawn_at")
+            .order_by("-last_on")
+            .values(day=Cast(F("last_on") + ONE_DAY, models.DateField()))
+        )
+        return self.annotate(reversed_on=Case(When(withdrawn_at__isnull=False, then=Subquery(days[:1]))))
+
 
 class BookedQuerySet(WithdrawableQuerySet[M]):
     """Sets of rows that move money."""
 
-    def booked(self, day_field: str) -> models.QuerySet[Any]:
-        """Filter those that stand, and annotate `counts_on`: their own day, unless they were booked on a later one."""
-        return self.standing().annotate(counts_on=Coalesce("booked_on", day_field))
+    def booked(self, day_field: str, on: date = date.max) -> models.QuerySet[Any]:
+        """Filter those that stand as of a day, and annotate `counts_on`: their own day, or that of their booking."""
+        return self.standing_on(on).annotate(counts_on=Coalesce("booked_on", day_field))
+
+    def in_books(self, day: F | Coalesce) -> models.QuerySet[Any]:
+        """Filter those that stand or were withdrawn after their day was locked.
+
+        They are annotated with that day, `counts_on`, with its year, `counts_in`, and with `reversed_on`.
+        """
+        rows = self.with_reversal().annotate(counts_on=day, counts_in=ExtractYear(day))
+        return rows.filter(Q(withdrawn_at=None) | Q(reversed_on__gt=F("counts_on")))
 
 
 class Withdrawable(BaseModel):

@@ -73,6 +73,7 @@ def _describe_own(place: Placement, account: Account, on: date) -> Iterator[Bloc
     if account.total.in_transit:
         sentence = gettext("Of what was passed on or returned, {amount} yuan are not yet confirmed.")
         yield Paragraph((sentence.format(amount=format_yuan(account.total.in_transit)),))
+    yield from (Paragraph((sentence,)) for sentence in account.describe_reversals())
     rows = tuple(((item.label,), (format_yuan(item.amount),)) for item in list_items(place, account))
     yield Table((pgettext("dues", "Item"), gettext("Amount, in yuan")), rows, (3, 2), numeric=frozenset({1}))
 

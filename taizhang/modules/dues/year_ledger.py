@@ -10,7 +10,9 @@ from typing import Any
 from uuid import UUID
 
 from django.db.models import Q, QuerySet, Sum
+from django.db.models.functions import Coalesce
 
+from taizhang.core.days import end_of_day
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Placement
@@ -46,6 +48,7 @@ class Sums:
     for_other_years: Decimal = ZERO
     voluntary: Decimal = ZERO
     repaid: Decimal = ZERO
+    reversals: Decimal = ZERO  # withdrawn after a lock: still in the takings of their year, deducted in the open one
 
     def __add__(self, other: "Sums") -> "Sums":
         return Sums(
@@ -54,6 +57,7 @@ class Sums:
             self.for_other_years + other.for_other_years,
             self.voluntary + other.voluntary,
             self.repaid + other.repaid,
+            self.reversals + other.reversals,
         )
 
     @property
@@ -64,7 +68,7 @@ class Sums:
     @property
     def collected(self) -> Decimal:
         """What came in during the year, as in the statement."""
-        return self.total - self.in_other_years + self.for_other_years + self.voluntary - self.repaid
+        return self.total - self.in_other_years + self.for_other_years + self.voluntary - self.repaid + self.reversals
 
 
 @dataclass(frozen=True, slots=True)
@@ -86,10 +90,12 @@ class YearLedger:
     on: date
 
     def load_totals(self, place: Placement) -> list[LedgerLine]:
-        """Load the total of each branch that was at or below a place when the year or the branch ended; two queries."""
+        """Load the total of each branch that was at or below a place when the year or the branch ended."""
         places = _find_places(place, min(self.year.last, self.on))
         rows = self._sum([row.organization_id for row in places], "organization_id")
         sums = {row["organization_id"]: _read_sums(row) for row in rows}
+        for payment, reversal in self._list_reversals([row.organization_id for row in places]):
+            sums[payment.organization_id] = sums.get(payment.organization_id, Sums()) + reversal
         return [
             LedgerLine(row, sums.get(row.organization_id, Sums()))
             for row in places
@@ -116,8 +122,16 @@ class YearLedger:
 
     def find_payments(self) -> QuerySet[Any]:
         """Find the payments that count by the day; of those after the year, only what had been entered by then."""
-        is_known = Q(counts_on__lte=self.year.last) | Q(recorded_at__date__lte=self.on)
-        return Payment.objects.booked("paid_on").filter(is_known, counts_on__lte=self.on)
+        is_known = Q(counts_on__lte=self.year.last) | Q(recorded_at__lt=end_of_day(self.on))
+        return Payment.objects.booked("paid_on", self.on).filter(is_known, counts_on__lte=self.on)
+
+    def _list_reversals(self, organization_ids: Collection[UUID]) -> Iterator[tuple[Payment, Sums]]:
+        """Yield the withdrawn payments that the months leave out, but the statement of the year has or reverses."""
+        withdrawn = Payment.objects.filter(organization__in=organization_ids, withdrawn_at__isnull=False)
+        left_out = withdrawn.exclude(pk__in=withdrawn.standing_on(self.on).values("pk"))
+        for payment in left_out.in_books(Coalesce("booked_on", "paid_on")).filter(reversed_on__lte=self.on):
+            if sign := self.year.contains(payment.counts_on) - self.year.contains(payment.reversed_on):
+                yield payment, Sums(reversals=sign * payment.amount)
 
     def _is_collecting(self, place: Placement) -> bool:
         has_begun = place.starts_on <= self.year.last
@@ -146,6 +160,9 @@ class YearLedger:
         sums = defaultdict[UUID, dict[UUID, Sums]](dict)
         for row in self._sum(places, "person_id", "organization_id"):
             sums[row["person_id"]][row["organization_id"]] = _read_sums(row)
+        for payment, reversal in self._list_reversals(places):
+            own = sums[payment.person_id]
+            own[payment.organization_id] = own.get(payment.organization_id, Sums()) + reversal
         last_day = min(self.year.last, self.on)
         memberships = Membership.objects.between(self.year.first, last_day).filter(organization__in=places)
         people = Person.objects.filter(Q(pk__in=memberships.values("person")) | Q(pk__in=list(sums)))

@@ -109,7 +109,7 @@ def test_the_queries_do_not_grow_with_the_branches(django_assert_num_queries):
     street = orgs.street()
     for number in range(3):
         payer(orgs.branch(street), f"党员{number}")
-    with django_assert_num_queries(5):  # the first finds the street
+    with django_assert_num_queries(7):  # the first finds the street
         assert len(load_lines(street, TODAY)) == 6
 
 

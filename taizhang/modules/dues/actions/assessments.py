@@ -10,7 +10,13 @@ from taizhang.kernel.dues.bands import Band, Calculation, Table, find_table
 from taizhang.kernel.dues.months import as_period, month_of
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.dues.accounts import find_booking_day, find_first_open_day
-from taizhang.modules.dues.actions.checks import after_balance_change, check_paid_through, lock_standing, mark_withdrawn
+from taizhang.modules.dues.actions.checks import (
+    after_balance_change,
+    check_paid_through,
+    lock_standing,
+    mark_withdrawn,
+    report_booking,
+)
 from taizhang.modules.dues.entries import SOURCE, AssessmentEntry
 from taizhang.modules.dues.members import Member, find_renewal, load_members, load_tables
 from taizhang.modules.dues.models import Assessment, BandTable
@@ -47,6 +53,8 @@ def assess_dues(*, entries: Sequence[AssessmentEntry], by: Actor) -> list[Assess
             unchanged.append(Assessment.objects.standing().filter(person=member.id).reverse()[0])
             continue
         organization_id = member.require_organization(by.on)
+        if (entry.is_correction or entry.changed_on) and start < open_days[organization_id]:
+            report_booking(organization_id, start)
         assessment = Assessment(
             person_id=member.id,
             organization_id=organization_id,
@@ -67,6 +75,7 @@ def assess_dues(*, entries: Sequence[AssessmentEntry], by: Actor) -> list[Assess
 def withdraw_assessment(*, assessment: Assessment, by: Actor) -> None:
     """Withdraw an assessment; the one before it holds again, and payments stay."""
     lock_standing(assessment)
+    report_booking(assessment.organization_id, assessment.starts_on, assessment.recorded_at)
     mark_withdrawn(Assessment.objects.filter(pk=assessment.pk), by)
     note(Note("dues.unassess", assessment, by))
     after_balance_change([assessment.person_id], by)

@@ -1,7 +1,7 @@
 """Checks and steps that the actions on dues share."""
 
 from collections.abc import Iterable
-from datetime import date
+from datetime import date, datetime
 from decimal import Decimal
 from typing import Any, TypeVar
 from uuid import UUID
@@ -10,15 +10,22 @@ from django.db.models import QuerySet
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series
+from taizhang.domain.duties.late_changes import (
+    Effect,
+    report_change,
+)
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.records.actions.facts import follow_facts
 from taizhang.kernel.dues.months import as_period
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
+from taizhang.modules.dues.accounts import find_first_open_day
 from taizhang.modules.dues.entries import ANSWER
 from taizhang.modules.dues.facts import EVIDENCE
-from taizhang.modules.dues.members import refuse_temporary
-from taizhang.modules.dues.models import Decidable, State, Withdrawable
+from taizhang.modules.dues.members import refuse_temporary, select_approvals
+from taizhang.modules.dues.models import Decidable, Relief, Remittance, State, Withdrawable
 
 Row = TypeVar("Row", bound=Withdrawable)
 
@@ -65,6 +72,14 @@ def lock_waiting(row: Decidable) -> None:
             code="dues.decided",
             name=locked.decided_by_name,
         )
+
+
+def report_booking(organization_id: UUID, day: date, recorded_at: datetime | None = None) -> None:
+    """Report a change from a day in or before a locked period; of an existing row, only if it was there at the lock."""
+    seals = Seal.objects.standing().of(organization_id).filter(last_on__gte=day)
+    if recorded_at:
+        seals = seals.filter(at__gte=recorded_at)
+    report_change(Effect.BOOKED, seals.order_by("-last_on", "first_on")[:1])
 
 
 def mark_withdrawn(rows: QuerySet[Any], by: Actor) -> None:
@@ -142,3 +157,37 @@ def check_positive(amount: Decimal) -> None:
     """Refuse a payment of nothing."""
     if amount <= 0:
         raise Refused(N_("A payment must be more than zero."), N_("Enter the amount that was paid."), code="dues.zero")
+
+
+def rebook_remittance(row: Remittance, by: Actor) -> None:
+    """Move a remittance of a locked period to the first open day, before its state changes."""
+    stored = lock_standing(row)
+    day = stored.booked_on or stored.sent_on
+    first_open_day = find_first_open_day(stored.organization_id, by.on)
+    # A receipt that was confirmed in the open period can be undone there: the locked one shows the money in transit.
+    is_open = stored.state == State.ACCEPTED and (stored.decided_on or day) >= first_open_day
+    if day >= first_open_day or is_open:
+        return
+    report_booking(stored.organization_id, day)
+    if stored.state != State.DECLINED:
+        _save_withdrawn_copy(stored, by)
+    row.booked_on = first_open_day
+    row.save(update_fields=["booked_on"])
+
+
+def keep_locked_relief(row: Relief, by: Actor) -> None:
+    """Let the periods that were locked since a relief was approved keep it, before the approval is undone."""
+    stored = lock_standing(row)
+    approval = select_approvals(row.pk).last() if stored.state == State.ACCEPTED else None
+    if approval and Seal.objects.standing().of(row.organization_id).filter(at__gte=approval.at).exists():
+        report_booking(row.organization_id, row.first_month)
+        stored.recorded_at = approval.at  # so that it stays out of the periods that were locked before
+        _save_withdrawn_copy(stored, by)
+
+
+def _save_withdrawn_copy(stored: Decidable, by: Actor) -> None:
+    """Save a row again as a withdrawn one, which a locked period keeps and the open one reverses."""
+    stored.pk = uuid7()
+    stored.withdrawn_at = by.at
+    stored.withdrawn_by_name = by.name
+    stored.save(force_insert=True)

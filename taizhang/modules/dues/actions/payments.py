@@ -6,6 +6,7 @@ from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from django.db.models import Min
 from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
@@ -33,6 +34,7 @@ from taizhang.modules.dues.actions.checks import (
     lock_account,
     lock_standing,
     mark_withdrawn,
+    report_booking,
 )
 from taizhang.modules.dues.entries import PaymentEntry, RefundEntry, RollEntry, VoluntaryEntry
 from taizhang.modules.dues.imports import SheetEntry, plan_import
@@ -146,6 +148,8 @@ def withdraw_collection(*, collection: Collection, by: Actor) -> None:
     for rows in (*entries, Collection.objects.filter(pk=collection.pk)):
         mark_withdrawn(rows, by)
     _check_refunds_covered(people)
+    first_day = collection.payments.aggregate(first=Min("paid_on"))["first"] or collection.paid_on
+    report_booking(collection.organization_id, first_day, collection.recorded_at)
     is_shared = Collection.objects.standing().filter(activity=collection.pk).exists()
     own = Activity.objects.waiting().filter(pk=collection.pk, recorded_by_id=by.person_id).first()
     if own is not None and not is_shared:
@@ -164,6 +168,7 @@ def withdraw_payment(*, payment: Payment, by: Actor) -> None:
     lock_standing(payment)
     mark_withdrawn(Payment.objects.filter(pk=payment.pk), by)
     _check_refunds_covered([payment.person_id])
+    report_booking(payment.organization_id, payment.booked_on or payment.paid_on)
     note(Note("dues.unpay", payment.collection, by))
     after_balance_change([payment.person_id], by)
 
@@ -301,6 +306,8 @@ def _store(collection: Collection, payments: Sequence[Payment], verb: str, by: A
     first_open_day = find_first_open_day(collection.organization_id, by.on)
     for payment in payments:
         payment.booked_on = find_booking_day(payment.paid_on, first_open_day)
+    if collection.paid_on < first_open_day and collection.source != Collection.Source.SHEET:  # A preview has said it.
+        report_booking(collection.organization_id, collection.paid_on)
     collection.save(force_insert=True)
     insert_many(Payment, payments)
     note(Note(verb, collection, by, details={"people": len({payment.person_id for payment in payments})}))

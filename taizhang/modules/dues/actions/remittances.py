@@ -30,6 +30,8 @@ from taizhang.modules.dues.actions.checks import (
     lock_standing,
     lock_waiting,
     mark_withdrawn,
+    rebook_remittance,
+    report_booking,
     store_decision,
 )
 from taizhang.modules.dues.entries import RemittanceEntry
@@ -50,6 +52,8 @@ def remit_dues(*, entry: RemittanceEntry, by: Actor) -> Remittance:
     then, now = (load_accounts([entry.organization_id], day)[entry.organization_id].total for day in days)
     most = min(then.returnable, now.returnable) if is_return else min(then.to_pass_on, now.to_pass_on)
     _check_held(entry, most)
+    if booked_on:
+        report_booking(entry.organization_id, entry.sent_on)
     remittance = Remittance(
         id=entry.id,
         organization_id=entry.organization_id,
@@ -107,6 +111,7 @@ def withdraw_remittance(*, remittance: Remittance, by: Actor) -> None:
         lock_standing(remittance)
     else:
         lock_waiting(remittance)
+    report_booking(remittance.organization_id, remittance.booked_on or remittance.sent_on)
     mark_withdrawn(Remittance.objects.filter(pk=remittance.pk), by)
     withdraw_notices(kind=Kind.DUES_REMITTED, about_ids=[remittance.pk])
     note(Note("dues.unremit", remittance, by))
@@ -115,6 +120,8 @@ def withdraw_remittance(*, remittance: Remittance, by: Actor) -> None:
 @action
 def decide_remittance(*, remittance: Remittance, accept: bool, answer: str = "", by: Actor) -> None:
     """Confirm that exactly this amount arrived, or say that it did not: then it is the sender's again."""
+    if not accept:
+        rebook_remittance(remittance, by)
     store_decision(remittance, accept, answer, by)
     withdraw_notices(kind=Kind.DUES_REMITTED, about_ids=[remittance.pk])
     if not accept:
@@ -130,6 +137,7 @@ def reopen_remittance(*, remittance: Remittance, by: Actor) -> None:
     if Placement.objects.on(by.on).filter(organization=remittance.organization_id).exists():
         _let_wait(remittance, is_declined, by)
     else:  # nobody is left to withdraw it; the amount can be taken over again
+        report_booking(remittance.organization_id, remittance.booked_on or remittance.sent_on)
         mark_withdrawn(Remittance.objects.filter(pk=remittance.pk), by)
     note(Note("dues.reopen", remittance, by))
 
@@ -146,6 +154,8 @@ def _let_wait(remittance: Remittance, is_declined: bool, by: Actor) -> None:
         withdraw_notices(kind=Kind.DUES_DISPUTED, about_ids=[remittance.pk])
     else:
         _notify_sender(remittance, by)
+    if not lock_standing(remittance).is_waiting:
+        rebook_remittance(remittance, by)
     clear_decision(remittance)
 
 

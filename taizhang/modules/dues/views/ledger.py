@@ -25,7 +25,7 @@ from taizhang.modules.dues.year_ledger import MONTHS, LedgerLine, Sums, YearLedg
 from taizhang.web.reports.views.printouts import list_years, requested_year
 from taizhang.web.ui.http import download_response
 from taizhang.web.ui.lists.exports import XLSX_TYPE
-from taizhang.web.ui.locked_periods import find_shown_day
+from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day, get_lock_note, mention_corrections
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
 
@@ -34,11 +34,14 @@ def ledger_page(request: PageRequest, code: str) -> HttpResponse:
     """Show what was paid for each month of a year; with ?format=xlsx as a workbook."""
     place, year = find_organization(request, code), Period.of_year(requested_year(request))
     ledger = YearLedger(year, min(find_shown_day(request, place, year), request.today))
+    mention_corrections(request, place, year)
     scope = policy.scope(request.account, VIEW, on=request.today)
     totals = ledger.load_readable_totals(place, partial(covered, scope), request.today)
     if request.GET.get("format") != "xlsx":
         return _render_ledger(request, place, ledger, totals)
-    content = ledger_table.write_ledger(place, ledger, totals, _find_reached(request, COLLECT, totals))
+    content = ledger_table.write_ledger(
+        place, ledger, totals, _find_reached(request, COLLECT, totals), get_lock_note(request)
+    )
     return download_response(content, f"{place.short_name} {ledger_table.format_title(ledger)}.xlsx", XLSX_TYPE)
 
 
@@ -60,7 +63,7 @@ def _render_ledger(
         "is_branch": place.kind in BRANCHES,
         "readable": set() if place.kind in BRANCHES else _find_reached(request, VIEW, lines),
         "years": list_years(request.today),
-        "locked_on": ledger.on if ledger.on < min(request.on, request.today) else None,
+        "locked_on": get_lock_day(ledger.on),
     }
     return render_page(request, "dues/ledger.html", context)
 
