@@ -6,7 +6,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections import models
 from taizhang.domain.inspections.visits.models import secret
 from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference
-from taizhang.domain.orgs.merges.rules import declare, declare_seat, leave_unchanged, name_no_person
+from taizhang.domain.orgs.merges.rules import declare, declare_events, declare_seat, leave_unchanged, name_no_person
 from taizhang.domain.orgs.merges.topics import Fact, Reader, holders
 from taizhang.kernel.errors import N_
 
@@ -20,6 +20,7 @@ def _build_known_visits(reader: Reader) -> Q:
 
 
 declare_seat(models.Inspector)
+declare_events(N_("a concluded visit"), models.Visit.objects.made, "visits_on")
 declare(
     DatedReference(
         N_("Inspectors"),

@@ -24,6 +24,7 @@ from taizhang.domain.orgs.merges.rules import (
     after_undo,
     before_undo,
     declare,
+    declare_events,
     leave_unchanged,
     merge_rule,
     name_no_person,
@@ -78,6 +79,9 @@ MENTIONS = Reference(
     named_by=NAME,
 )
 
+declare_events(
+    N_("a recorded gathering"), lambda: Activity.objects.exclude(submission__state=State.WITHDRAWN), "held_on"
+)
 declare(
     Belongings(models.Draft),
     Belongings(models.CheckIn, once_per=("draft",)),

@@ -136,7 +136,7 @@ def describe_merger(place: Placement, form_data: FormData) -> str:
         "members": Membership.objects.on(on).filter(organization=place.organization_id).count(),
         "below": Placement.objects.on(on).filter(parent=place.organization_id).count(),
     }
-    return (
+    return _add_leftovers(
         gettext(
             "%(name)s is dissolved from %(day)s. %(members)s members and %(below)s organisations directly "
             "below it move to %(into)s. Its posts, groups and office end the day before. Its history is kept."
@@ -148,4 +148,12 @@ def describe_merger(place: Placement, form_data: FormData) -> str:
 def describe_closure(place: Placement, form_data: FormData) -> str:
     """Say what a closure does."""
     values = {"name": place.name, "day": format_day(form_data["on"])}
-    return gettext("%(name)s is dissolved from %(day)s. Its posts, groups and office end the day before.") % values
+    return _add_leftovers(
+        gettext("%(name)s is dissolved from %(day)s. Its posts, groups and office end the day before.") % values
+    )
+
+
+def _add_leftovers(description: str) -> str:
+    """Add what becomes of the things that an organisation leaves when it ends."""
+    leftovers = gettext("The committee above takes over any dues that it still holds. An unfinished election lapses.")
+    return f"{description} {leftovers}"

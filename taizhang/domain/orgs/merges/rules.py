@@ -7,9 +7,9 @@ JSON value that no file declares.
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from functools import cache
-from typing import Protocol
+from typing import Any, NamedTuple, Protocol
 
-from django.db.models import Model
+from django.db.models import Model, QuerySet
 from django.utils.module_loading import autodiscover_modules
 
 from taizhang.domain.orgs.merges.merge import Merge, Undoing
@@ -30,6 +30,14 @@ class ColumnRule(Protocol):
         """Carry it out."""
 
 
+class Events(NamedTuple):
+    """Rows that can be read only while their organisation exists on the day in one of their columns."""
+
+    what: str
+    find: Callable[[], QuerySet[Any]]
+    day: str
+
+
 @dataclass(slots=True)
 class Rules:
     """The rules of all apps, and the columns that they cover."""
@@ -40,6 +48,7 @@ class Rules:
     before_undo: list[UndoRule] = field(default_factory=list)
     after_undo: list[UndoRule] = field(default_factory=list)
     seats: list[type[Model]] = field(default_factory=list)
+    events: list[Events] = field(default_factory=list)
 
 
 _rules = Rules()
@@ -61,6 +70,11 @@ def declare(*rules: ColumnRule) -> None:
 def declare_seat(model: type[Model]) -> None:
     """Declare a dated table that gives its person rights, which only a user above its organisation may then merge."""
     _rules.seats.append(model)
+
+
+def declare_events(what: str, find: Callable[[], QuerySet[Any]], day: str) -> None:
+    """Declare rows before whose day their organisation can be neither merged nor closed."""
+    _rules.events.append(Events(what, find, day))
 
 
 def merge_rule(columns: Columns) -> Callable[[Rule], Rule]:

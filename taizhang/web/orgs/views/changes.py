@@ -298,7 +298,7 @@ def build_split_entry(place: Placement, said: FormData) -> OrganizationEntry:
 def _parted(place: Placement, form_data: FormData) -> str:
     count = len(form_data["people"])
     values = {"name": form_data["name"], "old": place.name, "day": format_day(form_data["on"]), "count": count}
-    return (
+    moved = (
         ngettext(
             "From %(day)s, %(count)s member of %(old)s moves to the new %(name)s.",
             "From %(day)s, %(count)s members of %(old)s move to the new %(name)s.",
@@ -306,6 +306,8 @@ def _parted(place: Placement, form_data: FormData) -> str:
         )
         % values
     )
+    ended = gettext("Their posts and their places in Party groups there end the day before.")
+    return f"{moved} {ended}"
 
 
 def _entry(parent: Any, kind: Kind, category: Category, form_data: FormData) -> OrganizationEntry:
