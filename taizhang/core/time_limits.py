@@ -1,7 +1,10 @@
 """End a request that takes too long, so that it keeps neither a thread nor the database for good.
 
 PostgreSQL ends a query after half of the time. Python cannot end a thread: a watcher raises an exception in it, which
-rolls back its transaction as any other would. Commands, jobs and migrations have no limit.
+rolls back its transaction as any other would. Commands, jobs and migrations have no such limit.
+
+The same watcher limits the analysis of an uploaded file where that needs Django, and so cannot run in the child process
+of `taizhang.kernel.isolation`.
 """
 
 import ctypes
@@ -9,10 +12,11 @@ import os
 import sys
 import threading
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Iterator
+from contextlib import AbstractContextManager, contextmanager
 from dataclasses import dataclass
-from functools import cache
+from functools import cache, partial
+from pathlib import Path
 from typing import Any
 
 from django.db import connection
@@ -20,9 +24,14 @@ from django.db.backends.signals import connection_created
 from django.dispatch import receiver
 from psycopg import sql
 
+from taizhang.kernel.isolation import LEAST_SECONDS
+from taizhang.kernel.tables.limits import too_costly
+
 LONG = 10  # times the usual limit, for requests that save, or write a file
 TICK, SHORT_TICK = 0.5, 0.01  # seconds between two rounds of the watcher; while it waits for a safe place
 GRACE = 10  # seconds in which a thread may clean up before it is interrupted again
+ANALYSED_BYTES_PER_SECOND = 10_000  # For so many bytes of a file, its analysis may take a further second.
+LONGEST_ANALYSIS = 240  # seconds
 # Modules that only calculate. Elsewhere an exception can fall between taking a lock and the `try` that releases it,
 # and stop every thread of the process; `taizhang.core` likewise sets and resets what outlasts a request.
 INTERRUPTIBLE: tuple[str, ...] = (
@@ -32,10 +41,15 @@ INTERRUPTIBLE: tuple[str, ...] = (
 
 _lock = threading.Lock()
 _limits: dict[int, "_Limit"] = {}  # by thread
+_analyses: dict[int, "_Limit"] = {}  # by thread
 
 
 class TimeLimitExceeded(BaseException):
     """The time of a request is over. Like KeyboardInterrupt, it passes every `except Exception`."""
+
+
+class _AnalysisTooLong(BaseException):
+    """The time for analysing a file is over. Importers catch `Refused` for single cells, so it is none yet."""
 
 
 @dataclass(slots=True)
@@ -44,6 +58,8 @@ class _Limit:
     started: float
     times: int = 1
     interruptions: int = 0
+    clock: Callable[[], float] = time.monotonic
+    exception: type[BaseException] = TimeLimitExceeded
 
     @property
     def seconds(self) -> float:
@@ -51,23 +67,51 @@ class _Limit:
 
     @property
     def is_over(self) -> bool:
-        return time.monotonic() > self.started + self.seconds + GRACE * self.interruptions
+        return self.clock() > self.started + self.seconds + GRACE * self.interruptions
 
 
-@contextmanager
-def time_limit(seconds: float) -> Iterator[None]:
+class AnalysisBudget:
+    """The processor time that the analysis of a file of some bytes may take, in one step or in several."""
+
+    def __init__(self, size: int) -> None:
+        self._size = size
+        self._spent = 0.0
+
+    @property
+    def _seconds(self) -> float:
+        return min(LONGEST_ANALYSIS, LEAST_SECONDS + self._size / ANALYSED_BYTES_PER_SECOND) - self._spent
+
+    def extend(self, size: int) -> None:
+        """Allow the time for further bytes, such as those of the records with which the file is compared."""
+        self._size += size
+
+    @contextmanager
+    def spend(self) -> Iterator[None]:
+        """Refuse the file once the block has used up the time. Waiting, and the work of other threads, do not count."""
+        thread = threading.get_ident()
+        if thread in _analyses:  # The block is a part of a larger analysis.
+            yield
+            return
+        clock = partial(time.clock_gettime, time.pthread_getcpuclockid(thread))
+        limit = _Limit(self._seconds, clock(), clock=clock, exception=_AnalysisTooLong)
+        try:
+            with _watching(_analyses, limit):
+                yield
+        except _AnalysisTooLong:
+            raise too_costly() from None
+        self._spent += clock() - limit.started
+        if self._seconds < 0:  # Short steps may all fall between the rounds of the watcher.
+            raise too_costly()
+
+
+def limit_analysis(path: Path) -> AbstractContextManager[None]:
+    """Refuse a file whose analysis in the block takes more processor time than its size allows."""
+    return AnalysisBudget(path.stat().st_size).spend()
+
+
+def time_limit(seconds: float) -> AbstractContextManager[None]:
     """Raise TimeLimitExceeded in the block once its time is over; limit the queries of connections that it opens."""
-    thread, limit = threading.get_ident(), _Limit(seconds, time.monotonic())
-    _start_watcher(os.getpid())
-    try:
-        with _lock:
-            _limits[thread] = limit
-        yield
-    finally:
-        with _lock:
-            del _limits[thread]
-            if limit.interruptions:
-                _interrupt(thread, None)  # one that has not arrived yet must not meet the next request
+    return _watching(_limits, _Limit(seconds, time.monotonic()))
 
 
 def extend_time_limit() -> None:
@@ -92,6 +136,21 @@ def limit_queries(*, connection: Any, **_signal: Any) -> None:
         connection.connection.execute("RESET statement_timeout")
 
 
+@contextmanager
+def _watching(limits: dict[int, _Limit], limit: _Limit) -> Iterator[None]:
+    thread = threading.get_ident()
+    _start_watcher(os.getpid())
+    try:
+        with _lock:
+            limits[thread] = limit
+        yield
+    finally:
+        with _lock:
+            del limits[thread]
+            if limit.interruptions:
+                _interrupt(thread, None)  # one that has not arrived yet must not meet the next request
+
+
 @cache
 def _start_watcher(_process: int) -> None:
     """Start the watcher once in each process: a forked one has no threads of its parent."""
@@ -103,17 +162,17 @@ def _watch() -> None:
     while True:
         time.sleep(SHORT_TICK if waiting else TICK)
         with _lock:
-            overdue = {thread: limit for thread, limit in _limits.items() if limit.is_over}
+            overdue = {thread: limit for thread, limit in (*_analyses.items(), *_limits.items()) if limit.is_over}
             for thread, limit in overdue.items():
-                limit.interruptions += _interrupt_safely(thread)
+                limit.interruptions += _interrupt_safely(thread, limit.exception)
         waiting = bool(overdue)
 
 
-def _interrupt_safely(thread: int) -> bool:
+def _interrupt_safely(thread: int, exception: type[BaseException]) -> bool:
     """Interrupt a thread if it rests at a safe place; return whether it did."""
     if not _is_interruptible(thread):
         return False
-    _interrupt(thread, TimeLimitExceeded)
+    _interrupt(thread, exception)
     if _is_interruptible(thread):
         return True
     _interrupt(thread, None)  # it has moved on meanwhile

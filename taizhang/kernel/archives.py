@@ -103,6 +103,13 @@ def open_archive(source: Path | bytes, *, most: int) -> Iterator[Archive]:
             yield Archive(packed)
 
 
+@contextmanager
+def open_repacked(file: IO[bytes]) -> Iterator[Archive]:
+    """Open the copy that `Archive.repack` has written, whose parts have passed already."""
+    with zipfile.ZipFile(file) as packed:
+        yield Archive(packed)
+
+
 def pack_archive(parts: Iterable[tuple[str, bytes]]) -> bytes:
     """Write named parts into a new archive; the same parts always give the same bytes."""
     file = BytesIO()

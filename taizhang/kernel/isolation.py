@@ -1,4 +1,4 @@
-"""Read a file from outside in a process with limited memory and time.
+"""Read or analyse a file from outside in a process with limited memory and time.
 
 Libraries for workbooks and PDFs reserve whatever a file announces, and some end their process when that fails.
 """
@@ -14,14 +14,16 @@ import subprocess
 import sys
 from collections.abc import Callable
 from importlib import import_module
-from typing import IO, TypeVar
+from tempfile import TemporaryFile
+from typing import IO, Any, TypeVar, cast
 
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.interpreter import pin_imports
 
 LEAST_MEMORY, MOST_MEMORY = 400 * 1024 * 1024, 1600 * 1024 * 1024  # bytes
 MEMORY_RATIO = 12  # further bytes for each byte of the file
-MOST_SECONDS = 120  # of the processor
+LEAST_SECONDS, MOST_SECONDS = 10, 120  # of the processor
+BYTES_PER_SECOND = 512 * 1024  # For so many bytes of the file, the process gets a further second.
 EXHAUSTED = 3  # exit code
 # How the process ends: by Python without memory, by a library without memory, by the system.
 ENDS_BY_LIMIT = frozenset({EXHAUSTED, -signal.SIGABRT, -signal.SIGKILL})
@@ -37,27 +39,28 @@ class ReaderExhausted(ReaderFailed):
     """The file asked for too much memory or time."""
 
 
-def read_isolated(
-    reader: Callable[[IO[bytes]], Result],
-    file: IO[bytes],
-    meanwhile: Callable[[], object] | None = None,
-    seconds: int = MOST_SECONDS,
-) -> Result:
+def read_isolated(reader: Callable[[IO[bytes]], Result], file: IO[bytes], seconds: int | None = None) -> Result:
     """Return what a module's function makes of a file on disk, or raise its refusal. Keep that module's imports few.
 
-    This process can do something `meanwhile`; if that fails, the other is ended.
+    Unless `seconds` are given, the time depends on the size of the file.
     """
     file.seek(0)
-    output = run_in_child(reader, file, meanwhile, seconds)
+    size = os.fstat(file.fileno()).st_size
+    output = run_in_child(reader, file, seconds or min(MOST_SECONDS, LEAST_SECONDS + size // BYTES_PER_SECOND))
     result: Result | Refused = pickle.loads(output)  # noqa: S301  # written by `pickle_result`
     if isinstance(result, Refused):
         raise result
     return result
 
 
-def run_in_child(
-    reader: Callable[[IO[bytes]], object], file: IO[bytes], meanwhile: Callable[[], object] | None, seconds: int
-) -> bytes:
+def call_isolated(function: Callable[..., Result], *arguments: object, seconds: int | None = None) -> Result:
+    """Call a module's function with what was read of a file, under the same limits."""
+    with TemporaryFile() as file:
+        pickle.dump((function, arguments), file)
+        return cast(Result, read_isolated(_call, file, seconds))
+
+
+def run_in_child(reader: Callable[[IO[bytes]], object], file: IO[bytes], seconds: int) -> bytes:
     """Run `pickle_result` in a new process, and return its output."""
     command = [sys.executable, "-m", __name__, reader.__module__, reader.__name__, str(seconds)]
     environment = pin_imports(os.environ)
@@ -65,8 +68,6 @@ def run_in_child(
     pipe = subprocess.PIPE
     with subprocess.Popen(command, env=environment, stdin=file, stdout=pipe, stderr=pipe) as process:
         try:
-            if meanwhile:
-                meanwhile()
             output, errors = process.communicate()
         finally:
             process.kill()
@@ -82,6 +83,11 @@ def pickle_result(reader: Callable[[IO[bytes]], object], file: IO[bytes], output
         pickle.dump(reader(file), output)
     except Refused as refusal:
         pickle.dump(refusal, output)
+
+
+def _call(file: IO[bytes]) -> Any:
+    function, arguments = pickle.load(file)  # noqa: S301  # written by `call_isolated`
+    return function(*arguments)
 
 
 def _main(module: str, name: str, seconds: str) -> None:

@@ -23,12 +23,8 @@ def pytest_runtest_protocol(item: pytest.Item) -> Iterator[object]:
         return (yield)
 
 
-def run_directly(
-    reader: Callable[[IO[bytes]], object], file: IO[bytes], meanwhile: Callable[[], object] | None, _seconds: int
-) -> bytes:
+def run_directly(reader: Callable[[IO[bytes]], object], file: IO[bytes], _seconds: int) -> bytes:
     """Return what the child process would write, or raise what its failure would."""
-    if meanwhile:
-        meanwhile()
     output = BytesIO()
     try:
         with open(file.fileno(), "rb", closefd=False) as standard_input:

@@ -17,12 +17,14 @@ from taizhang.domain.records.evidence.formats import detect_file_kind
 from taizhang.domain.reports import pdf_reader
 from taizhang.domain.reports.files import find_code, has_same_content
 from taizhang.domain.reports.word_file import read_wording_file
+from taizhang.kernel import isolation
 from taizhang.kernel.archives import MOST_LISTED, ArchiveError, OversizedArchive, UnreadableArchive, open_archive
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.origins import read_origin
 from taizhang.kernel.tables import workbooks
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.modules.exams.files import read_questions
+from tests.harness.file_readers import run_directly
 
 pytestmark = [pytest.mark.child_process, pytest.mark.slow]
 PACKAGE = Path(__file__).resolve().parents[2] / "taizhang"
@@ -165,6 +167,7 @@ def test_any_damaged_byte_gives_the_content_or_a_refusal():
 
 def test_many_sheets_with_a_value_in_a_far_corner_are_refused(tmp_path, monkeypatch):
     monkeypatch.setattr(workbooks, "MOST_CELLS", 25_000)
+    monkeypatch.setattr(isolation, "run_in_child", run_directly)  # A child process would have the real limit.
     with xlsxwriter.Workbook(tmp_path / "sent") as book:
         for _sheet in range(3):
             book.add_worksheet().write(99, 99, 1)

@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
+from taizhang.core.time_limits import AnalysisBudget
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.catalogue import Catalogue, RowKind
 from taizhang.domain.filling.cells import ColumnFiller
@@ -30,6 +31,7 @@ from taizhang.kernel.tables.corrections import Role
 
 MOST_ROWS = 50_000  # of a table
 MOST_CELLS = 1_000_000  # of the whole form
+BYTES_PER_ROW = 10  # what a written row of the form, or a record, counts for in the budget of the analysis
 
 
 @dataclass(frozen=True)
@@ -40,6 +42,7 @@ class Filling:
     parts: Sequence[Part]
     catalogue: Catalogue
     dialogue: Dialogue
+    budget: AnalysisBudget  # for understanding and drawing the form; loading and counting records is no part of it
 
     @property
     def context(self) -> Context:
@@ -76,15 +79,16 @@ def fill_form(blank: Blank, answers: Mapping[str, str], clerk: Clerk, earlier: M
     """Fill a form. `earlier` has the sources that were chosen for the same headings in other forms."""
     sheets, dialogue = outline_form(blank, answers), Dialogue(answers)
     parts = list(list_parts(blank, sheets))
-    filling = Filling(sheets, parts, Catalogue(build_context(sheets, dialogue, clerk)), dialogue)
-    ask_about_owner(sheets, filling.context, dialogue)
-    ask_about_repeated_sheets(sheets, dialogue)
+    budget = AnalysisBudget(BYTES_PER_ROW * sum(any(row) for sheet in blank.sheets for row in sheet.rows))
+    with budget.spend():
+        filling = Filling(sheets, parts, Catalogue(build_context(sheets, dialogue, clerk)), dialogue, budget)
+        ask_about_owner(sheets, filling.context, dialogue)
+        ask_about_repeated_sheets(sheets, dialogue)
     phrases = Phrases(filling.catalogue.counts)
     for part in parts:
-        part.kind = choose_row_kind(part, filling.catalogue, phrases, dialogue)
+        with budget.spend():
+            _choose_sources(part, filling, phrases, earlier)
         if part.kind:
-            ColumnChooser(part, part.kind, phrases, dialogue, earlier).choose()
-            ask_about_title(part, part.kind, phrases, dialogue)
             _assign_lines(part, part.kind, filling)
             _fill_cells(part, filling)
     if names := [form.sheet.name for form in sheets if not (form.tables or form.cells or form.sheet.hidden)]:
@@ -99,13 +103,23 @@ def fill_form(blank: Blank, answers: Mapping[str, str], clerk: Clerk, earlier: M
     return filling
 
 
+def _choose_sources(part: Part, filling: Filling, phrases: Phrases, earlier: Mapping[str, str]) -> None:
+    part.kind = choose_row_kind(part, filling.catalogue, phrases, filling.dialogue)
+    if part.kind:
+        ColumnChooser(part, part.kind, phrases, filling.dialogue, earlier).choose()
+        ask_about_title(part, part.kind, phrases, filling.dialogue)
+
+
 def _assign_lines(part: Part, kind: RowKind, filling: Filling) -> None:
     dialogue = filling.dialogue
     rows = select_period(part, kind, load_rows(kind, filling.context, dialogue), dialogue)
     if part.table is None:
         part.lines = [Line(None, row) for row in rows]
         return
-    lines = LineAssigner(part, part.table, kind, rows, dialogue).assign(filter_rows(part, kind, rows, dialogue))
+    chosen = filter_rows(part, kind, rows, dialogue)
+    filling.budget.extend(BYTES_PER_ROW * len(rows))
+    with filling.budget.spend():
+        lines = LineAssigner(part, part.table, kind, rows, dialogue).assign(chosen)
     room = MOST_CELLS - sum(len(other.lines) * len(other.columns) for other in filling.parts)
     most = min(MOST_ROWS, room // len(part.columns))
     if len(lines) > most:

@@ -9,7 +9,7 @@ from hashlib import sha256
 from tempfile import TemporaryFile
 from typing import IO
 
-from taizhang.kernel.isolation import ReaderFailed, read_isolated
+from taizhang.kernel.isolation import MOST_SECONDS, ReaderFailed, read_isolated
 
 # Some programs escape the quotes again.
 CODE_PATTERN = re.compile(rb'(?:"|&quot;)code(?:"|&quot;): (?:"|&quot;)([0-9a-f]{64})')
@@ -29,7 +29,7 @@ def _run(reader: Callable[[IO[bytes]], list[str]], content: bytes) -> list[str]:
     with TemporaryFile() as file:
         file.write(content)
         try:
-            return read_isolated(reader, file)
+            return read_isolated(reader, file, MOST_SECONDS)
         except ReaderFailed:
             return []
 

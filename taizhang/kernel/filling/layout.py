@@ -14,9 +14,11 @@ from taizhang.kernel.filling.blocks import WHOLE, Block, list_blocks
 from taizhang.kernel.filling.gaps import find_gaps
 from taizhang.kernel.filling.grid import FormGrid, is_placeholder
 from taizhang.kernel.filling.indicators import has_categories, list_indicators
+from taizhang.kernel.filling.limits import check_headings
 from taizhang.kernel.filling.pairs import find_pairs, find_plain_pairs
 from taizhang.kernel.filling.structure import Blank, FormSheet, FormTable, Slot
 from taizhang.kernel.filling.words import ATTACHMENT, bare_word
+from taizhang.kernel.filling.workbooks.guard import run_guarded
 from taizhang.kernel.tables.cells import Sheet, filled, is_blank, shown_text
 from taizhang.kernel.tables.corrections import SKIP, Role, correct_sheets, find_sheet_answer, is_set_aside, make_key
 from taizhang.kernel.tables.lines import is_title
@@ -33,6 +35,19 @@ EXAMPLE_MARK = re.compile(r"^[(（]?(?:[示样范举]?例|例?如)\d?(?:[:：)�
 def outline_form(blank: Blank, answers: Mapping[str, str]) -> list[FormSheet]:
     """Outline the sheets that are not empty. The answers to `row:`, `table:` and `shape:` win over what is guessed."""
     corrections = {key: value for key, value in answers.items() if key.startswith(("row:", "table:"))}
+    shapes = {key: value for key, value in answers.items() if key.startswith("shape:")}
+    return run_guarded(_outline_sheets, blank, corrections, shapes)
+
+
+def identify_layout(sheets: Sequence[FormSheet]) -> str:
+    """Return a hash of the headings and labels, by which a form is recognised in another office or year."""
+    groups = [table.columns for sheet in sheets for table in sheet.tables]
+    groups += [tuple(slot for slot in sheet.cells if slot.gap is None) for sheet in sheets]
+    words = [[[YEAR.sub("", plain_word(part)) for part in slot.parts] for slot in group] for group in groups if group]
+    return hashlib.sha256(json.dumps(words).encode()).hexdigest()
+
+
+def _outline_sheets(blank: Blank, corrections: Mapping[str, str], shapes: Mapping[str, str]) -> list[FormSheet]:
     outlines = []
     for sheet in correct_sheets(blank.sheets, corrections):
         written = [number for number, row in enumerate(sheet.rows, start=1) if not is_blank(row)]
@@ -44,17 +59,10 @@ def outline_form(blank: Blank, answers: Mapping[str, str]) -> list[FormSheet]:
             outlines.append(FormSheet(sheet, left_out))
         else:
             grid = FormGrid(sheet, blank.formats.get(sheet.name, {}))
-            outline = _outline_sheet(grid, _read_shape(sheet, answers))
+            outline = _outline_sheet(grid, _read_shape(sheet, shapes))
             outlines.append(replace(outline, roles=dict(sorted({**left_out, **outline.roles}.items()))))
+    check_headings(outlines)
     return outlines
-
-
-def identify_layout(sheets: Sequence[FormSheet]) -> str:
-    """Return a hash of the headings and labels, by which a form is recognised in another office or year."""
-    groups = [table.columns for sheet in sheets for table in sheet.tables]
-    groups += [tuple(slot for slot in sheet.cells if slot.gap is None) for sheet in sheets]
-    words = [[[YEAR.sub("", plain_word(part)) for part in slot.parts] for slot in group] for group in groups if group]
-    return hashlib.sha256(json.dumps(words).encode()).hexdigest()
 
 
 def _read_shape(sheet: Sheet, answers: Mapping[str, str]) -> str:

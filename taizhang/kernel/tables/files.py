@@ -10,6 +10,7 @@ from typing import IO
 from taizhang.kernel.files import decode_text
 from taizhang.kernel.tables import old_workbooks, web_pages, workbooks, xml_workbooks
 from taizhang.kernel.tables.cells import Sheet, is_blank
+from taizhang.kernel.tables.extents import check_extents
 from taizhang.kernel.tables.limits import CHUNK, MARKS, check_size, no_workbook, refuse_empty
 from taizhang.kernel.tables.text_tables import read_text_table
 
@@ -36,6 +37,7 @@ def read_sheets(path: Path) -> list[Sheet]:
                 sheets = workbooks.read_guarded(reader, unread)
     if not sheets:
         raise no_workbook(path)
+    check_extents(sheets)
     if all(is_blank(row) for sheet in sheets for row in sheet.rows):
         raise refuse_empty()
     return sheets

@@ -76,6 +76,15 @@ def too_large_unpacked() -> Refused:
     )
 
 
+def too_costly() -> Refused:
+    """Return the refusal of a file that has used up the time or the memory that its size allows."""
+    return Refused(
+        N_("Reading this file takes too much time or memory."),
+        N_("Copy only the table that you need into a new workbook, and shorten very long texts."),
+        code="imports.bomb",
+    )
+
+
 def damaged() -> Refused:
     """Return the refusal of a workbook that its reader cannot open."""
     return Refused(

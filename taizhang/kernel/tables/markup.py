@@ -79,8 +79,8 @@ class SheetMarks:
     epoch: datetime = EPOCH
 
 
-def read_marks(packed: Archive) -> list[SheetMarks]:
-    """Return the marks of the sheets in their order; refuse macros and what is no workbook."""
+def check_parts(packed: Archive) -> None:
+    """Refuse macros and what is no workbook."""
     every = {name.lower(): name for name in packed.sizes}
     if not {"[content_types].xml", "xl/workbook.xml"} <= every.keys():
         raise UnreadableArchive
@@ -91,6 +91,10 @@ def read_marks(packed: Archive) -> list[SheetMarks]:
             N_("Save it as “Excel workbook (.xlsx)” to remove the macros, then upload it."),
             code="imports.macros",
         )
+
+
+def read_marks(packed: Archive) -> list[SheetMarks]:
+    """Return the marks of the sheets in their order. Call it only through `read_isolated`."""
     styles = _read_styles(packed)
     marks = {name.lower(): _read_part(packed, name, styles) for name in packed.sizes}
     names = list(_sheet_parts(packed))

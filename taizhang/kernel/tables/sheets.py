@@ -11,7 +11,8 @@ from taizhang.kernel.tables.blocks import Block, assign_choices, list_blocks
 from taizhang.kernel.tables.cells import Sheet, filled, is_blank
 from taizhang.kernel.tables.columns import add_columns_by_cells, apply_meanings
 from taizhang.kernel.tables.continuations import group_blocks, join_tables
-from taizhang.kernel.tables.corrections import CONTINUES, SKIP, Role, is_set_aside, name_column
+from taizhang.kernel.tables.corrections import CONTINUES, SKIP, Role, is_set_aside
+from taizhang.kernel.tables.extents import name_cell
 from taizhang.kernel.tables.heads import Head, Needed, find_halves, find_head_by_shape, find_known_head, restrict_head
 from taizhang.kernel.tables.reading import read_table, skip_table
 from taizhang.kernel.tables.table import Table
@@ -79,7 +80,7 @@ def find_lost_cells(sheets: Iterable[Sheet], tables: Sequence[Table]) -> list[st
             spans = accounted.get(number, ())
             if not any(span.start == 0 and span.stop >= len(row) for span in spans):
                 columns = (column for column, _cell in filled(row) if not any(column in span for span in spans))
-                lost += [f"{sheet.name}!{name_column(column)}{number}".removeprefix("!") for column in columns]
+                lost += [name_cell(sheet, number, column) for column in columns]
     return lost
 
 

@@ -7,7 +7,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import IO
 
-from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive
+from taizhang.kernel.archives import Archive, OversizedArchive, UnreadableArchive, open_archive, open_repacked
 from taizhang.kernel.isolation import ReaderExhausted, ReaderFailed, read_isolated
 from taizhang.kernel.tables.cell_values import read_values
 from taizhang.kernel.tables.cells import CellError, Sheet
@@ -20,11 +20,12 @@ from taizhang.kernel.tables.limits import (
     check_size,
     damaged,
     no_workbook,
+    too_costly,
     too_large_unpacked,
     too_many_columns,
     too_many_rows,
 )
-from taizhang.kernel.tables.markup import SheetMarks, read_marks
+from taizhang.kernel.tables.markup import SheetMarks, check_parts, read_marks
 
 
 @contextmanager
@@ -42,26 +43,32 @@ def open_workbook(path: Path) -> Iterator[Archive]:
 
 def read_workbook(path: Path) -> list[Sheet]:
     """Read the sheets of an .xlsx workbook; refuse one with macros."""
-    marks: list[SheetMarks] = []
-    with open_workbook(path) as archive, archive.repack() as file:
-        sheets = read_guarded(read_values, file, meanwhile=lambda: marks.extend(read_marks(archive)))
+    with open_workbook(path) as archive:
+        check_parts(archive)
+        with archive.repack() as file:
+            return read_guarded(_read_repacked, file)
+
+
+def read_guarded(reader: Callable[[IO[bytes]], list[Sheet]], file: IO[bytes]) -> list[Sheet]:
+    """Let a library read the sheets in a process of its own; refuse a workbook that it fails at."""
+    try:
+        return read_isolated(reader, file)
+    except ReaderExhausted as error:
+        raise too_costly() from error
+    except ReaderFailed as error:
+        raise damaged() from error
+
+
+def _read_repacked(file: IO[bytes]) -> list[Sheet]:
+    with open_repacked(file) as archive:
+        marks = read_marks(archive)
+    file.seek(0)
+    sheets = read_values(file)
     for sheet, mark in zip(sheets, marks, strict=False):
         _apply_marks(mark, sheet)
         if sum(len(each.rows) * len(each.rows[0]) for each in sheets if each.rows) > MOST_CELLS:
             raise too_large_unpacked()  # one value in a far corner makes five million
     return sheets
-
-
-def read_guarded(
-    reader: Callable[[IO[bytes]], list[Sheet]], file: IO[bytes], meanwhile: Callable[[], object] | None = None
-) -> list[Sheet]:
-    """Let a library read the sheets in a process of its own; refuse a workbook that it fails at."""
-    try:
-        return read_isolated(reader, file, meanwhile)
-    except ReaderExhausted as error:
-        raise too_large_unpacked() from error
-    except ReaderFailed as error:
-        raise damaged() from error
 
 
 def _apply_marks(marks: SheetMarks, sheet: Sheet) -> None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import islice
 from typing import IO
 
@@ -12,6 +12,7 @@ from lxml import etree
 
 from taizhang.kernel.archives import OversizedArchive, UnreadableArchive, open_archive, pack_archive
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.isolation import LEAST_SECONDS, ReaderExhausted, call_isolated
 from taizhang.kernel.word.limits import read_within_limits
 from taizhang.kernel.word.package import PARSER_OPTIONS, Element, W, open_package
 
@@ -24,11 +25,24 @@ XML_SPACE = "{http://www.w3.org/XML/1998/namespace}space"
 MOST_TAGS = 200_000
 MOST_UNPACKED = 10 * 1024 * 1024  # bytes
 MOST_PLACEHOLDERS = 1_000
+COPIES_PER_SECOND = 10  # For so many copies, filling may take a further second.
 
 
 def list_placeholders(content: bytes) -> list[str]:
     """List the distinct placeholders of a file from outside, without braces; refuse a file that cannot be filled."""
     return read_within_limits(_read_placeholders, content)
+
+
+def fill_copies(content: bytes, copies: Sequence[Mapping[str, str]]) -> list[bytes]:
+    """Fill a file once for each set of values, in one process with limited memory and time."""
+    try:
+        return call_isolated(_fill_copies, content, copies, seconds=LEAST_SECONDS + len(copies) // COPIES_PER_SECOND)
+    except ReaderExhausted as error:
+        raise Refused(
+            N_("Filling this Word form takes too much time or memory."),
+            N_("Choose fewer entries, or shorten the form."),
+            code="templates.exhausting",
+        ) from error
 
 
 def fill_placeholders(content: bytes, values: Mapping[str, str]) -> bytes:
@@ -41,6 +55,10 @@ def fill_placeholders(content: bytes, values: Mapping[str, str]) -> bytes:
         if paragraphs:
             parts[name] = etree.tostring(root, xml_declaration=True, encoding="UTF-8", standalone=True)
     return pack_archive(parts.items())
+
+
+def _fill_copies(content: bytes, copies: Sequence[Mapping[str, str]]) -> list[bytes]:
+    return [fill_placeholders(content, values) for values in copies]
 
 
 def _require_closed(text: str) -> None:

@@ -5,6 +5,7 @@ from datetime import date
 from pathlib import Path
 
 from taizhang.core.import_questions import Answers
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.imports.answers import clean_answers
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
@@ -39,8 +40,11 @@ def read_questions(file: Path, answers: Answers | None = None) -> Reading:
     for key in corrections:
         if not (is_table and is_correction(key)):
             raise unknown_answer_error(key)
-    reading = read_workbook(correct_sheets(read_sheets(file), corrections)).reading if is_table else _read_paper(file)
-    return check_entries(require_questions(reading))
+    with limit_analysis(file):
+        reading = (
+            read_workbook(correct_sheets(read_sheets(file), corrections)).reading if is_table else _read_paper(file)
+        )
+        return check_entries(require_questions(reading))
 
 
 def is_workbook(file: Path) -> bool:

@@ -17,23 +17,40 @@ from taizhang.kernel.tables.corrections import IMPORT, SKIP, make_key
 from taizhang.web.orgs.imports.chips import Chip, Option, list_options
 
 TIMES = ("month", "quarter", "year", *(f"M{month:02}" for month in range(1, 13)), "Q1", "Q2", "Q3", "Q4")
+MENU = "menu"  # the key of the choice that asks for all sources of one column
+MOST_OFFERED = 250_000  # characters of the options on a page, after which a chip lists all sources only on request
 
 Labels = Mapping[str, str]  # by the answer
 
 
-def build_source_chip(filling: Filling, part: Part, column: Column) -> Chip:
-    """Return the chip of a column or a single cell."""
-    answers, groups = filling.dialogue.answers, list[tuple[str, list[Option]]]()
-    if part.kind and column.choice != FORMULA:
+class SourceChips:
+    """Builds the chips of the columns on one page. A full list has hundreds of sources, so only the first get one."""
+
+    def __init__(self, filling: Filling, requested: str) -> None:
+        self._filling = filling
+        self._requested = requested  # the key of a column that gets its full list in any case
+        self._offered = 0
+
+    def build(self, part: Part, column: Column) -> Chip:
+        """Return the chip of a column or a single cell."""
+        groups = list(self._list_choices(part.kind, column)) if part.kind and column.choice != FORMULA else []
+        self._offered += sum(len(option.correction + option.label) for _label, group in groups for option in group)
+        name = gettext("Source of “{heading}”").format(heading=column.slot.title)
+        words = name_choice(column).replace(" · ", " ")  # A chip breaks its lines at these places.
+        is_corrected = column.key in self._filling.dialogue.answers
+        return Chip(name, words, groups, undecided=not column.choice, corrected=is_corrected)
+
+    def _list_choices(self, kind: RowKind, column: Column) -> Iterator[tuple[str, list[Option]]]:
         first = {source.code: source.label for source in column.suggestions} | list_alternatives()
-        if part.kind.is_place and filling.context.may(Permission.FORMS_ISSUE):
+        if kind.is_place and self._filling.context.may(Permission.FORMS_ISSUE):
             first[ASKED] = gettext("Ask the organisations below")
-        groups.append(("", list_options(column.key, column.choice, first.items(), answers)))
-        for label, sources in _list_groups(part.kind, column):
-            groups += [(label, list_options(column.key, column.choice, sources.items(), {}))] if sources else []
-    name = gettext("Source of “{heading}”").format(heading=column.slot.title)
-    words = name_choice(column).replace(" · ", " ")  # A chip breaks its lines at these places.
-    return Chip(name, words, groups, undecided=not column.choice, corrected=column.key in answers)
+        yield "", list_options(column.key, column.choice, first.items(), self._filling.dialogue.answers)
+        if self._offered > MOST_OFFERED and column.key != self._requested:
+            yield "", [Option(f"{MENU}={column.key}", gettext("Load all sources into this list"))]
+            return
+        for label, sources in _list_groups(kind, column):
+            if sources:
+                yield label, list_options(column.key, column.choice, sources.items(), {})
 
 
 def list_table_chips(filling: Filling, part: Part) -> Iterator[Chip]:

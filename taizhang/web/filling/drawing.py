@@ -22,27 +22,33 @@ from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.filling.structure import CellFormat, FormSheet, Place, SheetChanges
 from taizhang.kernel.tables.cells import Sheet, filled
 from taizhang.kernel.tables.corrections import IMPORT, Role, make_key, name_column
-from taizhang.web.filling.chips import build_sheet_chip, build_source_chip, list_table_chips
+from taizhang.web.filling.chips import SourceChips, build_sheet_chip, list_table_chips
 from taizhang.web.orgs.imports.chips import Chip, build_row_chip
-from taizhang.web.orgs.imports.drawing import DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
+from taizhang.web.orgs.imports.drawing import MOST_CELLS, DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
 
 WIDE = 8  # columns from which a table needs more than a screen; the chips are wider than those of an import
+CELLS_PER_CHIP = 10  # The chip of a row takes as much markup as so many cells.
 NUMERIC = (Kind.NUMBER, Kind.MONEY, Kind.RATE)
 COLUMN_SUM = re.compile(r"=SUM\(\$?([A-Z]+)\$?\d+:\$?\1\$?\d+\)", re.IGNORECASE)
 
 
-def draw_form(filling: Filling, key: UUID, opened: Sequence[tuple[int, int]]) -> Iterator[DrawnSheet]:
-    """Yield the sheets of a form; one that asks for nothing is closed until it is asked for."""
+def draw_form(
+    filling: Filling, key: UUID, opened: Sequence[tuple[int, int]], sources: SourceChips
+) -> Iterator[DrawnSheet]:
+    """Yield the sheets of a form; those that ask for nothing, and the last of many, are closed until asked for."""
     number = 0
+    cells = 0
     for form in filling.sheets:
         sheet, tables = FilledSheet(filling, form, key), list[DrawnTable]()
         for part, rows in sheet.split():
             chips = list(list_table_chips(filling, part)) if part else []
             chips += [] if tables else [build_sheet_chip(form, filling.dialogue.answers)]
             record, unfolded = sheet.describe(part, rows), [row for table, row in opened if table == number]
-            is_open = unfolded or sheet.parts or not filling.parts
+            is_open = unfolded or (cells <= MOST_CELLS and (sheet.parts or not filling.parts))
             drawn = FormDrawing(record, sheet).draw(unfolded) if is_open else []
-            tables.append(DrawnTable(number, record, chips, sheet.list_column_chips(part), drawn, WIDE))
+            cells += len(drawn) * (len(record["columns"]) + CELLS_PER_CHIP)
+            columns = sheet.list_column_chips(part, sources) if is_open else []
+            tables.append(DrawnTable(number, record, chips, columns, drawn, WIDE))
             number += 1
         yield DrawnSheet(form.sheet.name if len(filling.sheets) > 1 else "", tables, (), form.sheet.hidden, 0)
 
@@ -102,13 +108,9 @@ class FilledSheet:
             **{name: {} for name in ("totals", "notes", "owners", "missing")},
         }
 
-    def list_column_chips(self, part: Part | None) -> list[Chip | None]:
+    def list_column_chips(self, part: Part | None, sources: SourceChips) -> list[Chip | None]:
         """List the chip above each column of the sheet; None where a table has no column."""
-        chips = (
-            {column.slot.column: build_source_chip(self.filling, part, column) for column in part.columns}
-            if part
-            else {}
-        )
+        chips = {column.slot.column: sources.build(part, column) for column in part.columns} if part else {}
         return [chips.get(index) for index in range(self._width)]
 
     def complete(self, drawn: DrawnCell, place: Place) -> None:

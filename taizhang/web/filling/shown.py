@@ -17,25 +17,31 @@ from taizhang.domain.filling.uploads import Draft, load_draft
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.filling.structure import Slot
-from taizhang.web.filling.chips import build_source_chip
+from taizhang.web.filling.chips import SourceChips
 from taizhang.web.filling.drawing import describe_input, draw_form
+from taizhang.web.filling.forms import REQUESTED_MENU
 from taizhang.web.orgs.imports.shown import MOST_BUTTONS, read_opened
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
+
+MOST_QUESTIONS = 30  # open ones on the page; the others follow as these are answered
 
 
 def show_filling(request: PageRequest, run: ImportRun, filling: Filling) -> dict[str, Any]:
     """Return the context of filling/form.html."""
     draft, opened, context = load_draft(run), read_opened(request), filling.context
     periods = dict.fromkeys(filter(None, (context.period, *list_periods(context.known_on))))
+    chips = SourceChips(filling, request.session.get(REQUESTED_MENU, ""))
+    with filling.budget.spend():
+        sheets = list(draw_form(filling, run.pk, opened, chips))
     return {
         "run": run,
         "filling": filling,
         "draft": draft,
         "questions": list(_list_questions(filling, draft)),
-        "sheets": list(draw_form(filling, run.pk, opened)),
+        "sheets": sheets,
         "opened": [f"{table}-{row}" for table, row in opened],
-        "sources": list(_list_sources(filling)),
+        "sources": list(_list_sources(filling, chips)),
         "periods": [("", "—"), *((str(period), format_period(period)) for period in periods)],
         "may_reveal": bool(filling.masked_columns) and context.may(Permission.PEOPLE_REVEAL),
         "asking_url": _link_new_form(filling) if context.may(Permission.FORMS_ISSUE) else "",
@@ -43,13 +49,14 @@ def show_filling(request: PageRequest, run: ImportRun, filling: Filling) -> dict
 
 
 def _list_questions(filling: Filling, draft: Draft) -> Iterator[dict[str, Any]]:
-    for question in filling.dialogue.questions:
+    later = {question.key for question in filling.dialogue.open_questions[MOST_QUESTIONS:]}
+    for question in (question for question in filling.dialogue.questions if question.key not in later):
         is_few = len(question.options) <= MOST_BUTTONS or question.key.startswith(("period", "source"))
         usual = "" if question.key in draft.answers else question.answer
         yield {**asdict(question), "options": list(question.options.items()), "few": is_few, "usual": usual}
 
 
-def _list_sources(filling: Filling) -> Iterator[dict[str, Any]]:
+def _list_sources(filling: Filling, chips: SourceChips) -> Iterator[dict[str, Any]]:
     """Yield each column with its definition. A single cell has its chip here, and a gap in a line its input too."""
     for part, column in filling.columns:
         is_typed_here = column.slot.gap and column.choice == TYPED and part.lines
@@ -57,7 +64,7 @@ def _list_sources(filling: Filling) -> Iterator[dict[str, Any]]:
             "key": column.key,
             "heading": column.slot.title,
             "label": name_choice(column),
-            "chip": None if part.table else build_source_chip(filling, part, column),
+            "chip": None if part.table else chips.build(part, column),
             "definition": column.source.definition if column.source else "",
             "unit": column.slot.unit if column.source and column.source.kind is Kind.MONEY else "",
             "samples": list_samples(column),

@@ -79,3 +79,23 @@ def test_a_program_answers_and_fetches_the_file_within_the_permissions_of_its_ke
     assert (file["name"], read_rows(b64decode(file["content"]))) == ("a.xlsx", [("汇金社区第一支部", 9)])
     narrow = program_of(town.secretary, Permission.FORMS_VIEW, Permission.ORGS_VIEW)
     assert problem(narrow.post(f"{address}/file", {"id": new()})) == (422, "filling.questions")
+
+
+def test_the_page_of_a_wide_form_stays_small_and_still_offers_every_source(town):
+    office = browser_of(town.street_officer)
+    headings = [f"第{number}项" + "情况" * 15 for number in range(98)]
+    url = send(office, blank_form(["党支部", *headings])).url
+    choice = f'value="source:{headings[-1]}=members"'
+    page = office.get(url)
+    assert len(page.content) < 1_200_000
+    assert choice not in page.text
+    request = re.findall(r'value="(menu=[^"]+)"', page.text)[-1]
+    assert choice in office.post(url, {"correction": request}, follow=True).text
+
+
+@pytest.mark.parametrize(
+    ("columns", "length", "cause"), [(1, 301, "C2的表头超过300个字"), (60, 260, "合计超过15,000个字")]
+)
+def test_long_headings_are_refused_with_their_limit(town, columns, length, cause):
+    headings = [chr(ord("一") + number) * length for number in range(columns)]
+    assert cause in send(browser_of(town.secretary), blank_form(["序号", "党支部", *headings])).text

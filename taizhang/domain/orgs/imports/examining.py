@@ -10,6 +10,7 @@ from typing import Any
 from taizhang.core.actions import attempt
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Fault
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.imports import sheet_cache
 from taizhang.domain.orgs.imports.answers import AnswerMemory, hash_unrecognised
 from taizhang.domain.orgs.imports.cells import ImportScope
@@ -46,7 +47,10 @@ class Examiner:
 
     def read(self) -> Any:
         """Read the file with the answers that its run has now."""
-        return self.kind.read(self.path, self.by.on, self.fictional, {"file": self.run.file_name, **self.run.answers})
+        with limit_analysis(self.path):
+            return self.kind.read(
+                self.path, self.by.on, self.fictional, {"file": self.run.file_name, **self.run.answers}
+            )
 
     def read_first(self, memory: AnswerMemory) -> Any:
         """Read the file; what the same person answered for the last one of its layout counts again."""
@@ -78,6 +82,10 @@ class Examiner:
     def write(self, reading: Any, step: Step) -> Examination:
         """Do what a file says, and check it by the rules; the caller takes it back if they stand in its way."""
         written = write_file(self.kind, reading, self.where, self.by, step)
+        with limit_analysis(self.path):
+            return self._check(written)
+
+    def _check(self, written: Written) -> Examination:
         views = list(self._add_skipped(written.views, written.reading))
         questions = getattr(written.reading, "questions", ())
         wanted = {view.file for view in views if view.file and not is_skipped_by_user(view)}

@@ -8,6 +8,7 @@ from datetime import date, timedelta
 from pathlib import Path
 from typing import Any
 
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.calendar import DayEntry
 from taizhang.domain.orgs.imports.cells import describe_reading
 from taizhang.kernel.characters import strip_hidden_characters
@@ -58,11 +59,12 @@ class ParsedHolidays:
 
 def read_holiday_sheet(path: Path) -> tuple[str, tuple[str, ...]]:
     """Return the holidays of a file as the lines one would paste, and sentences about what is left out of them."""
-    sheets = read_sheets(path)
-    if tables := find_tables(sheets, items("holiday"), (DATED,), DATED):
-        return "\n".join(line for table in tables for line in _table_lines(table)), describe_reading(tables, sheets)
-    rows = (row for sheet in sheets if not sheet.hidden for row in sheet.rows if not is_blank(row))
-    return "\n".join("\t".join(_in_line(cell) for _column, cell in filled(row)) for row in rows), ()
+    with limit_analysis(path):
+        sheets = read_sheets(path)
+        if tables := find_tables(sheets, items("holiday"), (DATED,), DATED):
+            return "\n".join(line for table in tables for line in _table_lines(table)), describe_reading(tables, sheets)
+        rows = (row for sheet in sheets if not sheet.hidden for row in sheet.rows if not is_blank(row))
+        return "\n".join("\t".join(_in_line(cell) for _column, cell in filled(row)) for row in rows), ()
 
 
 def parse_holidays(text: str) -> ParsedHolidays:

@@ -6,6 +6,7 @@ from typing import Any
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, Fault
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.answers import AnswerMemory, note_unused, refuse_unfit
 from taizhang.domain.orgs.imports.cells import describe_reading
@@ -58,10 +59,11 @@ def build_preview(examiner: Examiner, memory: AnswerMemory, new: Answers) -> Pre
     examination = examiner.try_out(memory, examiner.read_first(memory))
     findings = examination.findings
     refuse_unfit(new, findings, memory.known)
-    result = describe_run(examiner, examination, memory)
-    asked = {question["key"] for question in result.run.open_questions}
-    result.sheets = record_views(findings.views, asked, examiner.kind.unread)
-    result.drawn = tuple(_list_drawn_notes(findings.views))
+    with limit_analysis(examiner.path):
+        result = describe_run(examiner, examination, memory)
+        asked = {question["key"] for question in result.run.open_questions}
+        result.sheets = record_views(findings.views, asked, examiner.kind.unread)
+        result.drawn = tuple(_list_drawn_notes(findings.views))
     return result
 
 

@@ -12,6 +12,7 @@ from typing import Any
 
 from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, answers_of, file_key, split_key
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.orgs.imports.roster import ERROR_TITLE
@@ -71,7 +72,8 @@ def join_returned(run: ImportRun, returned: Returned) -> None:
         for name, path in stored:
             file = name if len(stored) > 1 else ""
             own = [(one, returned.sheets[one.name]) for one in sent if one.file == file and one.name in returned.sheets]
-            content, corrections = _join_file(path, answers_of(file, earlier.answers), own)
+            with limit_analysis(path):
+                content, corrections = _join_file(path, answers_of(file, earlier.answers), own)
             files.append((name, content))
             prefix = name if len(stored) + len(returned.others) > 1 else ""
             answers |= {file_key(prefix, key): value for key, value in corrections.items()}

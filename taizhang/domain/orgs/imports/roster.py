@@ -10,6 +10,7 @@ from pathlib import Path, PurePath
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Answers, Fault, Question
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.imports.cells import (
     VARIES,
@@ -98,10 +99,11 @@ class Roster:
 def read_roster(path: Path, today: date, *, fictional: bool = False, answers: Answers | None = None) -> Roster:
     """Read a roster; what is wrong within a row is noted, what is wrong with the file is refused."""
     answers = answers or {}
-    sheets = load_sheets(path, answers)
-    reader = CellParser(today, fictional, answers)
-    roster = read_members(find_member_tables(sheets), sheets, reader, PurePath(answers.get("file", "")).stem)
-    roster.questions += ask_about_tables(roster.tables, "member")
+    with limit_analysis(path):
+        sheets = load_sheets(path, answers)
+        reader = CellParser(today, fictional, answers)
+        roster = read_members(find_member_tables(sheets), sheets, reader, PurePath(answers.get("file", "")).stem)
+        roster.questions += ask_about_tables(roster.tables, "member")
     return roster
 
 

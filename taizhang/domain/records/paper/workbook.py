@@ -9,6 +9,7 @@ from typing import IO, Any
 
 from django.utils.translation import gettext
 
+from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import FORMATS, create_workbook, to_cell_text
 from taizhang.domain.records.entry import list_reasons
 from taizhang.domain.records.paper.blanks import MAX_SHEETS
@@ -33,7 +34,7 @@ from taizhang.kernel.files import sheet_name
 from taizhang.kernel.tables.cells import Sheet, cell_text, is_blank
 from taizhang.kernel.tables.files import OLD_WORKBOOK, read_sheets
 from taizhang.kernel.tables.limits import refuse_empty
-from taizhang.kernel.tables.markup import read_marks
+from taizhang.kernel.tables.markup import check_parts
 from taizhang.kernel.tables.workbooks import open_workbook
 
 MOST_BYTES = 5 * 1024 * 1024
@@ -109,11 +110,12 @@ class FilledSheet:
 def read_workbook(path: Path, file: str) -> list[FilledSheet]:
     """Read every record form in a workbook; name the file and the sheet if one must be refused."""
     _refuse_large(path, file)
-    _refuse_formulas(path, file)
-    sheets = read_sheets(path)
-    if len(sheets) > MAX_SHEETS:
-        raise _too_many(file, len(sheets))
-    filled_sheets = [filled for sheet in sheets if (filled := _sheet(sheet, file)) is not None]
+    with limit_analysis(path):
+        _refuse_formulas(path, file)
+        sheets = read_sheets(path)
+        if len(sheets) > MAX_SHEETS:
+            raise _too_many(file, len(sheets))
+        filled_sheets = [filled for sheet in sheets if (filled := _sheet(sheet, file)) is not None]
     if not filled_sheets:
         raise refuse_empty()
     return filled_sheets
@@ -257,7 +259,7 @@ def _formulas(path: Path, file: str) -> Iterator[str]:
         if opened.read(len(OLD_WORKBOOK)) == OLD_WORKBOOK:
             return  # it is read by its values alone
     with open_workbook(path) as packed:
-        read_marks(packed)  # macros and other files are refused as such
+        check_parts(packed)  # macros and other files are refused as such
         if sum(packed.sizes.values()) > MOST_UNPACKED:
             raise _structure_error(
                 {"file": file, "sheet": "*"}, "", N_("it has far more rows or columns than the original")

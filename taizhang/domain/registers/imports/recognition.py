@@ -1,11 +1,12 @@
 """Find the register to which a workbook belongs, by its headings."""
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from datetime import date
 from fractions import Fraction
 from pathlib import Path
 
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.burden.fields import normalize_label
 from taizhang.domain.orgs.imports.loading import load_sheets
 from taizhang.domain.registers.definitions.register import RegisterDefinition
@@ -13,6 +14,7 @@ from taizhang.domain.registers.imports.columns import NUMBER, ORGANIZATION, is_r
 from taizhang.domain.registers.imports.months import list_month_columns
 from taizhang.domain.registers.models import Layout, Register
 from taizhang.domain.registers.repetition import GENERAL
+from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.heads import Head, find_known_head
 from taizhang.kernel.tables.vocabulary import Headings, plain_heading
 
@@ -28,7 +30,11 @@ def rank_registers(path: Path, name: str, today: date) -> list[list[RegisterDefi
     The more of its headings a register knows the better; among equals, one that has not ended, and then one that the
     name of the file names.
     """
-    sheets = [sheet for sheet in load_sheets(path, {}) if not sheet.hidden]
+    with limit_analysis(path):
+        return _rank_by_headings([sheet for sheet in load_sheets(path, {}) if not sheet.hidden], name, today)
+
+
+def _rank_by_headings(sheets: Sequence[Sheet], name: str, today: date) -> list[list[RegisterDefinition]]:
     layouts = defaultdict[str, list[Columns]](list)
     for code, columns in Layout.objects.values_list("register_code", "columns"):
         layouts[code].append({plain_heading(title): key for title, key, *_unit in columns if title})

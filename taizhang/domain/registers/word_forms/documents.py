@@ -21,7 +21,7 @@ from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES
 from taizhang.kernel.archives import pack_archive
 from taizhang.kernel.files import file_name
 from taizhang.kernel.identity import mask_numbers
-from taizhang.kernel.word.placeholders import fill_placeholders
+from taizhang.kernel.word.placeholders import fill_copies
 
 BLANK = "________"  # in place of an empty value, to be filled in by hand
 
@@ -76,10 +76,12 @@ def write_documents(plan: FormPlan, *, as_archive: bool, because: str, by: Actor
 
 def _write_each(plan: FormPlan, whole: Mapping[EntryNumber | PersonNumber, str]) -> Iterator[tuple[str, bytes]]:
     """Yield the name and content of each document. The name begins with the entry's number, which is unique."""
-    for entry, values in plan.values.items():
-        texts = {
+    copies = [
+        {
             placeholder: whole[value.number] if whole and value.number else value.text or BLANK
             for placeholder, value in values.items()
         }
-        name = file_name(f"{entry.number} {mask_numbers(entry.name)} {plan.form.name}.docx")
-        yield name, fill_placeholders(plan.form.content, texts)
+        for values in plan.values.values()
+    ]
+    for entry, content in zip(plan.values, fill_copies(plan.form.content, copies), strict=True):
+        yield file_name(f"{entry.number} {mask_numbers(entry.name)} {plan.form.name}.docx"), content

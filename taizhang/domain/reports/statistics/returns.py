@@ -16,6 +16,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from taizhang.core.cache import cached
+from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.models import AnnualReturn
@@ -122,9 +123,10 @@ def write_return_workbook(sheet: ReturnSheet, *, empty: bool = False) -> bytes:
 
 def read_return_workbook(path: Path) -> ReturnSheet:
     """Read a workbook's return; refuse if it is none, or was changed after it was counted here."""
-    sheets = read_sheets(path)
-    mark = next(([cell_text(row[0]) for row in each.rows if row] for each in sheets if each.name == CHECK_MARK), [])
-    found = {subject: _read_lines(sheets, subject) for subject in SHEET_NAMES}
+    with limit_analysis(path):
+        sheets = read_sheets(path)
+        mark = next(([cell_text(row[0]) for row in each.rows if row] for each in sheets if each.name == CHECK_MARK), [])
+        found = {subject: _read_lines(sheets, subject) for subject in SHEET_NAMES}
     if len(mark) < 2 or not YEAR_PATTERN.fullmatch(mark[1]):
         raise _no_return()
     if mark[0] not in {line.code for line in found[Subject.MEMBERS]}:

@@ -14,7 +14,7 @@ from taizhang.kernel.tables.files import OLD_WORKBOOK, read_sheets
 
 def read_blank(path: Path) -> Blank:
     """Read the values of a form, and what its sender prepared in the cells."""
-    return run_guarded(_describe, path, read_form_sheets(path))
+    return run_guarded(_describe, path.read_bytes(), read_form_sheets(path))
 
 
 def read_form_sheets(path: Path) -> list[Sheet]:

@@ -9,7 +9,10 @@ from taizhang.kernel.filling.structure import SheetChanges
 from taizhang.kernel.filling.workbooks.guard import run_guarded
 from taizhang.kernel.filling.workbooks.protection import check_changes
 from taizhang.kernel.filling.workbooks.reading import read_form_sheets
+from taizhang.kernel.isolation import LEAST_SECONDS, MOST_SECONDS
 from taizhang.kernel.tables.cells import Sheet
+
+CELLS_PER_SECOND = 2_000  # For so many cells of the filled form, writing may take a further second.
 
 
 def write_filled(path: Path, changes: Sequence[SheetChanges]) -> bytes:
@@ -17,7 +20,10 @@ def write_filled(path: Path, changes: Sequence[SheetChanges]) -> bytes:
     sheets = read_form_sheets(path)
     if len({change.name for change in changes} & {sheet.name for sheet in sheets}) != len(changes):
         raise ValueError("The changes must be for different sheets of the form.")
-    return run_guarded(_fill, path, sheets, changes)
+    cells = sum(len(row) for sheet in sheets for row in sheet.rows)
+    cells += sum(len(row) for change in changes for rows in change.inserted.values() for row in rows)
+    seconds = min(MOST_SECONDS, 2 * LEAST_SECONDS + cells // CELLS_PER_SECOND)
+    return run_guarded(_fill, path.read_bytes(), sheets, changes, seconds=seconds)
 
 
 def _fill(content: bytes, sheets: list[Sheet], changes: Sequence[SheetChanges]) -> bytes:

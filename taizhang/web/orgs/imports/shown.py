@@ -14,6 +14,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import split_key
 from taizhang.core.models import AuditEntry
+from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.actions.import_runs import list_private_kinds
 from taizhang.domain.orgs.actions.imports import can_undo
 from taizhang.domain.orgs.imports import storage
@@ -114,7 +115,8 @@ def read_opened(request: PageRequest) -> list[tuple[int, int]]:
 
 def _draw(run: ImportRun, stored: Mapping[str, Any], opened: Sequence[tuple[int, int]]) -> list[DrawnSheet]:
     if stored["sheets"]:
-        with suppress(Refused):  # the file is gone, as after a restored backup; saving says so
+        # The file may be gone, as after a restored backup; saving says so.
+        with suppress(Refused), limit_analysis(storage.stored(run)):
             files = load_files(storage.stored(run), run.answers, packed=run.kind == storage.PACKED)
             return draw_sheets(files, stored["sheets"], DrawingState(run.answers, run.refused, stored["taken"], opened))
     return []
