@@ -419,7 +419,7 @@ def _write_import(
         tried.append(examination)
     if findings.is_blocked:
         raise _overtaken_error(findings) if tried is None else TakenBack
-    answers = {**run.answers, **list_lasting_corrections(findings.views)}
+    answers = {**run.answers, **list_lasting_corrections(findings.views, run.answers)}
     columns = {"state": ImportState.APPLIED, "done": run.rows, "ended_at": by.at, "answers": answers, **written.counts}
     if not ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING).update(**columns):
         raise ImportCancelled

@@ -11,6 +11,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.import_questions import Answers, file_key, split_key
 from taizhang.domain.orgs.imports.cells import LASTING_QUESTIONS
 from taizhang.domain.orgs.imports.rules import HEADINGS, Findings, SpokenQuestion
+from taizhang.domain.orgs.imports.subject_memory import SUBJECT, recall_subject, remember_subjects
 from taizhang.domain.orgs.imports.table_views import STORE, TableView
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
@@ -44,14 +45,20 @@ def clean_answers(answers: Answers) -> dict[str, str]:
         text = written.strip()
         if own == HEADINGS and text:
             cleaned[file_key(file, f"row:{text}")] = str(Role.HEADING)
-        elif (text or is_correction(own)) and not key.startswith(REMEMBERED):
+        elif (text or corrects_reading(own)) and not key.startswith(REMEMBERED):
             cleaned[key] = text
     return cleaned
 
 
+def corrects_reading(key: str) -> bool:
+    """Return whether an answer changes how a sheet is read, or what one of its tables lists."""
+    own = split_key(key)[1]
+    return is_correction(own) or own.startswith(SUBJECT)
+
+
 def has_corrections(answers: Answers) -> bool:
     """Return whether some answers correct how a sheet is read."""
-    return any(value and is_correction(split_key(key)[1]) for key, value in answers.items())
+    return any(value and corrects_reading(key) for key, value in answers.items())
 
 
 def refuse_unfit(answers: Answers, findings: Findings, known: Iterable[SpokenQuestion] = ()) -> None:
@@ -150,10 +157,11 @@ def _unfit_error(key: str, value: str, allowed: Sequence[str]) -> Refused:
     )
 
 
-def list_lasting_corrections(views: Sequence[TableView]) -> dict[str, str]:
+def list_lasting_corrections(views: Sequence[TableView], answers: Answers) -> dict[str, str]:
     """Return the corrections that hold for the next file, as further answers of the run that is applied."""
     imported = {_identify(view.table) for view in views if not view.table.skipped}
-    return {
+    subjects = {f"{REMEMBERED}{key}": subject for key, subject in remember_subjects(views, answers).items()}
+    return subjects | {
         f"{REMEMBERED}{key}{_name_units(view.table) if key.startswith('unit:') else ''}": value
         for view in views
         for key, value in remember_corrections([_forget_entries(view)]).items()
@@ -247,12 +255,14 @@ class AnswerMemory:
         """Correct what was corrected in the last file of this layout; return whether something was."""
         before = self._find_earlier()
         remembered = {key.removeprefix(REMEMBERED): before[key] for key in before if key.startswith(REMEMBERED)}
-        recalled = (_recall(remembered, view) for view in views if remembered)
+        given = {key: value for key, value in self._run.answers.items() if key not in self._taken}
+        # Meanings that only the remembered subject has are recalled once the table has been read as that subject.
+        recalled = (_recall(remembered, view) | recall_subject(remembered, view, given) for view in views if remembered)
         return self._take({key: value for own in recalled for key, value in own.items()})
 
     def drop_corrections(self) -> None:
         """Take back the corrections that came from the last file, so that they are not taken over again."""
-        dropped = (key for key in self.taken if is_correction(split_key(key)[1]))
+        dropped = (key for key in self.taken if corrects_reading(key))
         self._run.answers = {**self._run.answers, **dict.fromkeys(dropped, "")}
 
     def sort_questions(self, questions: Iterable[SpokenQuestion]) -> tuple[list[SpokenQuestion], list[SpokenQuestion]]:

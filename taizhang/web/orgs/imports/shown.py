@@ -18,6 +18,7 @@ from taizhang.core.time_limits import limit_analysis
 from taizhang.domain.orgs.actions.import_runs import list_private_kinds
 from taizhang.domain.orgs.actions.imports import can_undo
 from taizhang.domain.orgs.imports import storage
+from taizhang.domain.orgs.imports.answers import corrects_reading
 from taizhang.domain.orgs.imports.cells import format_row_numbers
 from taizhang.domain.orgs.imports.loading import load_files
 from taizhang.domain.orgs.imports.recording import Record
@@ -25,7 +26,7 @@ from taizhang.domain.orgs.imports.table_views import DROPPED
 from taizhang.domain.orgs.models import ImportRun, ImportUndo
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.tables.corrections import SKIP, Role, is_correction
+from taizhang.kernel.tables.corrections import SKIP, Role
 from taizhang.web.orgs.imports.drawing import DrawingState, DrawnSheet, draw_sheets
 from taizhang.web.orgs.imports.labels import kind_label, state_badge
 from taizhang.web.orgs.imports.lists import FAULTS
@@ -161,7 +162,7 @@ def _count_rows(run: ImportRun, records: Sequence[Record], taken: Iterable[str])
         "gone": sum(record["missing_count"] for record in records),
         "dropped": states[DROPPED],
         "skipped": sum(record["status"] == SKIP and record["headed"] > 0 for record in records) if run.rows else 0,
-        "taken": sum(is_correction(split_key(key)[1]) for key in taken),
+        "taken": sum(map(corrects_reading, taken)),
     }
 
 

@@ -194,7 +194,7 @@ def view_income(title: str, answers: dict[str, str]) -> TableView:
 @pytest.mark.parametrize(("title", "taken"), [("四月收入表", ["万元"]), ("四月收入表 单位：元", [])])
 def test_a_remembered_unit_gives_way_to_a_sheet_that_names_another(title, taken):
     last = offer(workbook(member(1))).run
-    lasting = list_lasting_corrections([view_income("三月收入表", {"unit:B": "万元"})])
+    lasting = list_lasting_corrections([view_income("三月收入表", {"unit:B": "万元"})], {})
     ImportRun.objects.update(state="applied", answers=lasting)
     memory = AnswerMemory(ImportRun(kind=last.kind, layout=last.layout), SEED)
     memory.take_corrections([view_income(title, {})])
