@@ -12,6 +12,7 @@ from django.db.models import Q
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
+from taizhang.core.inputs import serialize_inputs
 from taizhang.core.language import in_words
 from taizhang.domain.duties.forecast import build_forecast_id, is_forecast
 from taizhang.domain.duties.models import Duty
@@ -20,8 +21,8 @@ from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.attendance import Roll, Rosters, is_committee_meeting
 from taizhang.domain.records.context import PacksByDay
-from taizhang.domain.records.entry import RecordEntry
-from taizhang.domain.records.models import STANDING_STATES, Activity, Evidence, PaperUpload
+from taizhang.domain.records.entry import BallotEntry, DecisionEntry, RecordEntry
+from taizhang.domain.records.models import STANDING_STATES, Activity, Evidence, PaperUpload, Presence
 from taizhang.domain.records.paper.blanks import BlankSheet
 from taizhang.domain.records.paper.layout import SheetIdentity, build_rows, mark_text, pack_name
 from taizhang.domain.records.paper.transcript import (
@@ -80,6 +81,7 @@ class SheetPreview:
     entry: RecordEntry | None = None
     preview: Preview | None = None
     wrong: list[BoxProblem] = field(default_factory=list)
+    differs: bool = False  # from the record that it became before, which stays
 
     def refuse(self, refusal: Refused, key: str = "") -> None:
         """Note what is wrong with it."""
@@ -178,7 +180,12 @@ def _day(preview: SheetPreview, register: RegisterData, today: date) -> date | N
 def _read(preview: SheetPreview, day: date, register: RegisterData, rosters: Rosters) -> None:
     """Read the rest of it, unless it was handed in before or made for other rules."""
     identity, place, pack = preview.filled.identity, preview.place, register.packs.on(day)
-    if place is None or _known_before(preview, day, register):
+    if place is None:
+        return
+    if _known_before(preview, day, register):
+        if preview.becomes is SheetOutcome.AGAIN and pack and pack_name(pack) == identity.pack:
+            transcript = _transcribe(preview.filled, place, day, pack, register, rosters)
+            preview.differs = _says_more(transcript, register.records[identity.key])
         return
     if pack is None or pack_name(pack) != identity.pack:
         preview.refuse(other_rules_error(identity.pack, pack_name(pack) if pack else "—", day), DAY_BOX)
@@ -187,13 +194,43 @@ def _read(preview: SheetPreview, day: date, register: RegisterData, rosters: Ros
     if len(codes) != len(identity.institutions) or not codes:
         preview.refuse(unknown_institution_error(identity.institutions))
         return
-    ticked = Transcript(preview.filled, place, day, pack, Roll(()), {}).codes
-    committee = bool(ticked) and is_committee_meeting(pack, ticked)
-    roll = rosters.roll(place.organization_id, day, committee=committee)
-    preview.transcript = Transcript(preview.filled, place, day, pack, roll, register.duties)
+    preview.transcript = _transcribe(preview.filled, place, day, pack, register, rosters)
     preview.entry = preview.transcript.entry(tuple(register.files.get(identity.key, ())))
     for wrong in preview.transcript.boxes.wrong:
         preview.refuse(wrong.refusal, wrong.key)
+
+
+def _transcribe(
+    filled: FilledSheet, place: Placement, day: date, pack: PackFile, register: RegisterData, rosters: Rosters
+) -> Transcript:
+    ticked = Transcript(filled, place, day, pack, Roll(()), {}).codes
+    committee = bool(ticked) and is_committee_meeting(pack, ticked)
+    roll = rosters.roll(place.organization_id, day, committee=committee)
+    return Transcript(filled, place, day, pack, roll, register.duties)
+
+
+def _says_more(transcript: Transcript, record: Activity) -> bool:
+    """Return whether a form that was submitted before now says something that its record does not."""
+    entry = transcript.entry()
+    stored = _list_facts(RecordEntry.of(record))
+    lines = list(record.attendances.all())
+    absences = {line.person_id: (line.presence, line.reason) for line in lines if line.presence != Presence.PRESENT}
+    missed = {line.person_id for line in lines if line.counts or line.person_id in entry.came} & absences.keys()
+    has_same_roll = missed <= entry.absences.keys() and entry.absences.items() <= absences.items()
+    has_same_facts = all(value == stored.get(name) for name, value in _list_facts(entry).items() if value)
+    return bool(transcript.boxes.wrong) or not (has_same_roll and has_same_facts)
+
+
+def _list_facts(entry: RecordEntry) -> dict[str, object]:
+    """Return what an entry says besides its roll, without the identifiers of its parts."""
+    return {
+        **serialize_inputs(RecordEntry, entry),
+        **{f"named {code}": people for code, people in (entry.named or {}).items()},
+        "institutions": set(entry.institutions),
+        "dues": entry.dues,
+        "decisions": [serialize_inputs(DecisionEntry, decision) for decision in entry.decisions],
+        "ballots": [serialize_inputs(BallotEntry, ballot) for ballot in entry.ballots],
+    }
 
 
 def _known_before(preview: SheetPreview, day: date, register: RegisterData) -> bool:
@@ -234,6 +271,7 @@ def describe_sheet(look: SheetPreview) -> dict[str, Any]:
         "key": str(look.filled.identity.key),
         "becomes": look.becomes.value,
         "organization": look.place.name if look.place else look.filled.identity.organization,
+        "differs": look.differs,
         "typed": len(look.filled.typed),
         "wrong": [
             {"cell": look.filled.places.get(problem.key, ""), "said": problem.refusal.sentence(gettext)}

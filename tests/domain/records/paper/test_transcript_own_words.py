@@ -151,3 +151,16 @@ def test_a_theme_is_found_by_its_name_and_people_served_may_have_a_unit(branch, 
     hand.put("服务群众人次", "35人次")
     record = entered(branch, book)
     assert (record.theme, record.served) == ("yugong", 35)
+
+
+@pytest.mark.parametrize(("box", "text"), [("议题2", "讨论发展党员"), ("B1党员4", "住院"), ("B1党员3", "出席")])
+def test_a_sheet_that_is_sent_again_says_whether_it_differs_from_its_record(branch, filled, box, text):
+    def differs() -> bool:
+        return paper.upload_sheets(uploads=[sent(book)], where=WholeTree(), by=branch.recorder).seen[0]["differs"]
+
+    book, hand = filled
+    hand.put("B1党员3", "因公出差")
+    entered(branch, book)
+    assert not differs()
+    hand.put(box, text)
+    assert differs()
