@@ -11,9 +11,12 @@ from django.utils.translation import gettext
 from taizhang.core.actor import system_actor
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.questions.question import Fault
 from taizhang.modules.exams.actions.imports import import_questions
+from taizhang.modules.exams.doubles import describe_lost_details
 from taizhang.modules.exams.files import read_questions
+from taizhang.modules.exams.models.banks import QuestionImport
 from taizhang.modules.exams.question_labels import KIND_LABELS
 from taizhang.web.ui.clock import now
 
@@ -32,7 +35,12 @@ def run_import(options: Namespace) -> dict[str, Any]:
         return answer | {"added": 0}
     by, name = system_actor(now()), options.bank or options.file.stem
     organization = _find_organization(options.organization, by.on)
-    added = import_questions(organization=organization, name=name, file_name=options.file.name, reading=reading, by=by)
+    key = uuid7()
+    added = import_questions(
+        organization=organization, name=name, file_name=options.file.name, reading=reading, key=key, by=by
+    )
+    if added < len(reading.settled) and (notes := list(describe_lost_details(QuestionImport.objects.get(pk=key)))):
+        answer["notes"] = notes
     return answer | {"added": added, "doubles": len(reading.settled) - added, "bank": name}
 
 
@@ -52,6 +60,7 @@ def describe_import(answer: dict[str, Any]) -> Iterator[str]:
     yield from (f"  {label} {counts[kind]}" for kind, label in KIND_LABELS.items() if counts[kind])
     yield from (gettext("{place}: {message}").format(**fault) for fault in answer["refused"])
     yield from (gettext("Not a question: {text}").format(text=line) for line in answer["left_out"])
+    yield from answer.get("notes", ())
     if "bank" in answer:
         yield gettext("Added to “{bank}”: {added}. Already there: {doubles}.").format(**answer)
     elif "added" in answer:

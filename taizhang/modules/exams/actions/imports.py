@@ -110,10 +110,12 @@ def undo_import(*, offered: QuestionImport, by: Actor) -> int:
 
 
 @action
-def import_questions(*, organization: Organization, name: str, file_name: str, reading: Reading, by: Actor) -> int:
+def import_questions(
+    *, organization: Organization, name: str, file_name: str, reading: Reading, key: UUID | None = None, by: Actor
+) -> int:
     """Add the questions of a file to the bank of a name at once; return how many were new."""
     bank = _find_or_create_bank(organization, name, by)
-    return apply_import(offered=offer_questions(bank=bank, file_name=file_name, reading=reading, by=by), by=by)
+    return apply_import(offered=offer_questions(bank=bank, file_name=file_name, reading=reading, key=key, by=by), by=by)
 
 
 @action

@@ -24,7 +24,7 @@ from taizhang.modules.exams.actions.imports import (
     undo_import,
 )
 from taizhang.modules.exams.bank_lookups import SET, find_bank, find_import, find_visible_imports
-from taizhang.modules.exams.doubles import find_doubles
+from taizhang.modules.exams.doubles import describe_lost_details, find_doubles
 from taizhang.modules.exams.files import TEXT, WORD, is_workbook, read_questions
 from taizhang.modules.exams.forms.banks import FileForm
 from taizhang.modules.exams.models.banks import Bank, QuestionImport
@@ -91,6 +91,7 @@ def describe_import(request: PageRequest, offered: QuestionImport) -> dict[str, 
         "kinds": [(label, kinds[kind]) for kind, label in KIND_LABELS.items() if kinds[kind]],
         "new": doubles.count(None),
         "conflicts": [(read, question, double) for read, question, double in rows if double and not double.agrees],
+        "lost_details": list(describe_lost_details(offered)) if any(doubles) else [],
         "by_emphasis": sum(read["by_emphasis"] for read in offered.reading["questions"]),
         "shown": Paginator(rows, PREVIEWED).get_page(request.GET.get("page")),
     }
