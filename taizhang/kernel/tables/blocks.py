@@ -42,7 +42,11 @@ class Block:
     @property
     def corrections(self) -> list[Correction]:
         """Those of its columns and of the table itself; one that names no row concerns every block of the sheet."""
-        named = (correction for correction in self.sheet.corrections if correction.column is not None)
+        named = (
+            correction
+            for correction in self.sheet.corrections
+            if correction.column is not None and correction.name != "cell"
+        )
         return [correction for correction in named if not correction.rows or correction.rows[0] - 1 in self.rows]
 
     @property

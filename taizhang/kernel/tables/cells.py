@@ -46,7 +46,7 @@ class Correction:
     """An answer about some rows, a column, a table or a whole sheet."""
 
     key: str  # as it was given
-    name: str  # row, table, turn, meaning, type, unit or key
+    name: str  # row, cell, table, turn, meaning, type, unit or key
     value: str
     rows: range = range(0)  # from 1; for a column or a table one row of that table, if it was named
     column: int | None = None  # from 0
@@ -120,15 +120,15 @@ def _number_text(cell: float) -> str:
         return f"{float(cell) * 100:.15g}%"
     if isinstance(cell, ShownFraction):
         return shown_text(cell)
-    if abs(cell) >= LONGEST_NUMBER:
-        raise _lost_digits()
+    if has_lost_digits(cell):
+        raise lost_digits_error()
     return show_number(cell)
 
 
 def _plain_text(cell: str) -> str:
     text = _trim(cell)
-    if "E+" in text and AS_NUMBER.fullmatch(text):
-        raise _lost_digits()
+    if has_lost_digits(text):
+        raise lost_digits_error()
     return text
 
 
@@ -137,9 +137,17 @@ def _trim(cell: str) -> str:
     return text[1:] if text[:1] == "'" and ESCAPED.match(text) else text
 
 
-def _lost_digits() -> Refused:
+def has_lost_digits(cell: Any) -> bool:
+    """Return whether a cell is what a spreadsheet has left of a number of more than fifteen digits."""
+    if isinstance(cell, str):
+        return "+" in cell and AS_NUMBER.fullmatch(_trim(cell)) is not None
+    return isinstance(cell, float) and abs(cell) >= LONGEST_NUMBER
+
+
+def lost_digits_error() -> Refused:
+    """Return the refusal of such a cell."""
     return Refused(
-        N_("This cell holds a long number as a number, so its last digits have been lost."),
+        N_("A spreadsheet keeps only 15 digits of a number, so the last digits of this one have been lost."),
         N_("Format the column as text and enter the number again."),
         code="imports.digits-lost",
     )

@@ -17,10 +17,10 @@ LEFT_OUT = "-"  # the meaning of a column that is not stored
 IMPORT, SKIP, CONTINUES = "import", "skip", "continues"
 YES, NO = "yes", "no"
 OF_COLUMNS = ("meaning", "type", "unit", "key")
-NAMES = ("row", "table", "turn", *OF_COLUMNS)
+NAMES = ("row", "cell", "table", "turn", *OF_COLUMNS)
 ROWS = re.compile(r"([0-9]{1,7})(?:-([0-9]{1,7}))?")
 CELL = re.compile(r"([A-Z]{1,3})([0-9]{1,7})?")
-VALUES = {"table": (IMPORT, SKIP, CONTINUES), "turn": (YES, NO), "key": (YES, NO)}
+VALUES = {"table": (IMPORT, SKIP, CONTINUES), "turn": (YES, NO), "key": (YES, NO), "cell": (LEFT_OUT,)}
 MOST_HEADING_ROWS = 20
 MOST_TURNED_ROWS = 100  # they become columns
 
@@ -55,6 +55,8 @@ def correct_sheets(sheets: Sequence[Sheet], answers: Mapping[str, str]) -> list[
         correction = _read_correction(key, reference, answers[key], sheet)
         if correction.name == "turn" and (correction.value == YES) != is_turned(sheet):
             sheet = _turn(sheet) if correction.value == YES else sheets[place]
+        if correction.name == "cell":
+            sheet = _empty_cell(sheet, correction)
         corrected[place] = replace(sheet, corrections=(*sheet.corrections, correction))
     return corrected
 
@@ -128,7 +130,7 @@ def _read_correction(key: str, reference: str, value: str, sheet: Sheet) -> Corr
         return correction
     rows, column = _read_rows(reference) if name == "row" else _read_cell(reference)
     width = max(map(len, sheet.rows), default=0)
-    is_named = bool(rows) if column is None else column < width
+    is_named = bool(rows) if column is None else column < width and (bool(rows) or name != "cell")
     if not is_named or (rows and not 1 <= rows[0] <= rows[-1] <= len(sheet.rows)):
         raise Refused(
             N_("“{key}” names no row or column of the sheet, whose last cell is {last}."),
@@ -169,6 +171,13 @@ def _read_cell(reference: str) -> tuple[range, int | None]:
     for letter in match[1]:
         column = column * len(ascii_uppercase) + ascii_uppercase.index(letter) + 1
     return range(int(match[2]), int(match[2]) + 1) if match[2] else range(0), column - 1
+
+
+def _empty_cell(sheet: Sheet, correction: Correction) -> Sheet:
+    rows = list(sheet.rows)
+    place = correction.rows[0] - 1
+    rows[place] = ["" if column == correction.column else cell for column, cell in enumerate(rows[place])]
+    return replace(sheet, rows=rows)
 
 
 def _turn(sheet: Sheet) -> Sheet:

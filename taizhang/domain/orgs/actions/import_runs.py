@@ -38,6 +38,7 @@ from taizhang.domain.orgs.imports.divisions import read_divisions
 from taizhang.domain.orgs.imports.examining import Examination, Examiner
 from taizhang.domain.orgs.imports.loading import cache_sheets
 from taizhang.domain.orgs.imports.members import plan_roster
+from taizhang.domain.orgs.imports.omissions import shorten_omissions
 from taizhang.domain.orgs.imports.previewing import Preview, build_preview, describe_faults, describe_run, recall_run
 from taizhang.domain.orgs.imports.progress import (
     ImportCancelled,
@@ -59,6 +60,7 @@ PREVIEW_LIFETIME = timedelta(days=7)  # a file that is neither applied nor cance
 PRIVATE_LIFETIME = timedelta(days=1)
 BLANK_FORM = "blank-form"  # the kind of a file that waits to be filled, and is never imported
 PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
+LONGEST_REASON = 400  # characters of `ImportRun.because`
 log = logging.getLogger(__name__)
 
 
@@ -421,10 +423,11 @@ def _write_import(
         raise _overtaken_error(findings) if tried is None else TakenBack
     answers = {**run.answers, **list_lasting_corrections(findings.views, run.answers)}
     columns = {"state": ImportState.APPLIED, "done": run.rows, "ended_at": by.at, "answers": answers, **written.counts}
-    if not ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING).update(**columns):
+    because = shorten_omissions(findings.omissions, LONGEST_REASON)  # It outlasts the notes.
+    if not ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING).update(because=because, **columns):
         raise ImportCancelled
     changes = log.list_changes() if log else written.summary.details
-    ImportUndo.objects.create(run=run, changes=changes, notes=list(written.reading.notes))
+    ImportUndo.objects.create(run=run, changes=changes, notes=examination.notes)
     details = {"kind": run.kind, "sha256": run.sha256, **written.counts, **written.summary.details}
     note(Note(verb="imports.apply", subject=run, by=by, details=details, subjects=written.summary.about))
 

@@ -31,7 +31,7 @@ PASSING_NAMES, PASSING_VALUES = ("type:", "key:"), (STORE, "new")
 QUESTION_NAMES = {
     *("file", "new", "office", "order", "sheet", "sheets", "skip-file", "subject", "word"),
     *("absence-day", "branch", "day", "locked", "namesakes", "october", "person", "remark", "remarks", "standing"),
-    *("document", "ends_on", "list", "organization", "register", "title"),
+    *("confirmation", "document", "ends_on", "list", "organization", "register", "title"),
     *("blank", "column", "first_year", "keeper", "months", "outside", "period", "share", "total", "unit", "words"),
     *("again", "earlier", "elsewhere", "emptied", "gone", "names", "year"),
 }

@@ -20,6 +20,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import IdNumber, MaskedNumber, check_phone, mask_numbers
 from taizhang.kernel.names import normal_name
 from taizhang.kernel.tables.cells import EXACT, Sheet, cell_text, is_blank
+from taizhang.kernel.tables.corrections import Role, list_roles
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import KnownDay, read_day
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
@@ -333,9 +334,16 @@ def describe_table(table: Table) -> Iterator[str]:
     if table.headless:
         letters = "、".join(map(xl_col_to_name, table.headless))
         yield gettext("Not read, as it has no heading: column %(letters)s.") % {"letters": letters}
-    if table.left_out:
+    # The rows that the user has left out are named among the omissions.
+    given = list_roles(table.sheet)
+    if guessed := [number for number in table.left_out if given.get(number) is not Role.LEFT_OUT]:
         text = gettext("Not read (total, note, example or numbering only): row %(rows)s.")
-        yield text % {"rows": format_row_numbers(table.left_out)}
+        yield text % {"rows": format_row_numbers(guessed)}
+    yield from describe_hidden_rows(table)
+
+
+def describe_hidden_rows(table: Table) -> Iterator[str]:
+    """Yield the sentence about the rows that a filter hides."""
     if table.hidden:
         text = gettext(
             "Hidden in the file and not read: row %(rows)s. To import these rows, clear the filter, show all "

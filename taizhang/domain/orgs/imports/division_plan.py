@@ -149,6 +149,7 @@ class TreePlan:
     added: list[PlannedOrganization] = field(default_factory=list)
     changed: list[PlannedRenaming] = field(default_factory=list)
     unchanged: list[DivisionRow] = field(default_factory=list)
+    other_foundings: list[DivisionRow] = field(default_factory=list)  # The registered day of founding stays.
 
 
 def plan_divisions(listing: DivisionList, where: ImportScope, today: date) -> TreePlan:
@@ -200,6 +201,8 @@ class _DivisionPlanner:
             self._found(row, to)
             return
         self._refuse_other(row, place, to)
+        if row.founded_on and row.founded_on != place.organization.founded_on:
+            self.planned.other_foundings.append(row)
         if (place.name, place.short_name) == (to.name, to.short_name):
             self.planned.unchanged.append(row)
         else:

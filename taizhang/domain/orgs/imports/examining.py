@@ -33,6 +33,11 @@ class Examination:
     written: Written
     findings: Findings
 
+    @property
+    def notes(self) -> list[str]:
+        """How the file was read, and what is not stored of it."""
+        return list(dict.fromkeys((*self.written.reading.notes, *self.findings.omissions)))
+
 
 @dataclass(frozen=True, slots=True)
 class Examiner:

@@ -8,6 +8,7 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.imports.masking import mask_text
+from taizhang.domain.orgs.imports.omissions import describe_chosen_rows
 from taizhang.domain.orgs.imports.recording import protect_column
 from taizhang.domain.orgs.imports.table_views import (
     ADDED,
@@ -88,7 +89,7 @@ def summarize_view(view: TableView, unread: Protection = Protection.USUAL) -> Pr
         rows=(*(_summarize_row(view, number, shown) for number in _list_first_rows(view)), *_list_gone(view, shown)),
         counts={**{state: states[state] for state in MOST_SHOWN}, GONE: view.missing_count},
         sums=tuple(_summarize_totals(view, shown)),
-        left_out=view.remarks,
+        left_out=tuple(dict.fromkeys((*view.remarks, *describe_chosen_rows(view)))),
     )
 
 

@@ -1,6 +1,6 @@
 """Build the preview of a file: the numbers, faults and questions of its run, and how each table is read."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import asdict, dataclass, field
 from typing import Any
 
@@ -11,6 +11,7 @@ from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.imports.answers import AnswerMemory, note_unused, refuse_unfit
 from taizhang.domain.orgs.imports.cells import describe_reading
 from taizhang.domain.orgs.imports.examining import Examination, Examiner
+from taizhang.domain.orgs.imports.omissions import offer_leaving_cells
 from taizhang.domain.orgs.imports.preview import PreviewTable, summarize_view
 from taizhang.domain.orgs.imports.recording import Record, record_views
 from taizhang.domain.orgs.imports.rules import group_by_file
@@ -32,6 +33,8 @@ class Preview:
     taken: Answers = field(default_factory=dict)  # the answers that came from the last file of this layout
     sheets: list[Record] = field(default_factory=list)  # how each table is read, also those that are skipped
     drawn: tuple[str, ...] = ()  # the page leaves out notes that end like these
+    omissions: Sequence[str] = ()  # those of the notes that name rows and cells which are not stored
+    wrong_cells: Sequence[str] = ()  # the corrections that leave them out
 
     def remembered(self) -> dict[str, Any]:
         """Return what the page of the run shows besides its numbers."""
@@ -42,6 +45,8 @@ class Preview:
             "taken": self.taken,
             "sheets": self.sheets,
             "drawn": self.drawn,
+            "omissions": self.omissions,
+            "wrong_cells": self.wrong_cells,
             "outline": getattr(self.reading, "outline", {}),
         }
 
@@ -63,6 +68,7 @@ def build_preview(examiner: Examiner, memory: AnswerMemory, new: Answers) -> Pre
         result = describe_run(examiner, examination, memory)
         asked = {question["key"] for question in result.run.open_questions}
         result.sheets = record_views(findings.views, asked, examiner.kind.unread)
+        result.wrong_cells = offer_leaving_cells(findings.views, findings.faults)
         result.drawn = tuple(_list_drawn_notes(findings.views))
     return result
 
@@ -84,8 +90,8 @@ def describe_run(examiner: Examiner, examination: Examination, memory: AnswerMem
     run.questions, answered = memory.sort_questions(findings.questions)
     tables = tuple(summarize_view(view, examiner.kind.unread) for view in findings.views if not view.table.skipped)
     unused = () if examiner.kind.private else note_unused(run.answers, memory.known, findings.questions)
-    notes = (*written.reading.notes, *unused)
-    return Preview(run, notes, written.reading, tables, tuple(answered), memory.taken)
+    notes = (*examination.notes, *unused)
+    return Preview(run, notes, written.reading, tables, tuple(answered), memory.taken, omissions=findings.omissions)
 
 
 def describe_faults(faults: Iterable[Fault]) -> list[dict[str, Any]]:

@@ -21,7 +21,7 @@ from taizhang.domain.orgs.imports.workbooks import NUMBER_TITLE, SentSheet, list
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.kernel.origins import read_origin
-from taizhang.kernel.tables.cells import Merged, Sheet, readable_text
+from taizhang.kernel.tables.cells import Merged, Sheet, is_blank, readable_text
 from taizhang.kernel.tables.corrections import is_correction, make_key
 from taizhang.kernel.tables.files import read_sheets
 
@@ -153,12 +153,19 @@ def _move_corrections(sent: SentSheet, joined: Sheet, numbers: Mapping[int, int]
         if name == "row":
             moved = (numbers[number] for number in correction.rows if number in numbers)
             yield from ((make_key(name, joined, number), correction.value) for number in moved)
+        elif name == "cell" and not _is_still_empty(joined, numbers.get(row), columns.get(correction.column)):
+            continue
         elif correction.column in columns and known:
             nearest = known[max(bisect_right(known, row) - 1, 0)]
             row = min(max(row + numbers[nearest] - nearest, 1), len(joined.rows)) if row else 0
             yield make_key(name, joined, row, columns[correction.column]), correction.value
         elif name == "table" and correction.column is None:
             yield correction.key, correction.value
+
+
+def _is_still_empty(sheet: Sheet, number: int | None, column: int | None) -> bool:
+    """Return whether a cell that was left out has come back without a new value."""
+    return number is not None and column is not None and is_blank(sheet.rows[number - 1][column : column + 1])
 
 
 def _match_columns(sent: SentSheet, joined: Sheet, numbers: Mapping[int, int]) -> dict[int | None, int]:

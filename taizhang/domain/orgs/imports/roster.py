@@ -32,7 +32,9 @@ from taizhang.domain.orgs.imports.row_checks import RosterRow, check_row, find_r
 from taizhang.domain.orgs.imports.row_parser import DAY_COLUMNS, RowParser
 from taizhang.domain.orgs.imports.table_questions import ask_about_tables
 from taizhang.domain.orgs.imports.ticks import read_ticks
-from taizhang.kernel.errors import Refused
+from taizhang.domain.orgs.models.person import Standing
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import add_months
 from taizhang.kernel.tables.cells import Sheet
 from taizhang.kernel.tables.limits import MOST_ROWS, refuse_empty, too_many_rows
 from taizhang.kernel.tables.sheets import Table, find_tables
@@ -50,6 +52,9 @@ PLACE_COLUMNS = ("town", "village", "branch", "branch_code")  # of which a row s
 
 SURE_STANDINGS = {"正式党员", "正式", "预备党员", "预备"}  # 党员 may be either, 是 anything
 UNKNOWN_WORDS = ("imports.word", "imports.ethnicity")
+CONFIRMATION = "confirmation"  # the key of the question about days of confirmation that have not come
+CONFIRMATION_AHEAD = "imports.confirmation-ahead"
+PROBATION_MONTHS = 24  # at most, an extension included
 ROWS_WITH_OWN_WORD = 3  # rows from which an unknown word is the office's own, not a mistake
 
 
@@ -132,6 +137,7 @@ def read_members(tables: list[Table], sheets: Sequence[Sheet], reader: CellParse
         roster.refuse(row, "id_number", same)
     _tag_rows(roster.rows)
     _ask_unclear_words(roster)
+    _ask_about_confirmations(roster)
     roster.questions += ask_schooling(roster.rows, roster.answers, roster.title("education", roster.tables[0]))
     roster.questions += ask_occupations(roster.rows, roster.answers, roster.title("job", roster.tables[0]))
     roster.remarks += _describe_rows(roster.rows)
@@ -219,12 +225,44 @@ def _read_rows(
         within = entry.sections[: entry.sections.index(entry.section)] if entry.section else ()
         row = RosterRow(entry.number, {}, table, sheet, entry.section, (*within, *around), within)
         wrong = cells.read(row, entry)
+        _settle_confirmation(row, wrong, reader)
         for key, contradiction in check_row(row.said, reader.today):
             if not (row.hints and contradiction.code == "imports.no-ground"):  # a remark may name the ground
                 wrong.setdefault(key, contradiction)
         for key, fault in wrong.items():
             roster.refuse(row, key, fault)
         yield row
+
+
+def _settle_confirmation(row: RosterRow, wrong: dict[str, Refused], reader: CellParser) -> None:
+    """Tell a planned day of confirmation from a mistyped one, and store its member as probationary if so answered."""
+    refusal = wrong.get("confirmed_on")
+    if refusal is None or refusal.code != "orgs.day":
+        return
+    day = refusal.values["day"]
+    latest = add_months(row.said.get("joined_on", reader.today), PROBATION_MONTHS + 1)
+    if not (isinstance(day, date) and reader.today < day <= latest):
+        return
+    if reader.answers.get(CONFIRMATION) == Standing.PROBATIONARY:
+        del wrong["confirmed_on"]
+        row.unused += ("confirmed_on", "standing") if row.standing is Standing.FORMAL else ("confirmed_on",)
+        row.said["standing"] = Standing.PROBATIONARY
+    else:
+        wrong["confirmed_on"] = Refused(
+            N_("The day of confirmation, {day}, has not come yet."),
+            N_("Store the member as probationary, or correct the day."),
+            code=CONFIRMATION_AHEAD,
+            day=day,
+        )
+
+
+def _ask_about_confirmations(roster: Roster) -> None:
+    places = {(fault.sheet, fault.row) for fault in roster.faults if fault.refusal.code == CONFIRMATION_AHEAD}
+    if rows := [row for row in roster.rows if (row.sheet, row.number) in places]:
+        text = gettext("The day of confirmation has not come yet for %(names)s. Store them as probationary members?")
+        text %= {"names": name_some([row.said.get("name", "") for row in rows])}
+        option = (Standing.PROBATIONARY.value, gettext("Yes, and I will enter the confirmation later"))
+        roster.ask(Question(CONFIRMATION, text, len(rows), (option,)), rows)
 
 
 def _ask_unclear_words(roster: Roster) -> None:

@@ -19,6 +19,7 @@ from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import KnownDay
 
 DAY_ORDER = ("born_on", "joined_on", "confirmed_on")
+ENDING_ITEMS = ("name", "id_number", "branch", "branch_code", "village", "town", "registration", "ended_on")
 
 
 @dataclass(eq=False, slots=True)
@@ -38,6 +39,7 @@ class RosterRow:
     tag: str = ""  # names it in the keys of questions: 张伟, or 张伟#7 in row 7 if the name is repeated
     hints: tuple[Hint, ...] = ()  # of its free text
     worded: tuple[str, ...] = ()  # items with words beside their value
+    unused: tuple[str, ...] = ()  # items that an answer has overruled
     waits_for: str = ""  # the key of an open question
     known: KnownPerson | None = None  # whom it means, once the register is asked
     other_than: "Sequence[KnownPerson | RosterRow]" = ()  # namesakes who are other people, as the user said
@@ -143,6 +145,19 @@ def check_probation(said: Mapping[str, Any]) -> Iterator[tuple[str, Refused]]:
                 code="imports.probationary-confirmed",
             ),
         )
+
+
+def list_unstored_items(row: RosterRow) -> list[str]:
+    """List the items that a sound row states, but that its person does not get."""
+    keys = list(row.unused)
+    if row.said.get("landline", row.phone) != row.phone:  # A person has one telephone number.
+        keys.append("landline")
+    if row.known and "ending" in row.said:  # Only the ending is taken from such a row.
+        keys += [key for key in row.said if key not in ENDING_ITEMS]
+    elif row.known and row.known.columns["id_index"] and not row.index:  # The stored identity number decides these.
+        known = row.known.columns
+        keys += [key for key in ("sex", "born_on") if key in row.said and not says_day(row.said, key, known[key])]
+    return keys
 
 
 def find_repeated_identities(rows: "Iterable[RosterRow]") -> "Iterator[tuple[RosterRow, Refused]]":

@@ -5,6 +5,7 @@
 3. A type or unit that is undecided is a question.
 4. Free text decides nothing (telling_words.py).
 5. A question about a column or some rows can be answered by leaving them out.
+6. The preview and the result name the rows and cells that are not stored (omissions.py).
 """
 
 from collections import defaultdict
@@ -17,6 +18,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Fault, Question, file_key, split_key
 from taizhang.domain.orgs.imports.cells import format_row_numbers
+from taizhang.domain.orgs.imports.omissions import describe_omissions
 from taizhang.domain.orgs.imports.table_views import DROPPED, CellNote, Choice, ColumnView, TableView
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
@@ -50,6 +52,7 @@ class Findings:
     views: Sequence[TableView]
     questions: list[SpokenQuestion]
     faults: list[Fault]
+    omissions: Sequence[str] = ()
 
     @property
     def is_blocked(self) -> bool:
@@ -70,7 +73,8 @@ def check_views(views: Sequence[TableView], questions: Iterable[Question], fault
     found += _refuse_lost_cells(views)
     asked |= {question.key: question for question in _ask_for_headings(views, asked.values(), found)}
     findings = Findings(marked, [_speak(question, views) for question in asked.values()], found)
-    return replace(findings, views=[_count_stored(view, is_final=not findings.is_blocked) for view in marked])
+    counted = [_count_stored(view, is_final=not findings.is_blocked) for view in marked]
+    return replace(findings, views=counted, omissions=describe_omissions(counted))
 
 
 def list_spans(numbers: Iterable[int]) -> list[tuple[int, int]]:

@@ -80,6 +80,8 @@ class TableView:
     missing_count: int = 0  # all of them
     missing_links: Sequence[str] = ()  # the addresses of the first, if they have pages
     remarks: tuple[str, ...] = ()  # sentences for programs about what was left out; the page draws that instead
+    # The items of stored or recognised rows that are not stored as written; omissions.py names them.
+    unstored: Mapping[int, Sequence[str]] = field(default_factory=dict)
     subject: Choice | None = None  # what the table lists, where an importer takes several kinds
 
     @property

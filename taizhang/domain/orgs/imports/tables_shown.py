@@ -17,7 +17,7 @@ from taizhang.domain.orgs.imports.district.subjects import list_subjects
 from taizhang.domain.orgs.imports.division_plan import TreePlan
 from taizhang.domain.orgs.imports.free_text import PHONES
 from taizhang.domain.orgs.imports.members import RosterPlan
-from taizhang.domain.orgs.imports.row_checks import RosterRow, month_key
+from taizhang.domain.orgs.imports.row_checks import RosterRow, list_unstored_items, month_key
 from taizhang.domain.orgs.imports.row_parser import DAY_COLUMNS
 from taizhang.domain.orgs.imports.table_views import (
     ADDED,
@@ -58,6 +58,7 @@ class _Marks:
     table: Table
     states: dict[int, str] = field(default_factory=dict)
     notes: dict[int, dict[int, CellNote]] = field(default_factory=dict)
+    unstored: dict[int, list[str]] = field(default_factory=dict)
 
     def note(self, number: int, key: str, *, read_as: str = "", before: str | None = None) -> None:
         """Note how an item of a row was read, or what it replaces; one without a column is a remark beside another."""
@@ -90,7 +91,9 @@ class _Marks:
             for column in places
         }
         remarks = tuple(describe_table(self.table))
-        return TableView(self.table, columns, self.states, self.notes, meanings, label=label, remarks=remarks)
+        return TableView(
+            self.table, columns, self.states, self.notes, meanings, label=label, remarks=remarks, unstored=self.unstored
+        )
 
 
 def list_meanings(subject: str) -> Options:
@@ -146,6 +149,8 @@ def show_divisions(plan: TreePlan, label: str = "") -> list[TableView]:
         marks[id(change.row.table)].note(change.row.number, "name", read_as=change.to.name, before=change.place.name)
     for row in plan.unchanged:
         marks[id(row.table)].states[row.number] = UNCHANGED
+    for row in plan.other_foundings:
+        marks[id(row.table)].unstored[row.number] = ["founded_on"]
     several = len(marks) > 1
     return [own.view("division", _join(label, own.table.sheet.name if several else "")) for own in marks.values()]
 
@@ -184,7 +189,8 @@ def _view_roster(
     is_placed = bool(marks.table.head.columns.keys() & {"branch", *OTHER_COLUMNS["branch"]})
     owners = {} if is_placed else {row.number: row.branch.name for row in rows if row.branch}
     asked = {row.number: file_key(prefix, row.waits_for) for row in rows if row.waits_for}
-    return replace(view, owners=owners, asked=asked)
+    unstored = {row.number: keys for row in rows if row.number in marks.states and (keys := list_unstored_items(row))}
+    return replace(view, owners=owners, asked=asked, unstored=unstored)
 
 
 def _add_missing(view: TableView, plan: RosterPlan) -> TableView:
@@ -247,7 +253,8 @@ def _show_lists(plan: DistrictPlan) -> Iterator[TableView]:
     _mark_posts(plan, marks)
     for listing in lists:
         asked = {row.number: file_key(listing.prefix, row.waits_for) for row in listing.rows if row.waits_for}
-        yield replace(marks[id(listing.table)].view(listing.about, listing.label), asked=asked)
+        unstored = {row.number: row.unstored for row in listing.rows if row.unstored}
+        yield replace(marks[id(listing.table)].view(listing.about, listing.label), asked=asked, unstored=unstored)
 
 
 def _mark_organizations(plan: DistrictPlan, marks: Mapping[int, _Marks]) -> None:

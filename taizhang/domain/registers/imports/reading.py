@@ -157,13 +157,17 @@ def _join_rows(first: EntryRow, row: EntryRow, definition: RegisterDefinition) -
     cells, faults = dict(first.cells), []
     for key, cell in row.cells.items():
         field, before = definition.typed_fields.get(key), cells.setdefault(key, cell)
-        if field is None or before == cell:
+        if before == cell or (field is None and not key.startswith((STEP, MONTH))):
             continue
-        if field.type in TEXTS:
+        if field and field.type in TEXTS:
             cells[key] = f"{shown_text(before)}；{shown_text(cell)}"
         else:
             faults.append(row.refuse(key, _two_values(shown_text(first.cells.get(definition.key)))))
-    return replace(first, cells=cells, joined=(*first.joined, row.number)), faults
+    # An equal amount in a cell of its own may repeat the first, or be a second one.
+    counted = {code for code, field in definition.typed_fields.items() if field.type in COUNTED}
+    amounts = [key for key in row.cells if key in first.cells and (key in counted or key.startswith(MONTH))]
+    repeated = {**first.repeated, row.number: amounts}
+    return replace(first, cells=cells, joined=(*first.joined, row.number), repeated=repeated), faults
 
 
 def _two_values(name: str) -> Refused:

@@ -37,6 +37,8 @@ class EntryRow:
     label: str = ""  # its sheet, where the file has several tables
     shares: bool = False  # it shares an amount with the row above, where that counts
     joined: tuple[int, ...] = ()  # the rows below it that belong to the same entry
+    # The amounts of those rows that count only once, by row.
+    repeated: Mapping[int, Sequence[str]] = dataclasses.field(default_factory=dict)
 
     def refuse(self, key: str, refused: Refused) -> Fault:
         """Return the fault of one of its cells."""

@@ -79,6 +79,7 @@ def _show_table(
             for entry in gone[:MOST_MISSING]
         ],
         missing_count=len(gone),
+        unstored={number: keys for change in states for number, keys in change.typed.row.repeated.items()},
         remarks=tuple(describe_table(plan.account_for(part))),
     )
 

@@ -107,6 +107,8 @@ def _describe_change(correction: Correction, columns: Mapping[int, Record]) -> s
         return f"{gettext('Row %(number)s') % {'number': rows}} → {value}"
     if correction.name in ("table", "turn") or correction.column is None:
         return value
+    if correction.name == "cell":
+        return f"{name_column(correction.column)}{correction.rows[0]} → {pgettext('sheet', 'Left out')}"
     column = columns.get(correction.column, {"title": "", "choices": ()})
     options = (dict(choice["options"]) for choice in column["choices"] if choice["name"] == correction.name)
     name = column["title"] or gettext("Column %(letter)s") % {"letter": name_column(correction.column)}

@@ -66,14 +66,15 @@ def show_import(request: PageRequest, run: ImportRun) -> dict[str, Any]:
         "own": own,
         "seen": _hash_answers(run),
         "is_listed": run.kind not in list_private_kinds(),
-        "notes": [note for note in stored["notes"] if not (is_open and note.endswith(tuple(stored["drawn"])))],
+        **_show_notes(run, stored, is_open=is_open),
         "sheets": _draw(run, stored, opened) if is_open else [],
         "opened": [f"{table}-{row}" for table, row in opened],
         "counts": _count_rows(run, stored["sheets"], stored["taken"]),
-        "sums": _show_sums(stored["tables"]),
+        "sums": _show_sums(stored["tables"], is_whole=not stored.get("omissions")),
         "fault_columns": FAULTS if any(fault.get("sheet") for fault in run.refused) else FAULTS[1:],
         "faults": _join_faults(run.refused),
         "leaving_out": _name_wrong_rows(run.refused, stored["sheets"]) if is_open else [],
+        "wrong_cells": stored.get("wrong_cells", ()) if is_open else (),
         "fault_count": len(run.refused),
         "wrong_rows": len({(fault.get("sheet"), fault["row"]) for fault in run.refused}),
         "questions": _show_questions(run, stored),
@@ -123,6 +124,14 @@ def _draw(run: ImportRun, stored: Mapping[str, Any], opened: Sequence[tuple[int,
     return []
 
 
+def _show_notes(run: ImportRun, stored: Mapping[str, Any], *, is_open: bool) -> dict[str, Sequence[str]]:
+    """Return what is not stored, and the other notes that the drawn sheets do not show by themselves."""
+    omissions = run.because.splitlines() if run.state == ImportState.APPLIED else stored.get("omissions", ())
+    drawn = tuple(stored["drawn"]) if is_open else ()
+    notes = [note for note in stored["notes"] if note not in omissions and not note.endswith(drawn)]
+    return {"omissions": omissions, "notes": notes}
+
+
 def _show_questions(run: ImportRun, stored: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Return the questions about a file: the open ones first, then those that can be answered otherwise."""
     answered = [question for question in stored["answered"] if question["key"] not in FROM_ITS_PAGE]
@@ -166,11 +175,12 @@ def _count_rows(run: ImportRun, records: Sequence[Record], taken: Iterable[str])
     }
 
 
-def _show_sums(tables: Iterable[Mapping[str, Any]]) -> dict[str, Any]:
+def _show_sums(tables: Iterable[Mapping[str, Any]], *, is_whole: bool) -> dict[str, Any]:
     """Return whether the sheets state totals, and the first that differ from what is stored."""
     sums = [{**total, "sheet": table["label"]} for table in tables for total in table["sums"]]
     differing = [total for total in sums if not total["agrees"]]
-    return {"stated": bool(sums), "differing": differing[:MOST_DIFFERING], "count": len(differing)}
+    # A total in one list may count the rows of another, so agreement proves nothing once something is left out.
+    return {"stated": bool(sums) and is_whole, "differing": differing[:MOST_DIFFERING], "count": len(differing)}
 
 
 def _join_faults(faults: Iterable[Mapping[str, Any]]) -> list[dict[str, Any]]:

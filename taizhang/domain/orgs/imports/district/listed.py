@@ -44,6 +44,7 @@ class ListRow:
     home: Found = field(default_factory=list)  # where its person is a member, if the post is in an office above
     post: PostKind | None = None  # in a list of posts
     waits_for: str = ""  # the key of an open question
+    unstored: list[str] = field(default_factory=list)  # items of which the register keeps another value
 
 
 @dataclass(slots=True)

@@ -84,11 +84,20 @@ class _OrganizationCreator:
     def __init__(self, directory: Directory, by: Actor) -> None:
         self.directory, self.by, self.done = directory, by, CreationResult()
         self.fresh: dict[int, ListedOrganization] = {}  # by the identity of what is known
+        self._stated: dict[
+            tuple[str, str], Any
+        ] = {}  # what the first row says, by the organisation's code and the item
 
     @cached_property
     def _described(self) -> dict[str, Any]:
         """The last elections and the units, by the codes of organisations."""
-        return {row["code"]: row for row in Organization.objects.values("code", ELECTED_ON, *UNIT_ITEMS)}
+        return {
+            row["code"]: row for row in Organization.objects.values("code", "contact_name", ELECTED_ON, *UNIT_ITEMS)
+        }
+
+    @cached_property
+    def _short_names(self) -> dict[str, str]:
+        return dict(Placement.objects.on(self.by.on).values_list("organization__code", "short_name"))
 
     def found(self, lists: Sequence[OrganizationList]) -> CreationResult:
         """Found what is new, from the top down, and correct the days of what exists."""
@@ -122,6 +131,7 @@ class _OrganizationCreator:
         if len(organizations) > 1:
             each.refuse(row, "name", _ambiguous_error(values["name"], organizations))
         else:
+            self._drop_contradictions(listed)
             self._attempt(listed, "founded_on", self._compare)
         return None
 
@@ -136,12 +146,38 @@ class _OrganizationCreator:
         listed.elected_on = self._described[organization.code][ELECTED_ON] if ELECTED_ON in values else None
         if says_later_election(listed.row, listed.elected_on):
             listed.before[ELECTED_ON] = str(listed.elected_on or "")
+        listed.row.unstored += self._list_unstored(listed)
         if not listed.before:
             self.done.unchanged.append(listed)
             return
         with transaction.atomic():  # a refusal here concerns this row alone
             self._correct(listed, category)
         self.done.changed.append(listed)
+
+    def _drop_contradictions(self, listed: ListedOrganization) -> None:
+        """Let the first of several rows about one organisation count where they differ."""
+        row = listed.row
+        for key in ("founded_on", "category", ELECTED_ON, *UNIT_ITEMS):
+            if row.said.get(key) and self._stated.setdefault((listed.one.code, key), row.said[key]) != row.said[key]:
+                del row.said[key]
+                row.unstored.append(key)
+
+    def _list_unstored(self, listed: ListedOrganization) -> list[str]:
+        """List the items that differ from the register, and that a list does not change in an existing organisation."""
+        values = listed.row.said
+        known = listed.one
+        word = values.get("kind", "")
+        above = known.above.kind if known.above else None
+        kind = parse_kind_word(word, known.name, above) if word and not parse_category(word) else None
+        parents = self.directory.find(values["parent"]) if values.get("parent") else []
+        agreements = {
+            "short_name": "name" in listed.before or values.get("short_name") == self._short_names.get(known.code),
+            "contact_name": values.get("contact_name") == self._described[known.code]["contact_name"],
+            "kind": kind in (None, known.kind) or (kind is Kind.BRANCH and known.kind in BRANCHES),
+            # A row without a code was recognised by its parent.
+            "parent": not (values.get("code") and known.above) or known in parents or known.above in parents,
+        }
+        return [key for key, agrees in agreements.items() if values.get(key) and not agrees]
 
     def _correct(self, listed: ListedOrganization, category: Category | None) -> None:
         organization, one = Organization.objects.get(code=listed.one.code), listed.one

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
+from itertools import chain
 from typing import Any
 from uuid import UUID
 
@@ -18,6 +19,7 @@ from taizhang.domain.orgs.imports.cells import ImportScope, name_some
 from taizhang.domain.orgs.imports.directory import Directory, KnownOrganization, require_one
 from taizhang.domain.orgs.imports.district.listed import ListRow, OrganizationList
 from taizhang.domain.orgs.imports.places import fill_down, prove_places
+from taizhang.domain.orgs.imports.row_checks import says_day
 from taizhang.domain.orgs.kind_rules import KIND_RULES, OFFICE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
@@ -170,10 +172,25 @@ def appoint_nominees(nominees: Sequence[Nominee], where: ImportScope, by: Actor)
             nominee.list.refuse(nominee.row, nominee.key, refusal)
             continue
         (result.replaced if before else result.added).append((nominee, post))
+    _note_unstored(matched, [*chain.from_iterable(appointing.held.values()), *result.posts])
     write_posts(result.posts, by)
     if outgoing:
         tenures_ended.send(sender=Post, people=outgoing, by=by)
     return result
+
+
+def _note_unstored(matched: Iterable[tuple[Nominee, dict[str, Any]]], posts: Iterable[Post]) -> None:
+    """Note in each row the day that its post does not have, and the numbers that its person does not have."""
+    starts = {(post.person_id, post.organization_id, post.kind): post.starts_on for post in posts if not post.ends_on}
+    for nominee, member in matched:
+        row = nominee.row
+        start = starts.get((member["person_id"], nominee.at.key, nominee.kind)) if nominee.at.key else None
+        if start and "starts_on" in row.said and not says_day(row.said, "starts_on", start):
+            row.unstored.append("starts_on")
+        if nominee.phone and blind_index(nominee.phone) != member["person__phone_index"]:
+            row.unstored.append("phone" if nominee.list.about == "post" else "secretary_phone")
+        if "id_number" in row.said and blind_index(row.said["id_number"].number) != member["person__id_index"]:
+            row.unstored.append("id_number")
 
 
 def _find_replaced(appointing: AppointmentChecker, entry: PostEntry, listed: Container[Any]) -> Post | None:
