@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
 from hashlib import sha256
@@ -18,6 +18,8 @@ from typing import Any, NamedTuple
 from taizhang.core.cache import cached
 from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import create_workbook
+from taizhang.domain.duties.corrections import Aspect, describe_correction
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.models import AnnualReturn
 from taizhang.domain.reports.statistics.counts import count_columns
@@ -33,6 +35,7 @@ from taizhang.domain.reports.statistics.tables import (
 )
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import Period
 from taizhang.kernel.tables.cells import CellError, Sheet, cell_text, filled, is_blank
 from taizhang.kernel.tables.files import read_sheets
 from taizhang.kernel.tables.values import read_number
@@ -64,6 +67,7 @@ class ReturnSheet:
     office: str
     year: int
     lines: Sequence[ReturnLine]
+    note: str = field(default="", compare=False)  # that its members were corrected after the lock
 
     @property
     def digest(self) -> str:
@@ -152,7 +156,9 @@ def load_annual_return(place: Placement, year: int, today: date) -> AnnualReturn
     before = kept_of[year - 1].numbers if year - 1 in kept_of else {}
     last = {code: told.get(TOTAL, 0) for code, told in before.items()}
     faults = [*find_faults(by_code), *compare_with_last_year(by_code, last)]
-    return AnnualReturnView(ReturnSheet(place.organization.code, year, lines), days, faults, kept_of.get(year))
+    seal = find_seal(place.path, Period.of_year(year)) if year < today.year else None
+    note = describe_correction(seal, place.path, [Aspect.PARTICULARS]) if seal else ""
+    return AnnualReturnView(ReturnSheet(place.organization.code, year, lines, note), days, faults, kept_of.get(year))
 
 
 def list_units(place: Placement, year: CountedYear) -> dict[str, Unit]:
@@ -180,7 +186,7 @@ def _arrange_tables(subject: Subject) -> list[ReturnTable]:
 def _write_sheet(book: Any, page: Any, sheet: ReturnSheet, tables: Sequence[ReturnTable], *, empty: bool) -> None:
     """Write a line for each organisation, and fit the print to the paper."""
     codes = [column.code for table in tables for column in table.columns]
-    title = f"{sheet.lines[0].name}{sheet.year}年党内统计年报"
+    title = f"{sheet.lines[0].name}{sheet.year}年党内统计年报 {sheet.note}".strip()
     page.merge_range(0, 0, 0, len(codes) + 1, title, book.add_format({"bold": True, "size": 14}))
     _write_headings(book, page, tables)
     text = book.add_format({"num_format": "@", "border": 1})
