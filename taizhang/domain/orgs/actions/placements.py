@@ -29,6 +29,7 @@ from taizhang.domain.orgs.actions.people import (
 from taizhang.domain.orgs.fields import ONE_DAY, require_near, require_past, require_reason
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, Kind
+from taizhang.domain.orgs.merges.organizations import refuse_later_events
 from taizhang.domain.orgs.models import Group, Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.names import build_organization_names, first_day, placement
 from taizhang.domain.orgs.reorganizations import (
@@ -194,6 +195,7 @@ def merge_organizations(
             N_("{name} cannot be merged into itself."), N_("Choose another."), code="orgs.merge-self", name=place.name
         )
     refuse_locked_change(on, place, *Placement.objects.on(on).filter(organization=into))
+    _refuse_later_below(place, on)
     for below in Placement.objects.on(on).filter(parent=organization).select_related("organization"):
         move_organization(organization=below.organization, under=into, on=on, because=because, by=by)
     members = _lock_members(place, on)
@@ -235,6 +237,7 @@ def split_organization(
     created = create_organization(entry=replace(entry, founded_on=on), by=by)
     move_members(leaving, created, on, entry.because)
     end_dated_rows(Post.objects.filter(organization=organization, person__in=keys), on)
+    Group.objects.filter(organization=organization, leader__in=keys).update(leader=None)
     tenures_ended.send(sender=Membership, people=keys, by=by)
     details = {"on": on, "from": organization.code, "members": len(leaving), "because": entry.because}
     subjects = [organization.pk, *(row.person_id for row in leaving)]
@@ -253,6 +256,7 @@ def _end_organization(place: Placement, on: date, audit_note: Note) -> Placement
             name=place.name,
             founded=place.starts_on,
         )
+    refuse_later_events(place, on)
     if place.starts_on < on:
         place.ends_on = on - ONE_DAY
         place.save(update_fields=["ends_on"])
