@@ -83,7 +83,7 @@ def moved(cast, signed_in):
     name = ("410103011", "中共二七区铭功路街道工作委员会", "铭功路街道")
     entry = OrganizationEntry(*name, Kind.STREET, Category.COMMUNITY, day, cast.district.code)
     street = create_organization(entry=entry, by=by)
-    move_organization(organization=cast.first, under=street, on=day, because="区划调整", by=by)
+    move_organization(organization=cast.first, under=street, on=date(2018, 5, 18), because="区划调整", by=by)
     return activity, street
 
 
