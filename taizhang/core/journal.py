@@ -25,6 +25,7 @@ class Journal:
 
     def __init__(self) -> None:
         self._steps: list[Step] = []
+        self._followed: list[RowLog] = []
         self._pinned: list[QuerySet[Any]] = []
 
     def update(self, rows: QuerySet[Any], **values: Any) -> int:
@@ -42,13 +43,20 @@ class Journal:
         with self._record(rows, is_lenient=False) as found:
             return found.delete()[0]
 
+    def follow(self, rows: QuerySet[Any]) -> None:
+        """Also undo, leniently, what other code does to some rows from now on; call it after their last own write."""
+        log = RowLog()
+        log.watch(rows.model, rows.values_list("pk", flat=True))
+        self._followed.append(log)
+
     def pin(self, rows: QuerySet[Any]) -> None:
         """Allow undoing only while some rows stay as they are at the end of the action."""
         self._pinned.append(rows)
 
     def list_steps(self) -> list[Step]:
         """Return the steps as plain values; call it after the last write."""
-        return [*self._steps, *map(_describe_pinned, self._pinned)]
+        followed = [Step(changes=log.list_changes(), is_lenient=True) for log in self._followed]
+        return [*self._steps, *followed, *map(_describe_pinned, self._pinned)]
 
     @contextmanager
     def _record(self, rows: QuerySet[Any], *, is_lenient: bool) -> Iterator[QuerySet[Any]]:

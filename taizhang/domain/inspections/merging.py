@@ -5,8 +5,17 @@ from django.db.models import Q
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections import models
 from taizhang.domain.inspections.visits.models import secret
+from taizhang.domain.orgs.endings import find_departure
+from taizhang.domain.orgs.merges.merge import Merge
 from taizhang.domain.orgs.merges.references import Actors, DatedReference, Reference
-from taizhang.domain.orgs.merges.rules import declare, declare_events, declare_seat, leave_unchanged, name_no_person
+from taizhang.domain.orgs.merges.rules import (
+    after_merge,
+    declare,
+    declare_events,
+    declare_seat,
+    leave_unchanged,
+    name_no_person,
+)
 from taizhang.domain.orgs.merges.topics import Fact, Reader, holders
 from taizhang.kernel.errors import N_
 
@@ -76,3 +85,15 @@ leave_unchanged(  # append-only
     }
 )
 name_no_person({models.Observation: "replaces", models.Conclusion: "rests_on", models.Finding: "observations"})
+
+
+@after_merge
+def follow_released_visits(merge: Merge) -> None:
+    """Let undoing give back the visits that the survivor is about to lose as a former member."""
+    if merge.survivor is not None and find_departure(merge.survivor):
+        visits = models.Visit.objects.coming(merge.by.on).filter(assignments__person=merge.survivor)
+        assignments = models.Assignment.objects.filter(visit__in=visits)
+        merge.journal.follow(visits)
+        merge.journal.follow(assignments.filter(person=merge.survivor))
+        # This is undone first, because only one inspector may lead.
+        merge.journal.follow(assignments.exclude(person=merge.survivor))

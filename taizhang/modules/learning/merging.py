@@ -2,15 +2,18 @@
 
 from django.db.models import Exists, OuterRef, Q
 
-from taizhang.domain.orgs.merges.merge import Merge
+from taizhang.domain.orgs.endings import find_departure
+from taizhang.domain.orgs.merges.merge import Merge, Undoing
 from taizhang.domain.orgs.merges.references import Reference, Withdrawal
-from taizhang.domain.orgs.merges.rules import declare, merge_rule
+from taizhang.domain.orgs.merges.rules import after_merge, after_undo, declare, merge_rule
 from taizhang.domain.orgs.merges.topics import Fact, fill_empty, holders
 from taizhang.kernel.errors import N_
+from taizhang.modules.learning.actions.endings import requeue_restored
 from taizhang.modules.learning.labels import ANSWER_LABELS
 from taizhang.modules.learning.lookups import MEMBERS, VIEW
 from taizhang.modules.learning.models import Answer, HomeLesson, Invitation, SessionAttendance
 
+RELEASED = "places released"  # the key of the note
 LESSONS = Reference(
     N_("Lessons at home"),
     HomeLesson,
@@ -70,3 +73,18 @@ def merge_home_lessons(merge: Merge) -> None:
         return
     LESSONS.drop_repeated(merge, lessons.filter(LESSONS.real), LESSONS.find(merge.survivor).filter(LESSONS.real))
     merge.move(LESSONS, lessons)
+
+
+@after_merge
+def follow_released_places(merge: Merge) -> None:
+    """Let undoing give back the places that the survivor is about to lose as a former member."""
+    if merge.survivor is not None and find_departure(merge.survivor):
+        merge.journal.follow(Invitation.objects.filter(person=merge.survivor))
+        merge.notes[RELEASED] = True
+
+
+@after_undo
+def requeue_survivor(undoing: Undoing) -> None:
+    """Let the survivor wait for such a place if it has gone to somebody else."""
+    if undoing.merge.survivor_id is not None and RELEASED in undoing.notes:
+        requeue_restored(person_id=undoing.merge.survivor_id, by=undoing.by)

@@ -46,7 +46,6 @@ def merge_people(
         "accepted": sorted(accepted),
     }
     note(Note(MERGE, merge.survivor, by, _find_branch(survivor), details=details, subjects=[duplicate.pk, stored.pk]))
-    ending_changed.send(sender=Membership, person=merge.survivor, by=by)
     return stored
 
 
@@ -138,6 +137,8 @@ def _carry_out(merge: Merge, because: str) -> PersonMerge:
         at=merge.by.at,
         by_name=merge.by.name,
     )
+    if merge.survivor is not None:
+        ending_changed.send(sender=Membership, person=merge.survivor, by=merge.by)
     MergeUndo.objects.create(merge=stored, steps=merge.journal.list_steps(), notes=merge.notes)
     return stored
 

@@ -26,11 +26,12 @@ from taizhang.domain.registers.models import Participation
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.actions.payments import collect_dues
 from taizhang.modules.dues.entries import PaymentEntry, RollEntry
-from taizhang.modules.dues.models import Assessment, Payment
+from taizhang.modules.dues.models import Assessment, Payment, Relief
 from taizhang.modules.elections.models import Election
+from taizhang.modules.learning.models import Invitation
 from tests.domain.orgs.merges.merging import list_discrepancies, merge, read_rows, undo, withdraw
 from tests.domain.refusals import refused
-from tests.factories import appraisal, dues, duties, elections, orgs, registers
+from tests.factories import appraisal, dues, duties, elections, inspections, learning, orgs, registers
 from tests.factories.orgs import FOUNDED, SEED
 from tests.snapshots import once_built
 from tests.web.district import actor, district, gathering
@@ -344,3 +345,26 @@ def test_a_later_lock_ends_the_undoing_even_if_the_memberships_did_not_overlap(c
     duties.seal(cast.district.placements.get())
     with refused("duties.sealed"):
         undo(done)
+
+
+def test_undoing_a_merge_into_a_former_member_restores_what_lapsed_with_it():
+    invitation = learning.invitation()
+    dues.relief(invitation.person)
+    former = orgs.person(invitation.organization)
+    end_membership(person=former, on=MARCH, ground=Ending.LEFT_PARTY, because="支部决议", by=SEED)
+    undo(merge(invitation.person, former, accepted=["status"]))
+    assert Invitation.objects.get(person=invitation.person).answer == "accepted"
+    assert Relief.objects.get(person=invitation.person).is_waiting
+
+
+def test_undoing_a_merge_into_a_former_member_gives_the_lead_of_a_visit_back():
+    lead = inspections.assignment()
+    inspections.assignment(lead.visit, leads=False)
+    by = SEED.later(SEED.at - (SEED.on - lead.visit.visits_on))
+    former = orgs.person()
+    end_membership(person=former, on=JANUARY, ground=Ending.LEFT_PARTY, because="支部决议", by=SEED)
+    before = read_rows()
+    done = merge(lead.person, former, accepted=["status"], by=by)
+    assert lead.visit.assignments.count() == 1
+    undo_merge(merge=done, by=by)
+    assert read_rows() == before
