@@ -22,4 +22,5 @@
   steps:
     - {zh: "在[/people/]点“{Possible duplicates}”，可以看到疑似重复的人和已合并、已撤回的登记。", en: "In [/people/], press “{Possible duplicates}” to see likely duplicates, and the records that were merged or withdrawn."}
     - {zh: "两条登记分属不同支部、都有账号或涉及您本人的，请上级党建办合并。", en: "If the records belong to different branches, both have an account, or one is your own, ask the office above to merge them."}
+    - {zh: "一条登记在册、另一条已减员的，须先核实哪一条属实，勾选确认后才能合并。", en: "If one record is of a member and the other of a former member, check which is right. You must confirm the result."}
     - {zh: "两条登记都有账号的，保留的那条继续使用，另一个账号停用。", en: "If both records have an account, the kept record's stays in use and the other is closed."}
