@@ -1,4 +1,4 @@
-"""Notice that an action has corrected the members of a locked period, and let that period's lists say so.
+"""Notice that an action has changed a locked period: refuse it for the tree, and let lists of members say so.
 
 Every action passes here when it finishes. What its rows said about the locked days before is compared with what they
 say now, so no action has to know which of its dates reach back.
@@ -27,6 +27,7 @@ from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Person, Placement, Post
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
 
 VERB = "periods.correct"
 LISTED: tuple[type[Model], ...] = (Person, Membership, Post, Exemption, PastAbsence)
@@ -51,6 +52,22 @@ class MemberFact(NamedTuple):
     person_id: UUID
     values: tuple[object, ...]
     organization_id: UUID | None = None  # only of a membership
+
+
+def refuse_changed_tree(changes: Changes) -> None:
+    """Refuse an action that has rewritten the tree of a locked period in any way, such as by undoing an import."""
+    table = changes.get(Placement._meta.db_table)
+    if not (table and table.earlier and (seals := list_seals())):
+        return
+    before, after = _load_versions([Placement], changes)
+    for seal in seals:
+        if set(_read_places(before, seal)) != set(_read_places(after, seal)):
+            raise Refused(
+                N_("{period} is locked, and this would change its organisations."),
+                N_("If it must be changed, have the period unlocked first."),
+                code="assessments.locked-tree",
+                period=seal.period,
+            )
 
 
 def note_corrections(changes: Changes, notes: list[Note]) -> None:
@@ -91,13 +108,7 @@ def _compare(
     written: Sequence[type[Model]], changes: Changes, seals: Sequence[Seal]
 ) -> dict[Seal, dict[str, list[str]]]:
     """Return for each corrected period, by aspect, the labels of the organisations whose lists have changed."""
-    before: list[Columns] = []
-    after: list[Columns] = []
-    for model in written:
-        table = changes[model._meta.db_table]
-        before += (_parse(model, text) for text in table.earlier.values())
-        rows = model._default_manager.filter(pk__in=bind_keys([UUID(key) for key in table.before]))
-        after += rows.values(*tracked_tables()[model._meta.db_table].remembered)
+    before, after = _load_versions(written, changes)
     corrected = {}
     for seal in seals:
         differences = _read_facts(before, seal) ^ _read_facts(after, seal)
@@ -107,6 +118,27 @@ def _compare(
         if any(seal.organization.label in labels for labels in aspects.values()):
             corrected[seal] = {aspect: labels for aspect, labels in aspects.items() if labels}
     return corrected
+
+
+def _load_versions(written: Sequence[type[Model]], changes: Changes) -> tuple[list[Columns], list[Columns]]:
+    """Load the rows that an action has written, as they were before it and as they are now."""
+    before: list[Columns] = []
+    after: list[Columns] = []
+    for model in written:
+        table = changes[model._meta.db_table]
+        before += (_parse(model, text) for text in table.earlier.values())
+        rows = model._default_manager.filter(pk__in=bind_keys([UUID(key) for key in table.before]))
+        after += rows.values(*tracked_tables()[model._meta.db_table].remembered)
+    return before, after
+
+
+def _read_places(rows: Sequence[Columns], seal: Seal) -> Iterator[tuple[object, ...]]:
+    """Yield the placements below the office of a seal, cut to its days."""
+    for row in rows:
+        first = max(row["starts_on"], seal.first_on)
+        last = min(row["ends_on"] or date.max, seal.last_on)
+        if first <= last and f"/{seal.organization.label}/" in row["path"]:
+            yield first, last, row["path"], row["name"], row["short_name"], row["kind"], row["category"]
 
 
 def _parse(model: type[Model], text: str) -> Columns:

@@ -8,7 +8,7 @@ from taizhang.core.actions import Note, action_finishing
 from taizhang.core.actor import Actor
 from taizhang.core.tracking import Changes
 from taizhang.domain.duties.actions.terms import correct_term_duties
-from taizhang.domain.duties.corrections import note_corrections
+from taizhang.domain.duties.corrections import note_corrections, refuse_changed_tree
 from taizhang.domain.duties.seals import list_seals
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.reorganizations import Lock, locks_wanted
@@ -29,5 +29,6 @@ def list_locked_periods(**_signal: Any) -> list[Lock]:
 
 @receiver(action_finishing, dispatch_uid="taizhang.corrections-of-locked-periods")
 def follow_corrections(changes: Changes, notes: list[Note], **_signal: Any) -> None:
-    """Note it if an action has corrected the members of a locked period."""
+    """Check what an action has done to the tree and the members of locked periods."""
+    refuse_changed_tree(changes)
     note_corrections(changes, notes)

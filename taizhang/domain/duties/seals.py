@@ -1,6 +1,6 @@
 """Seals, which are the only source of whether a period is locked, and what they refuse."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from datetime import date, datetime, timedelta
 from typing import Protocol, TypeVar
 from uuid import UUID
@@ -20,6 +20,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 
+T = TypeVar("T")
 D = TypeVar("D", bound="Due")
 
 
@@ -172,6 +173,21 @@ def leave_out_sealed(duties: Sequence[D]) -> list[D]:
             if due.organization_id not in judged or not seal.first_on <= due.due_on <= seal.last_on
         ]
     return remaining
+
+
+def leave_out_locked(rows: Sequence[T], locate: Callable[[T], tuple[UUID, date]]) -> list[T]:
+    """Return the rows whose organisation and day lie in no locked period, whichever categories it assessed."""
+    located = [(row, *locate(row)) for row in rows]
+    if not located:
+        return []
+    seals = Seal.objects.standing().filter(last_on__gte=min(day for _row, _key, day in located))
+    for seal in seals.select_related("organization"):
+        places = Placement.objects.between(seal.first_on, seal.last_on)
+        below = set(places.filter(path__contains=f"/{seal.organization.label}/").values_list("organization", flat=True))
+        located = [
+            (row, key, day) for row, key, day in located if key not in below or not seal.first_on <= day <= seal.last_on
+        ]
+    return [row for row, _key, _day in located]
 
 
 def require_visit_unsealed(organization_id: UUID, held_on: date) -> None:

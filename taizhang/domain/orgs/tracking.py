@@ -4,16 +4,18 @@ from taizhang.core.tracking import track
 from taizhang.domain.orgs import models
 from taizhang.kernel.errors import N_
 
-# What the lists of members show: its earlier values tell whether an action has corrected a locked period.
+# What the tree and the lists of members show: earlier values tell whether an action has changed a locked period.
 DATED = ("person_id", "starts_on", "ends_on")
 OF_MEMBERSHIP = (*DATED, "organization_id", "standing", "ending", "later_ending", "later_ending_on")
+OF_PLACEMENT = ("starts_on", "ends_on", "path", "name", "short_name", "kind", "category")
 OF_PERSON = (
     *("id", "name", "sex", "born_on", "ethnicity", "education", "job", "registration", "id_masked", "phone_masked"),
     *("joined_on", "confirmed_on", "floating_since", "lost_contact_on"),
 )
 
 track(N_("organisation"), models.Organization, named_by=("code",))
-track(N_("organisation"), models.Placement, models.Office, models.Group, named_by=("organization__code", "starts_on"))
+track(N_("organisation"), models.Placement, named_by=("organization__code", "starts_on"), remembered=OF_PLACEMENT)
+track(N_("organisation"), models.Office, models.Group, named_by=("organization__code", "starts_on"))
 track(N_("person"), models.Person, remembered=OF_PERSON)
 track(N_("person"), models.Exemption, remembered=(*DATED, "ground"))
 track(N_("person"), models.PastAbsence, remembered=(*DATED, "kind"))

@@ -91,7 +91,7 @@ def describe_state(row: Withdrawable) -> str:
     """Say who withdrew a row or decided on it; nothing for a plain one that stands."""
     if row.withdrawn_at is not None:
         values = {"name": row.withdrawn_by_name, "at": format_moment(row.withdrawn_at, "short")}
-        return gettext("Withdrawn by %(name)s, %(at)s") % values
+        return " · ".join(filter(None, (gettext("Withdrawn by %(name)s, %(at)s") % values, _describe_reversal(row))))
     booking = describe_booking(row.booked_on) if isinstance(row, Payment | Remittance) else ""
     if not isinstance(row, Decidable):
         return booking
@@ -99,3 +99,13 @@ def describe_state(row: Withdrawable) -> str:
         return str(LAPSED)
     state = (RELIEF_STATES if isinstance(row, Relief) else REMITTANCE_STATES)[row.state]
     return " · ".join(filter(None, (str(state), row.decided_by_name, row.answer, booking)))
+
+
+def _describe_reversal(row: Withdrawable) -> str:
+    """Say on which day money that was withdrawn from a locked period is reversed, if loaded `with_reversal`."""
+    day = getattr(row, "reversed_on", None)
+    if day is None or not isinstance(row, Payment | Remittance):
+        return ""
+    own_day = row.booked_on or (row.paid_on if isinstance(row, Payment) else row.sent_on)
+    wording = gettext("Its period was locked; it is reversed on %(day)s")
+    return wording % {"day": format_day(day)} if own_day < day else ""

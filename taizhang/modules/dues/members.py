@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.contrib.postgres.expressions import ArraySubquery
-from django.db.models import Exists, F, OuterRef, QuerySet, TextField
+from django.db.models import Exists, F, OuterRef, Q, QuerySet, TextField
 from django.db.models.functions import Cast, JSONObject
 from pydantic import TypeAdapter
 
@@ -61,9 +61,9 @@ class Entries:
             return None
         return read_departure(Membership(**last._asdict()), on)
 
-    def build_ledger(self) -> Ledger:
-        """Build the ledger with which the kernel calculates."""
-        departure = self.find_departure(date.max)
+    def build_ledger(self, until: date = date.max) -> Ledger:
+        """Build the ledger with which the kernel calculates; it knows no death after `until`."""
+        departure = self.find_departure(until)
         died_on = departure.on if departure and departure.ground is Ending.DIED else None
         return Ledger(
             self.stays, self.assessed, self.reductions, self.receipts, self.temporary, self.joined_on, died_on
@@ -183,15 +183,21 @@ def find_with_predecessors(organization_id: UUID, on: date) -> set[UUID]:
 
 
 def load_members(
-    person_ids: Sequence[UUID] | QuerySet[Any, Any], on: date = date.max, payments: QuerySet[Any] | None = None
+    person_ids: Sequence[UUID] | QuerySet[Any, Any],
+    on: date = date.max,
+    payments: QuerySet[Any] | None = None,
+    until: date | None = None,
 ) -> list[Member]:
-    """Load people by name, with their dues as they stood on a day; by default all booked `payments` count."""
+    """Load people by name, with their dues as they stood on a day; by default all booked `payments` count.
+
+    With `until`, the last day of a locked period, deaths and ends of branches after that day are left out.
+    """
     keys = person_ids if isinstance(person_ids, QuerySet) else bind_keys(person_ids)
-    people = prepare(_select_people, keys).then(select_entries, payments, on).fetch()
+    people = prepare(_select_people, keys).then(select_entries, payments, on, until).fetch()
     names = distinct_names(people)
     columns = [{column.name: getattr(person, column.name) for column in fields(Entries)} for person in people]
     return [
-        _build_member(person, names[person.pk], entries, on)
+        _build_member(person, names[person.pk], entries, on, until or date.max)
         for person, entries in zip(people, _build_reader().validate_python(columns), strict=True)
     ]
 
@@ -201,10 +207,11 @@ def _select_people(keys: Keys | QuerySet[Any, Any]) -> QuerySet[Person]:
 
 
 def select_entries(
-    people: QuerySet[Person], payments: QuerySet[Any] | None = None, on: date = date.max
+    people: QuerySet[Person], payments: QuerySet[Any] | None = None, on: date = date.max, until: date | None = None
 ) -> QuerySet[Person]:
     """Annotate people with the fields of `Entries`; those of a locked day are the ones that stood at the lock."""
-    is_open = Exists(Placement.objects.filter(organization=OuterRef("organization"), ends_on=None))
+    lasts = Q(ends_on=None) | Q(ends_on__gte=until or on)
+    is_open = Exists(Placement.objects.filter(lasts, organization=OuterRef("organization")))
     memberships = Membership.objects.exclude(person__registration__in=NOT_PAYING)
     temporary = Placement.objects.filter(kind=Kind.TEMPORARY_BRANCH)
     reliefs = Relief.objects.standing_on(on).filter(state=State.ACCEPTED)
@@ -245,8 +252,8 @@ def _build_reader() -> TypeAdapter[list[Entries]]:
     return TypeAdapter(list[Entries])
 
 
-def _build_member(person: Person, name: str, entries: Entries, on: date) -> Member:
-    ledger = entries.build_ledger()
+def _build_member(person: Person, name: str, entries: Entries, on: date, until: date) -> Member:
+    ledger = entries.build_ledger(until)
     last = next(reversed(ledger.list_assessments(on)), None)
     schedule, departure = ledger.build_schedule(on), entries.find_departure(on)
     return Member(person.pk, name, person.name, person.search, ledger, schedule, last, departure, entries.ends)

@@ -12,7 +12,7 @@ from uuid import UUID
 from django.db.models import Q, QuerySet, Sum
 from django.db.models.functions import Coalesce
 
-from taizhang.core.days import end_of_day
+from taizhang.core.days import LockedDay, end_of_day
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Placement
@@ -167,7 +167,8 @@ class YearLedger:
         memberships = Membership.objects.between(self.year.first, last_day).filter(organization__in=places)
         people = Person.objects.filter(Q(pk__in=memberships.values("person")) | Q(pk__in=list(sums)))
         lines = defaultdict[UUID, list[LedgerLine]](list)
-        for member in load_members(people.values("pk"), self.on, self.find_payments()):
+        until = last_day if isinstance(self.on, LockedDay) else None
+        for member in load_members(people.values("pk"), self.on, self.find_payments(), until):
             stays = (stay for stay in member.ledger.stays if (stay.last or date.max) >= self.year.first)
             keys = {stay.organization_id for stay in stays if stay.first <= last_day} | sums[member.id].keys()
             for key in keys & places.keys():

@@ -12,6 +12,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.periods import Period
+from taizhang.web.ui import clock
 from tests.web.district import actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -32,7 +33,7 @@ def approved(cast, office) -> Activity:
 
 def sealed(cast, month: str, source_id=None) -> None:
     """The results of a month of the district were locked."""
-    by = actor(cast.district_officer)
+    by = actor(cast.district_officer, clock.now())
     source_id = source_id or uuid4()
     seal_duties(
         office=cast.district,

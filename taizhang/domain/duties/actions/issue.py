@@ -20,8 +20,7 @@ from taizhang.domain.duties.obligations import (
     load_obliged,
     load_rulings,
 )
-from taizhang.domain.duties.seals import Seal
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7_texts
 from taizhang.kernel.periods import Period
@@ -124,7 +123,7 @@ def _refuse_closed(plan: DutyPlan, period: Period) -> None:
 
 def insert_duties(owed: Sequence[PlannedDuty], at: datetime) -> int:
     """Insert what is not there yet in one statement; answers how many rows."""
-    owed = _leave_out_locked(owed)
+    owed = leave_out_locked(owed, lambda duty: (duty.organization_id, duty.occurrence.due_on))
     if not owed:
         return 0
     numbers: dict[tuple[UUID, str, int], int] = {}
@@ -142,19 +141,6 @@ def insert_duties(owed: Sequence[PlannedDuty], at: datetime) -> int:
     with connection.cursor() as cursor:
         cursor.execute(_INSERT, [at, *duties, *(list(column) for column in zip(*occurrences, strict=True))])
         return int(cursor.rowcount)
-
-
-def _leave_out_locked(owed: Sequence[PlannedDuty]) -> Sequence[PlannedDuty]:
-    """Leave out the duties that would be added to a locked period."""
-    earliest = min((duty.occurrence.due_on for duty in owed), default=date.max)
-    for seal in Seal.objects.standing().filter(last_on__gte=earliest).select_related("organization"):
-        places = Placement.objects.between(seal.first_on, seal.last_on)
-        below = set(places.filter(path__contains=f"/{seal.organization.label}/").values_list("organization", flat=True))
-        period = seal.period
-        owed = [
-            duty for duty in owed if not (duty.organization_id in below and period.contains(duty.occurrence.due_on))
-        ]
-    return owed
 
 
 def _list_columns(owed: PlannedDuty) -> tuple[object, ...]:

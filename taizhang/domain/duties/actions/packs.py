@@ -12,6 +12,7 @@ from taizhang.domain.duties.notifications import notify_pack_published, withdraw
 from taizhang.domain.duties.packfile.definitions import InstitutionRule, ProgrammeEntry
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack
 from taizhang.domain.duties.packs import find_last_begun_day, find_next_version, load_rules
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.errors import N_, Refused
@@ -98,6 +99,7 @@ def _publish(pack_file: PackFile, by: Actor, *, cuts_short: bool) -> Pack:
     require_highest_number(versions, pack_file, code="duties.pack-older")
     _refuse_overlap(pack_file, cuts_short)
     _refuse_past(first, by.on)
+    _refuse_locked(first)
     pack = _pack(pack_file, by)
     pack.save(force_insert=True)
     Standard.objects.bulk_create([_standard(pack, rule) for rule in pack_file.institutions])
@@ -166,6 +168,18 @@ def _refuse_past(first: date, today: date) -> None:
             code="duties.pack-past",
             latest=latest,
             first=first,
+        )
+
+
+def _refuse_locked(first: date) -> None:
+    """Refuse a version that would give a locked period other names, points or required hours."""
+    if seal := Seal.objects.standing().filter(last_on__gte=first).order_by("last_on").last():
+        raise Refused(
+            N_("{period} is locked, and keeps its rules."),
+            N_("Let the version begin on {first} or later."),
+            code="duties.pack-past",
+            period=seal.period,
+            first=seal.period.next.first,
         )
 
 

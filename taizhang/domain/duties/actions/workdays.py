@@ -14,6 +14,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.obligations import ANCHORED, ObligedOrganization, load_obliged
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_validities, load_rules
+from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.domain.orgs.actions.calendar import change_calendar, seed_calendar, undo_calendar_change
 from taizhang.domain.orgs.calendar import DayEntry, load_calendar
 from taizhang.domain.orgs.models import CalendarChange
@@ -39,7 +40,7 @@ def find_redated(around: Span, *, on: date) -> list[RedatedDuty]:
     rules = _find_workday_rules()
     if not rules:
         return []
-    duties = _open(around, on, rules)
+    duties = leave_out_locked(_open(around, on, rules), lambda duty: (duty.organization_id, duty.due_on))
     if not duties:
         return []
     days = load_calendar(around.first - FAR, around.last + FAR)

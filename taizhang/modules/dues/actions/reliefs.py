@@ -21,9 +21,11 @@ from taizhang.modules.dues.actions.checks import (
     after_balance_change,
     clear_decision,
     find_repeated,
+    keep_locked_relief,
     lock_account,
     lock_waiting,
     mark_withdrawn,
+    report_booking,
     store_decision,
 )
 from taizhang.modules.dues.entries import ReliefEntry
@@ -57,6 +59,7 @@ def request_relief(*, entry: ReliefEntry, by: Actor) -> Relief:
     _leave_out_foreign_months(relief, member, by.on)
     _check_request(relief, member)
     _refuse_overlap(relief)
+    report_booking(organization_id, relief.first_month)
     relief.save(force_insert=True)
     _notify_office(relief, by)
     note(Note("dues.request", relief, by))
@@ -86,6 +89,8 @@ def decide_relief(*, relief: Relief, accept: bool, answer: str = "", by: Actor) 
             code="dues.relief-lapsed",
         )
     store_decision(relief, accept, answer, by)
+    if accept:
+        report_booking(relief.organization_id, relief.first_month)
     withdraw_notices(kind=Kind.RELIEF_REQUESTED, about_ids=[relief.pk])
     _notify_branch(relief, by)
     note(Note("dues.approve" if accept else "dues.decline", relief, by))
@@ -96,6 +101,7 @@ def decide_relief(*, relief: Relief, accept: bool, answer: str = "", by: Actor) 
 def reopen_relief(*, relief: Relief, by: Actor) -> None:
     """Undo a decision: the request waits again, and the full dues are owed."""
     lock_account(relief.organization_id)
+    keep_locked_relief(relief, by)
     clear_decision(relief)
     _refuse_overlap(relief)
     _notify_branch(relief, by)

@@ -188,7 +188,7 @@ def collection_list(request: PageRequest, code: str) -> HttpResponseBase:
 def payment_list(request: PageRequest, code: str) -> HttpResponseBase:
     """List each member's payments, for those who collect them."""
     place = find_organization(request, code)
-    rows = Payment.objects.filter(organization=place.organization_id).select_related("person")
+    rows = Payment.objects.with_reversal().filter(organization=place.organization_id).select_related("person")
     return _render(request, place, "payments", PAYMENT_LISTING, PaymentFilter, rows)
 
 

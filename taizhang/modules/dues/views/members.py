@@ -272,7 +272,7 @@ def _list_entries(request: PageRequest, member: Member, reader: UUID | None) -> 
     months = map(member.schedule.get_month, list_months(first, date(year, 12, 1)))
     readable = (month for month in months if reader is None or terms.is_collector(reader, month.first))
     own = Q(person=member.id, organization=reader) if reader else Q(person=member.id)
-    paid = Payment.objects.filter(own, paid_on__range=(first, on)).order_by("-paid_on", "-month", "-id")
+    paid = Payment.objects.with_reversal().filter(own, paid_on__range=(first, on)).order_by("-paid_on", "-month", "-id")
     return {
         "year": year,
         "years": list_years(request.today)[:YEARS_OFFERED],
