@@ -52,6 +52,7 @@ MONTH, TIME = r"^\d{4}-(0[1-9]|1[0-2])$", r"^([01]\d|2[0-3]):[0-5]\d$"
 MOMENT, DURATION = r"^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d)?$", r"^-?\d+:[0-5]\d(:[0-5]\d)?$"
 _BETWEEN = re.compile(r"[、,，;；\n]+(?![^（(]{0,60}[)）])")  # not within brackets, which tell two of one name apart
 _DECIMAL = Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=20, decimal_places=6)]
+_UNROUNDED = Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST)]
 _MONEY = Annotated[Decimal, Field(ge=-LARGEST, le=LARGEST, max_digits=17, decimal_places=2)]
 _PYDANTIC: Mapping[FieldType, Any] = {
     FieldType.TEXT: Annotated[str, Field(max_length=LONGEST_TEXT)],
@@ -341,7 +342,7 @@ def build_model(fields: tuple[FieldDefinition, ...]) -> type[BaseModel]:
     for field in fields:
         kind: Any = _PYDANTIC.get(field.type)
         if field.formula and field.type in _NOT_ROUNDED:
-            kind = Decimal
+            kind = _UNROUNDED
         if field.type in CHOICE_TYPES:
             option = Literal[tuple(field.options)]  # type: ignore[valid-type]
             kind = option if field.type is FieldType.CHOICE else list[option]  # type: ignore[valid-type]
