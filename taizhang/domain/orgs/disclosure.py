@@ -34,10 +34,11 @@ def require_daily_allowance(people: Collection[UUID], by: Actor) -> None:
     if (new := set(people) - seen) and len(seen) + len(new) > settings.REVEALS_A_DAY:
         raise Refused(
             N_("You can view the protected information of up to {most} people a day. Today you have viewed {count}."),
-            N_("Choose fewer people, or continue tomorrow."),
+            N_("This would add {more} more. Choose fewer people, or continue tomorrow."),
             code="orgs.reveal-daily",
             most=settings.REVEALS_A_DAY,
             count=len(seen),
+            more=len(new),
         )
 
 

@@ -53,6 +53,13 @@ def test_a_user_who_may_not_reveal_is_told_and_refused(town):
         desk.write("上报市委组织部")
 
 
+@pytest.mark.parametrize(("user", "words"), [("leader", "permission to reveal"), ("secretary", "would add 9 more")])
+def test_only_a_user_who_may_reveal_is_told_of_the_daily_limit(town, settings, user, words):
+    settings.REVEALS_A_DAY = 2
+    with pytest.raises(Refused, match=words):
+        Desk(getattr(town, user), blank_form(["姓名", "身份证号"])).write("上报市委组织部")
+
+
 def test_a_sealed_register_needs_the_right_to_reveal_and_records_each_look(town, settings):
     settings.DEMO = True
     entry(register(text=CARE), town.first, who="赵大娘", card=id_number(77))
