@@ -51,7 +51,7 @@ api:courses api:surveys api:register_waiting_rows
 # These are for branches only, or list streets only.
 OTHER_LISTS = ["forms_filling", "findings:asked", "figures:overview", "inspections:new_plan", "reviewing:new_meeting"]
 # These include all that is below an organisation, even for a user whose grant covers only the organisation itself.
-IGNORE_REACH = {"organization", "statistics:statistics", "statistics:people", "figures:rows", "dues:home"}
+IGNORE_REACH = {"organization", "statistics:statistics", "figures:rows", "dues:home"}
 
 
 @dataclass

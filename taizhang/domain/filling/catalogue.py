@@ -17,7 +17,6 @@ from taizhang.domain.filling.sources.conditions import (
     OF_MEMBERS,
     OF_ORGANIZATIONS,
     Conditions,
-    meets_all,
 )
 from taizhang.domain.filling.sources.counts import AND, Counts, Measure
 from taizhang.domain.filling.sources.places import Places, list_common_sources, list_places, to_row
@@ -86,7 +85,7 @@ class RowKind:
             return Source(field, _label_choice(source, choice), "", partial(_has_choice, source, choice), Kind.FLAG)
         if conditions := self.counts.find_conditions(code.split(AND), self.subject):
             label = " · ".join(condition.label for condition in conditions)
-            return Source(code, label, "", partial(meets_all, conditions), Kind.FLAG)
+            return Source(code, label, "", partial(self.counts.conditions.test_named_row, conditions), Kind.FLAG)
         return None
 
 

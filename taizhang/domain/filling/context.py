@@ -11,7 +11,8 @@ from django.utils.functional import cached_property
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
-from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import WHOLE_TREE, Visibility
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
@@ -19,8 +20,6 @@ from taizhang.domain.registers.models import Entry
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
-
-WHOLE_TREE = policy.Scope((policy.Reachable(trees.ROOT, Reach.SUBTREE),))
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,9 +29,13 @@ class Clerk:
     by: Actor
     account: Account | None = None
 
+    def find_visibility(self, permission: Permission) -> Visibility:
+        """Return the people whom they reach with a permission."""
+        return Visibility.of(self.account, self.by.on, permission)
+
     def find_scope(self, permission: Permission) -> policy.Scope:
         """Return where they hold a permission today."""
-        return WHOLE_TREE if self.account is None else policy.scope(self.account, permission, on=self.by.on)
+        return self.find_visibility(permission).scope
 
     def find_offices(self) -> list[Placement]:
         """Find the highest organisations for which they may fill forms."""

@@ -13,6 +13,7 @@ from taizhang.domain.filling.parts import Column, Part
 from taizhang.domain.filling.phrases import Phrases
 from taizhang.domain.filling.proposals import Proposer
 from taizhang.domain.filling.sources.counts import AND
+from taizhang.domain.filling.sources.people import OUT_OF_SCOPE
 from taizhang.domain.filling.sources.places import NUMBER
 from taizhang.domain.filling.sources.source import Row, Source
 from taizhang.domain.filling.words import get_pattern
@@ -74,6 +75,9 @@ def filter_rows(part: Part, kind: RowKind, rows: Sequence[Row], dialogue: Dialog
         if unknown := results.count({None}):
             text = gettext("Rows left out because it is not recorded whether “{filter}” applies to them: {count}.")
             dialogue.tell(text.format(filter=tests[0].label, count=unknown))
+        if hidden := results.count({OUT_OF_SCOPE}):
+            text = gettext("Rows left out because you may no longer see whether “{filter}” applies to them: {count}.")
+            dialogue.tell(text.format(filter=tests[0].label, count=hidden))
         rows = [row for row, result in zip(rows, results, strict=True) if True in result]
     return rows
 

@@ -9,7 +9,6 @@ from taizhang.domain.filling.dialogue import NO
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.mappings import SHARED, name_question
 from taizhang.domain.filling.parts import TYPED, Part
-from taizhang.domain.filling.sources.people import find_people
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
@@ -70,7 +69,7 @@ def require_revealable(context: Context, heading: str, owners: Sequence[Any]) ->
     if isinstance(owners[0], Entry):
         is_allowed = {entry.organization_id for entry in owners} <= context.find_reached(Permission.PEOPLE_REVEAL)
     else:
-        is_allowed = set(owners) <= find_people(context, Permission.PEOPLE_REVEAL)
+        is_allowed = set(owners) <= context.clerk.find_visibility(Permission.PEOPLE_REVEAL).find_reached(owners)
     if not is_allowed:
         raise Refused(
             N_("You do not have permission to reveal all values of “{heading}”."),

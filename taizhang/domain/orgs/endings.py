@@ -96,18 +96,25 @@ def deceased_error(name: str, on: date) -> Refused:
 
 
 def refuse_return(name: str, departure: Departure | None, joined_on: date | None = None) -> None:
-    """Refuse a new membership of the dead, and of those who left the Party and have not joined it again since."""
+    """Refuse a new membership of the dead, and of those who left the Party and have not joined it again since.
+
+    The refusal names no day, because an identity number also finds people who are out of the user's reach.
+    """
     if departure is None:
         return
     if departure.ground is Ending.DIED:
-        raise deceased_error(name, departure.on)
+        raise Refused(
+            N_("The register says that {name} has died."),
+            N_("If that is a mistake, undo it on the person's page first."),
+            code="orgs.deceased",
+            name=name,
+        )
     if departure.ground is Ending.LEFT_PARTY and (joined_on is None or joined_on < departure.on):
         raise Refused(
-            N_("The register says that {name} left the Party on {day}."),
+            N_("The register says that {name} has left the Party."),
             N_("If that is a mistake, undo it on the person's page. Otherwise the person must be admitted again."),
             code="orgs.left-party",
             name=name,
-            day=departure.on,
         )
 
 

@@ -122,9 +122,11 @@ def compare_export(path: Path, where: ImportScope, today: date, *, fictional: bo
         raise missing_columns(roster.sheets, MEMBER_HEADINGS, NAME_COLUMN)
     plan = plan_settled_roster(BranchSettler(roster, BranchFinder(Directory(today, where), today)), today, lock=False)
     people = Person.objects.in_bulk([change.person_id for change in plan.changed])
+    unknown = [member.row for member in plan.added]
+    unknown += [change.row for change in plan.changed if not change.is_reached]
     return Comparison(
-        differing=[_differing(change, people[change.person_id]) for change in plan.changed],
-        only_theirs=[UnknownPerson(new.row.number, new.row.said["name"]) for new in plan.added],
+        differing=[_differing(change, people[change.person_id]) for change in plan.changed if change.is_reached],
+        only_theirs=[UnknownPerson(row.number, row.said["name"]) for row in unknown],
         only_ours=_missing_members(plan, today),
         alike=len(plan.unchanged),
         faults=sorted(roster.faults, key=lambda fault: fault.row),

@@ -12,7 +12,7 @@ from uuid import UUID
 
 from django.db.models import Case, F, IntegerField, Q, QuerySet, Value, When
 
-from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.orgs.models.placement import on_day
 from taizhang.domain.orgs.past_places import ended_before
 from taizhang.domain.orgs.queries import distinct_names
@@ -45,6 +45,7 @@ class SearchHit:
     code: str  # the code of the organisation, or of the person's branch
     path: str
     last_day: date | None = None  # of an organisation that has ended
+    is_reached: bool = True  # whether the user may open the page of a person
 
 
 def search_organizations(
@@ -70,18 +71,18 @@ def search_organizations(
     ]
 
 
-def search_people(words: str, *, paths: Iterable[str | TreePart], on: date, limit: int = 20) -> list[SearchHit]:
-    """People by name, pinyin or initials; by an identity number or its last four, or by a whole mobile number.
+def search_people(words: str, *, members: "QuerySet[Any]", limit: int = 20) -> list[SearchHit]:
+    """Search people by name, pinyin or initials; by an identity number or its last four, or by a whole mobile number.
 
-    Whole numbers are compared by their sealed index: none is opened for it.
+    `members` are placed memberships with `is_reached`, and numbers match only where that is true. Whole numbers are
+    compared by their blind index, so none is decrypted.
     """
-    sought, parts = _split_words(words), list(paths)
-    if not sought or not parts:
+    sought = _split_words(words)
+    if not sought:
         return []
-    members = Membership.objects.on(on).placed(on).filter(_within(parts, "org_path"))
     numbered = _match_number(sought) if len(sought) == 1 else None
     if numbered is not None:
-        return _people_hits(members.filter(numbered).order_by("person__sort_key", "id"), limit)
+        return _people_hits(members.filter(numbered, is_reached=True).order_by("person__sort_key", "id"), limit)
     ranked = _annotate_rank(members, Q(person__name=normal_name(words)), sought[0], "person__search")
     ranked = ranked.order_by("rank", "person__sort_key", "id")
     # Beginnings are found by the index however short they are; the whole register is read only when they are too few.
@@ -141,8 +142,11 @@ def _match_number(sought: list[str]) -> Q | None:
 
 
 def _people_hits(members: "QuerySet[Any]", limit: int) -> list[SearchHit]:
-    fields = ("person_id", "person__name", "org_name", "organization__code", "org_path")
-    return [SearchHit("person", key, name, *place) for key, name, *place in _first_rows(members, fields, limit)]
+    fields = ("person_id", "person__name", "org_name", "organization__code", "org_path", "is_reached")
+    return [
+        SearchHit("person", key, name, branch, code, path, is_reached=is_reached)
+        for key, name, branch, code, path, is_reached in _first_rows(members, fields, limit)
+    ]
 
 
 def _distinguish_hits(hits: list[SearchHit]) -> list[SearchHit]:

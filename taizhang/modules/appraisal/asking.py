@@ -1,7 +1,7 @@
 """Answer the search box's question who has had a talk this year."""
 
 from collections.abc import Iterator
-from typing import Any
+from functools import partial
 
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
@@ -10,8 +10,10 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.modules.appraisal.lists import TalkFilter
 from taizhang.modules.appraisal.lookups import VIEW
 from taizhang.modules.appraisal.queries import find_talk_status
+from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.search.registry import Condition, Subject, load_vocabulary, register_subjects
-from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.search.replies import Asked, Reply
+from taizhang.web.search.subjects.members import describe_member
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, within
 
@@ -32,13 +34,10 @@ def count_talks(asked: Asked) -> Reply:
     members = within(page, find_talk_status(page.on)).select_related("person")
     rows = TalkFilter.from_query(page.GET).apply(members.under(asked.place.path) if asked.place else members)
     count = rows.count()
-
-    def describe(membership: Any) -> Result:
-        return Result(membership.person.name, membership.org_name, f"/people/{membership.person_id}/")
-
     sentence = ngettext("There is %(count)s such member.", "There are %(count)s such members.", count)
     note = gettext("Talks count from the start of the year.")
-    shown = asked.list_rows(rows.order_by("org_path", "person__sort_key"), describe, url)
+    ordered = annotate_reach(page, rows, page.on).order_by("org_path", "person__sort_key")
+    shown = asked.list_rows(ordered, partial(describe_member, page.on), url)
     return Reply(sentence % {"count": format_number(count)}, url, shown, count, note)
 
 

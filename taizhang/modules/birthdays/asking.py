@@ -1,6 +1,7 @@
 """Answer the search box's question whose political birthday falls in a month."""
 
 from collections.abc import Iterator
+from functools import partial
 from typing import Any
 
 from django.urls import reverse
@@ -12,8 +13,10 @@ from taizhang.domain.records.birthdays import find_members
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.modules.birthdays.lists import WHOLE_YEAR, BirthdayFilter, match_month
+from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.search.registry import Subject, load_vocabulary, register_pages, register_subjects
-from taizhang.web.search.replies import Asked, Reply, Result
+from taizhang.web.search.replies import Asked, Reply
+from taizhang.web.search.subjects.members import describe_member
 from taizhang.web.ui.formats import format_number, format_period
 from taizhang.web.ui.pages import PageRequest, tree_day, within
 
@@ -45,13 +48,10 @@ def count_birthdays(asked: Asked) -> Reply:
         "In %(period)s, %(count)s members have a political birthday.",
         count,
     )
-    shown = asked.list_rows(rows.order_by("org_path", "person__sort_key"), _describe, url)
+    ordered = annotate_reach(page, rows, tree_day(page)).order_by("org_path", "person__sort_key")
+    shown = asked.list_rows(ordered, partial(describe_member, tree_day(page)), url)
     return Reply(sentence % {"period": format_period(period), "count": format_number(count)}, url, shown, count)
 
 
 def _list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
     yield Subject("birthdays", _("Political birthdays"), load_vocabulary(__file__, "birthdays"), count_birthdays, VIEW)
-
-
-def _describe(membership: Any) -> Result:
-    return Result(membership.person.name, membership.org_name, f"/people/{membership.person_id}/")

@@ -35,6 +35,7 @@ from taizhang.modules.birthdays.labels import (
 )
 from taizhang.modules.birthdays.lists import LISTING, PROBATION, UNKNOWN, BirthdayFilter, match_month
 from taizhang.web.orgs.context import day_context, has_permission_over
+from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.records.lookups import find_record
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.pages import (
@@ -85,6 +86,7 @@ def member_list(request: PageRequest) -> HttpResponseBase:
     organizations = [(chosen.organization, place.short_name)] if place else []
     options = {"organization": organizations, "year": _list_years(period.year, request.on)}
     rows = _order_by_day(annotate_held(members.filter(match_month(month, period.year)), known_on))
+    rows = annotate_reach(request, rows, tree_day(request))
     return render_list(request, listing, chosen, rows, options=options, context=context)
 
 

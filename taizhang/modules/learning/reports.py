@@ -5,6 +5,7 @@ from uuid import UUID
 
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.reports.fields.scope import FieldGroup, FieldValues, Scope, count_rows, rate_of_rows
+from taizhang.modules.learning.lookups import MEMBERS
 from taizhang.modules.learning.models import SessionAttendance
 from taizhang.modules.learning.totals import check_hours
 
@@ -38,4 +39,4 @@ def build_study_fields() -> FieldGroup:
         "rate": ("达标率", "share who reached them"),
         "trained": ("参加培训班", "members at courses"),
     }
-    return FieldGroup("教育培训", "study", parts, count_study)
+    return FieldGroup("教育培训", "study", parts, count_study, row_permissions={"met": MEMBERS})

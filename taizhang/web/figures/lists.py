@@ -13,6 +13,8 @@ from taizhang.domain.duties.models import ProgrammeItem, Standard
 from taizhang.domain.inspections.models import Charge
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Mention
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.sealing import name_openly
 from taizhang.domain.reports.models import KeyItem
 from taizhang.web.history.subjects import SUBJECT_KINDS
 from taizhang.web.ui.lists.tables import Column, Table
@@ -25,6 +27,8 @@ def row_name(row: Any) -> str:
     """Return the label of a row."""
     if isinstance(row, Mention):  # who it was stands on the record, for those who may see people
         return row.activity.title
+    if isinstance(row, Entry):
+        return name_openly(row)
     return row.group.name if isinstance(row, Charge) else str(row)
 
 

@@ -8,6 +8,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kinds import DistrictWord, Kind
 from taizhang.domain.orgs.models import PlacedQuerySet, Placement
+from taizhang.domain.registers.models import Entry
 from taizhang.domain.reports.figures import (
     FIGURE_NAME,
     Figure,
@@ -22,6 +23,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.trees import ROOT
 from taizhang.web.figures.lists import build_row_listing, row_url
 from taizhang.web.orgs.context import day_context, find_readable_place
+from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.ui.lists.filters import Filter
 from taizhang.web.ui.lists.views import render_list
 from taizhang.web.ui.overviews import recent_counts
@@ -81,7 +83,11 @@ def figure_rows(request: PageRequest, figure: str) -> HttpResponseBase:
     found = source.rows(request.on, _counted_path(place))
     if isinstance(found, PlacedQuerySet) and not found.is_placed:
         found = found.placed(request.on)
-    context = {**day_context(request), "place": place, "figure": figure, "address": row_url}
+    context = {**day_context(request), "place": place, "figure": figure, "address": row_url, "hidden": 0}
+    if found.model is Entry:  # They may name people, and are listed only where their register lists them.
+        count = found.count()
+        found = found.filter(pk__in=find_readable_entries(request).values("pk"))
+        context |= {"count": count, "hidden": count - found.count()}
     return render_list(request, build_row_listing(), Filter.from_query(request.GET), found, context=context)
 
 

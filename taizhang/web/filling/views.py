@@ -99,4 +99,6 @@ def number_rows(request: PageRequest, key: UUID, column: int, line: str) -> Http
     run = get_upload(request, key)
     filled, cell, counted = get_number(preview_form(run=run, clerk=get_clerk(request)), column, line)
     cited = CountedNumber(show_cell(filled, cell), filled.slot.title, counted.noun, tuple(set(counted.keys)))
-    return render_counted_rows(request, cited, "filling/number.html", {"run": run, "source": filled.source})
+    context = {"run": run, "source": filled.source}
+    by_present_details = filled.source is not None and filled.source.by_present_details
+    return render_counted_rows(request, cited, "filling/number.html", context, by_present_details=by_present_details)

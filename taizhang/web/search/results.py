@@ -25,6 +25,7 @@ from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.models import Finding
+from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.search import search_organizations, search_people
 from taizhang.domain.orgs.spelling import plain_words, search_text
 from taizhang.domain.preferences.models import SavedFilter
@@ -39,6 +40,7 @@ from taizhang.web.inspections.findings.lookups import find_visible_findings
 from taizhang.web.inspections.lookups import find_visible_rounds
 from taizhang.web.orgs.context import organization_url, url_on_day
 from taizhang.web.orgs.people.endings import find_ending_pages
+from taizhang.web.orgs.people.lookups import annotate_reach, build_member_url
 from taizhang.web.registers.lookups import find_readable_entries, note_look
 from taizhang.web.search.replies import Result
 from taizhang.web.search.subjects.entries import list_registers
@@ -173,9 +175,10 @@ def organizations(asked: SearchRequest) -> Iterator[Result]:
 
 def people(asked: SearchRequest) -> Iterator[Result]:
     """People by name, pinyin, initials or number."""
-    parts = asked.parts(Permission.PEOPLE_VIEW)
-    for hit in search_people(asked.words, paths=parts, on=asked.request.on, limit=asked.limit):
-        yield Result(hit.name, hit.where, f"/people/{hit.id}/")
+    request = asked.request
+    members = within(request, Membership.objects.on(request.on), Permission.PEOPLE_VIEW)
+    for hit in search_people(asked.words, members=annotate_reach(request, members, request.on), limit=asked.limit):
+        yield Result(hit.name, hit.where, build_member_url(hit.id, asked.words, request.on, is_reached=hit.is_reached))
 
 
 def records(asked: SearchRequest) -> ResultRows:

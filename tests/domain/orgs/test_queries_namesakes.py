@@ -8,6 +8,7 @@ from django.utils.translation import override
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.queries import distinct_member_names, distinct_name
 from taizhang.domain.orgs.search import search_people
+from tests.domain.orgs.test_queries_search import find_members
 from tests.factories import orgs
 from tests.factories.orgs import DAY
 
@@ -56,7 +57,7 @@ def test_a_single_mention_and_a_search_tell_them_apart_too(cast):
     with override("zh-hans"):
         assert distinct_name(one, cast.first.pk, DAY) == "钱同名（1990年生）"
         assert distinct_name(one, cast.second.pk, DAY) == "钱同名"
-        assert {hit.id: hit.name for hit in search_people("钱同名", paths=["/"], on=DAY)} == {
+        assert {hit.id: hit.name for hit in search_people("钱同名", members=find_members("/"))} == {
             one.pk: "钱同名（1990年生）",
             other.pk: "钱同名（1976年生）",
         }

@@ -1,14 +1,17 @@
 """Search: by characters, pinyin and initials, within what the seeker may see."""
 
+from datetime import date
 from importlib import import_module
 
 import pytest
 from django.apps import apps
+from django.db.models import QuerySet
 
-from taizhang.domain.access.policy import scope
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.policy import Reachable, Scope, scope
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.orgs.fields import set_phone
-from taizhang.domain.orgs.models import Organization, Person, Placement
+from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.orgs.search import is_private_query, search_organizations, search_people
 from taizhang.domain.orgs.secrets import reveal
@@ -19,8 +22,15 @@ from tests.factories.orgs import DAY
 pytestmark = pytest.mark.slow
 
 
-def search(words: str, **options) -> list:
-    return [*search_organizations(words, **options), *search_people(words, **options)]
+def find_members(*paths: str | Reachable, on: date = DAY) -> QuerySet[Membership]:
+    parts = (Reachable(path, Reach.SUBTREE) if isinstance(path, str) else path for path in paths)
+    visibility = Visibility(Scope(tuple(parts)), on)
+    return visibility.filter_roster(Membership.objects.on(on).placed(on))
+
+
+def search(words: str, *, paths: list, on: date, **options) -> list:
+    organizations = search_organizations(words, paths=paths, on=on, **options)
+    return [*organizations, *search_people(words, members=find_members(*paths, on=on), **options)]
 
 
 def names(words: str, paths=("/",), on=DAY) -> set[str]:
@@ -96,9 +106,9 @@ def test_organisations_are_read_as_phrases():
 def test_what_is_called_so_comes_before_what_begins_so_and_what_only_contains_it(cast):
     for name in ("李党员", "党员甲乙", "党员"):
         person(name)
-    found = [hit.name for hit in search_people("党员", paths=["/"], on=DAY, limit=3)]
+    found = [hit.name for hit in search_people("党员", members=find_members("/"), limit=3)]
     assert found[:2] == ["党员", "党员甲乙"]
-    found = [hit.name for hit in search_people("dy", paths=["/"], on=DAY, limit=30)]
+    found = [hit.name for hit in search_people("dy", members=find_members("/"), limit=30)]
     assert found.index("党员") < found.index("李党员")
 
 
@@ -108,9 +118,9 @@ def test_a_person_is_found_by_the_number_its_last_four_or_the_telephone(cast):
     set_phone(member, "13800001234", allow_fictional=True)
     member.save()
     for words in (number, number[-4:], number.lower(), "13800001234"):
-        assert "王师傅" in {hit.name for hit in search_people(words, paths=["/"], on=DAY)}, words
-    assert search_people(number[:-1], paths=["/"], on=DAY) == []
-    assert search_people(number, paths=[placement(cast.unit, DAY).path], on=DAY) == []
+        assert "王师傅" in {hit.name for hit in search_people(words, members=find_members("/"))}, words
+    assert search_people(number[:-1], members=find_members("/")) == []
+    assert search_people(number, members=find_members(placement(cast.unit, DAY).path)) == []
 
 
 @pytest.mark.parametrize(

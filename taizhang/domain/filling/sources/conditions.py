@@ -11,13 +11,13 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.filling.sources.people import People
-from taizhang.domain.filling.sources.source import Row
+from taizhang.domain.filling.sources.people import OUT_OF_SCOPE, People
+from taizhang.domain.filling.sources.source import Missing, Row
 from taizhang.domain.filling.words import list_words
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.reports.fields.scope import ReportedDuty
-from taizhang.domain.reports.statistics.counts import FACT_SOURCES
+from taizhang.domain.reports.statistics.counts import FACT_SOURCES, PRESENT_FACTS
 from taizhang.domain.reports.statistics.tables import UNKNOWN, ReturnColumn, Subject, load_return_form
 
 OF_MEMBERS, OF_ORGANIZATIONS, OF_GATHERINGS = "members", "organizations", "gatherings"
@@ -74,6 +74,12 @@ class Conditions:
             return parts[0]
         label = " / ".join(part.label for part in parts)
         return Condition(code, label, parts[0].subject, parts[0].fact, partial(_test_either, parts))
+
+    def test_named_row(self, conditions: Sequence[Condition], row: Row) -> bool | Missing | None:
+        """Test a row that the form names. Unlike a count, a tick or a filter tells the details of one person."""
+        if has_present_details(conditions) and row.item.person.id not in self._people.visible:
+            return OUT_OF_SCOPE
+        return meets_all(conditions, row)
 
     def _list_return_columns(self) -> Iterator[Condition]:
         form = load_return_form()
@@ -135,6 +141,11 @@ class Conditions:
     def _test_years(self, column: ReturnColumn, row: Row) -> bool | None:
         years = self._people.count_years(row.item.person.confirmed_on)
         return None if years is None else column.holds(years)
+
+
+def has_present_details(conditions: Sequence[Condition]) -> bool:
+    """Check whether any condition is about a detail that only those who reach the person today may see."""
+    return any(condition.fact in PRESENT_FACTS for condition in conditions)
 
 
 def meets_all(conditions: Sequence[Condition], row: Row) -> bool | None:

@@ -11,7 +11,7 @@ from django.utils.translation import gettext
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
-from taizhang.domain.filling.sources.conditions import Condition, Conditions, meets_all
+from taizhang.domain.filling.sources.conditions import Condition, Conditions, has_present_details, meets_all
 from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, divide
 from taizhang.domain.reports.statistics.movements import find_roster_start
 from taizhang.kernel import period_kind
@@ -122,6 +122,7 @@ class Counts:
             combine=combine,
             lacks_period=measure.is_dated and period is None,
             caution=self._warn(period) if measure.is_dated and period else "",
+            by_present_details=has_present_details(count.conditions),
         )
 
     def _warn(self, period: Period) -> str:

@@ -9,11 +9,12 @@ from operator import attrgetter
 from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, QuerySet
+from django.db.models import QuerySet
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import PRESENT_DETAILS
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.source import Masked, Missing, Row, Source, find_headings
 from taizhang.domain.filling.words import get_sign
@@ -98,8 +99,10 @@ class People:
 
     @cached_property
     def visible(self) -> set[UUID]:
-        """The people whose latest membership is within the clerk's scope."""
-        return find_people(self.context, Permission.PEOPLE_VIEW)
+        """The people whose present details the clerk may see."""
+        visibility = self.context.clerk.find_visibility(Permission.PEOPLE_VIEW)
+        listed = visibility.filter_roster(Membership.objects.all())
+        return visibility.find_reached(listed.values_list("person", flat=True))
 
     def list_member_sources(self) -> Iterator[Source]:
         """Yield the sources for rows of members."""
@@ -120,7 +123,8 @@ class People:
         definition = gettext("From the register of members.")
         in_years = gettext("Full years on the chosen day.")
         for code, (label, kind, read) in self._list_readers().items():
-            source = Source(code, label, definition, partial(_read_person, find_person, read), kind, permissions=VIEW)
+            read_row = partial(self._read_person, code, find_person, read)
+            source = Source(code, label, definition, read_row, kind, permissions=VIEW)
             source = replace(source, **find_headings(code, "member"))
             yield replace(source, definition=in_years) if kind is Kind.NUMBER else source
 
@@ -153,9 +157,13 @@ class People:
         is_later = person.confirmed_on is not None and person.confirmed_on > self.context.day
         return "" if is_later else _read_day("confirmed", person)
 
-    def _mask(self, field: str, person: Details) -> Masked | Missing | None:
-        if person.id not in self.visible:
-            return OUT_OF_SCOPE
+    def _read_person(self, code: str, find: Callable[[Row], Any], read: Callable[[Details], Any], row: Row) -> Any:
+        person = find(row)
+        if not isinstance(person, Details):
+            return person
+        return OUT_OF_SCOPE if code in PRESENT_DETAILS and person.id not in self.visible else read(person)
+
+    def _mask(self, field: str, person: Details) -> Masked | None:
         masks = {"id_number": person.id_masked, "phone": person.phone_masked, "address": person.address and HIDDEN}
         return Masked(masks[field], person.id, field) if masks[field] else None
 
@@ -182,19 +190,6 @@ def load_members(memberships: QuerySet[Any], on: date) -> list[Row]:
 def load_details(keys: Iterable[UUID]) -> dict[UUID, Details]:
     """Load some people by their keys."""
     return {row[0]: Details._make(row) for row in Person.objects.filter(pk__in=keys).values_list(*Details._fields)}
-
-
-def find_people(context: Context, permission: Permission) -> set[UUID]:
-    """Find the people over whom the clerk holds a permission, by their latest membership."""
-    begun = Membership.objects.filter(starts_on__lte=context.clerk.by.on)
-    later = begun.filter(person=OuterRef("person"), starts_on__gt=OuterRef("starts_on"))
-    latest = begun.filter(~Exists(later), organization__in=context.find_reached(permission))
-    return set(latest.values_list("person_id", flat=True))
-
-
-def _read_person(find_person: Callable[[Row], Any], read: Callable[[Details], Any], row: Row) -> Any:
-    person = find_person(row)
-    return read(person) if isinstance(person, Details) else person
 
 
 def _read_day(event: str, person: Details) -> KnownDay | None:

@@ -68,6 +68,7 @@ class Source:
     is_added: bool = False  # whether its total is the sum of its cells
     combine: Callable[[Sequence[Row]], Any] | None = None  # its total otherwise
     lacks_period: bool = False
+    by_present_details: bool = False  # whether a count selects members by their schooling or occupation
     caution: str = ""  # a note for whoever uses it
 
 

@@ -63,6 +63,7 @@ class Directory:
     """The organisations of a day within a part of the tree; one query."""
 
     def __init__(self, on: date, where: ImportScope) -> None:
+        self.scope = where
         self.by_code: dict[str, KnownOrganization] = {}
         self._mentioned: dict[str, Found] = {}
         self._by_form: defaultdict[str, Found] = defaultdict(list)

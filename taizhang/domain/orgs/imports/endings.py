@@ -126,10 +126,10 @@ def refuse_silent_return(row: RosterRow, last: Membership | None) -> None:
     refuse_return(row.said["name"], departure, row.said.get("joined_on"))
     if departure and departure.ground is Ending.SUSPENDED and row.said.get("registration") != Registration.RESTORED:
         raise Refused(
-            N_("The membership of this person has been suspended since {day}."),
+            N_("The membership of {name} is suspended."),
             N_("Enter 停止 as the registration status, or 恢复 if the membership has been restored."),
             code="imports.suspended",
-            day=departure.on,
+            name=row.said["name"],
         )
 
 

@@ -14,6 +14,7 @@ from taizhang.core.bulk import uuid_array
 from taizhang.domain.orgs.actions.groups import GroupEntry, create_groups
 from taizhang.domain.orgs.endings import read_departure
 from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.homes import find_home_paths
 from taizhang.domain.orgs.imports.belonging import BranchSettler
 from taizhang.domain.orgs.imports.branches import BranchFinder
 from taizhang.domain.orgs.imports.cells import ImportScope, ask_standing, name_some
@@ -147,6 +148,7 @@ class MemberChange:
     corrects: Membership | None = None  # it begins on the day that the row says
     ending: PlannedEnding | None = None
     before: dict[str, Any] = field(default_factory=dict)  # what is replaced, by item
+    is_reached: bool = True  # whether the user may see what the register says of the person
 
     @property
     def first_day(self) -> date:
@@ -223,6 +225,7 @@ def plan_settled_roster(settler: BranchSettler, today: date, *, lock: bool) -> R
     standing.ask()
     endings.finish()
     _hold_back_locked_changes(planned)
+    _withhold_unreached(planned, today)
     returning = (change.row for change in planned.changed if change.joins)
     if names := [row.said["name"] for row in returning if row.known and row.known.last]:
         text = gettext("These people had left, and become members again: %(names)s.")
@@ -235,6 +238,15 @@ def _hold_back_locked_changes(planned: RosterPlan) -> None:
     ask_about_locked_days(planned.roster, planned.branches, ((change.row, change.first_day) for change in changes))
     planned.added = [member for member in planned.added if not member.row.waits_for]
     planned.changed = [change for change in planned.changed if not change.row.waits_for]
+
+
+def _withhold_unreached(planned: RosterPlan, today: date) -> None:
+    """Show no stored values of former members of other offices, whom an identity number finds wherever they were."""
+    returning = {change.person_id: change for change in planned.changed if change.joins}
+    for key, path in find_home_paths(list(returning), today).items():
+        if not planned.branches.directory.scope.covers(path):
+            returning[key].is_reached = False
+            returning[key].before = {"branch": ""}
 
 
 def _refuse_branch(planned: RosterPlan, row: RosterRow, today: date) -> None:

@@ -8,13 +8,12 @@ from datetime import date
 from decimal import Decimal
 from enum import StrEnum
 from typing import Any, cast
-from uuid import UUID
 
-from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
-from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.orgs.actions.people import PROTECTED_FIELDS, ProtectedField
+from taizhang.domain.orgs.homes import find_home_paths
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.orgs.past_places import choose_nearest
@@ -86,7 +85,7 @@ class ValueReader:
         self._people = {str(person.pk): person for person in Person.objects.filter(pk__in=people)}
         memberships = list(Membership.objects.filter(person__in=people).order_by("starts_on"))
         self._memberships = {row.person_id: row for row in memberships if row.starts_on <= on}
-        self._homes = {row.person_id: row.organization_id for row in memberships if row.starts_on <= today}
+        self._homes = find_home_paths(people, today)
         organizations = {row.organization_id for row in memberships} | {state.entry.organization_id for state in states}
         self._paths = {key: place.path for key, place in find_last_places(organizations, today).items()}
         codes = _list_references(states, FieldType.ORGANIZATION) | {state.entry.organization.code for state in states}
@@ -107,13 +106,10 @@ class ValueReader:
         """Check whether the user may see a whole number."""
         if isinstance(number, PersonNumber):
             return self._may(Permission.PEOPLE_REVEAL, self._homes.get(number.person.pk))
-        return self._may(Permission.PEOPLE_REVEAL, number.entry.organization_id)
+        return self._may(Permission.PEOPLE_REVEAL, self._paths.get(number.entry.organization_id))
 
-    def _may(self, permission: Permission, organization_id: UUID | None) -> bool:
-        if self._account is None:
-            return True
-        path = self._paths.get(organization_id) if organization_id else None
-        return path is not None and covered(policy.scope(self._account, permission, on=self._today), path)
+    def _may(self, permission: Permission, path: str | None) -> bool:
+        return Visibility.of(self._account, self._today, permission).reaches(path)
 
     def _read_entry(self, state: EntryState, source: Source) -> Value:
         place = self._places[state.entry.organization.code]

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 from typing import NamedTuple, TypeAlias
@@ -14,6 +14,7 @@ from django.db.models import F, Q, Value
 from django.db.models.functions import Least
 from django.utils.functional import cached_property
 
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.measures import counted_to_date
 from taizhang.domain.duties.models import Duty, met, met_in_time, waived
@@ -121,6 +122,8 @@ class FieldGroup:
     load: Callable[[Scope], FieldValues | Sequence[FieldValues]]
     many: bool = False
     of: Subject | None = None
+    # By part: the permission for listing the counted rows, if being counted tells more than the rows themselves.
+    row_permissions: Mapping[str, Permission] = field(default_factory=dict)
 
 
 def count_rows(what: str, noun: str, rows: Iterable[UUID]) -> CountedNumber:

@@ -9,6 +9,7 @@ from django.db.models import Count
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.editions import SuppliedRule
+from taizhang.domain.access.visibility import PRESENT_DETAILS
 from taizhang.domain.orgs.absences import is_absent
 from taizhang.domain.orgs.code_lists import load_code_list
 from taizhang.domain.orgs.models import Membership
@@ -39,6 +40,9 @@ FACT_SOURCES: Mapping[str, tuple[str, Callable[[Any, date], FactValue]]] = {
     "joined": ("person__joined_on", lambda joined, _on: joined.isoformat() if joined else UNKNOWN),
     "occupation": ("person__job", lambda text, _on: load_code_list("occupation").classify(text) or UNKNOWN),
 }
+PRESENT_FACTS = frozenset(
+    fact for fact, (source, _convert) in FACT_SOURCES.items() if source.removeprefix("person__") in PRESENT_DETAILS
+)
 Tally = tuple[str, Sequence[str], int]  # the path of an organisation, codes of columns, and what each of them gains
 
 

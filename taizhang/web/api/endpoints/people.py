@@ -13,6 +13,7 @@ from pydantic import AfterValidator, Field, WithJsonSchema
 from pydantic_core import PydanticCustomError
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import read_present_detail
 from taizhang.domain.orgs.actions.endings import correct_ending, readmit_member, undo_ending
 from taizhang.domain.orgs.actions.memberships import confirm_member, end_membership, transfer_member
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS, PersonEntry, register_person
@@ -39,7 +40,7 @@ from taizhang.web.api.schemas import (
     organization_of,
 )
 from taizhang.web.orgs.merges.questions import refuse_duplicates
-from taizhang.web.orgs.people.lists import PersonFilter, find_filter_path, get_shown_phone, rows
+from taizhang.web.orgs.people.lists import PersonFilter, find_filter_path, rows
 from taizhang.web.orgs.people.lookups import find_person, require_reach_of_ending
 from taizhang.web.orgs.people.views.changes import update_from_form
 from taizhang.web.ui.pages import PageRequest, find_organization
@@ -138,8 +139,8 @@ def _lines(found: Iterable[Any]) -> list[PersonLine]:
             standing=row.standing,
             posts=list(row.post_kinds),
             exempt=bool(row.ground),
-            id_number=row.person.id_masked,
-            phone=get_shown_phone(row),
+            id_number=read_present_detail("id_masked", row),
+            phone=read_present_detail("phone_masked", row),
             href=api_address(f"people/{row.person_id}"),
             page=f"/people/{row.person_id}/",
         )

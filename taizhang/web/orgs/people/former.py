@@ -12,10 +12,10 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.endings import find_last_memberships, read_departure
+from taizhang.domain.orgs.homes import annotate_last_place
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.search import matches_words
 from taizhang.web.orgs.people.labels import ENDING_FILTER_CHOICES, ENDING_LABELS
-from taizhang.web.orgs.people.lookups import annotate_last_place
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list

@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import read_present_detail
 from taizhang.domain.orgs.absences import is_absent
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Exemption, Membership, Placement, Post
@@ -180,8 +181,8 @@ def build_person_table(on: date, by_name: str = NAME) -> Table:
             Column("posts", _("Posts"), lambda row: format_posts(row.post_kinds)),
             Column("joined_on", _("Joined on"), "person.joined", by=("person__joined_on",)),
             Column("marks", _("Marks"), list_status_marks, shown=FILE),
-            Column("id_number", _("Identity number"), "person.id_masked", kind="text"),
-            Column("phone", _("Telephone"), get_shown_phone, kind="text"),
+            Column("id_number", _("Identity number"), partial(read_present_detail, "id_masked"), kind="text"),
+            Column("phone", _("Telephone"), partial(read_present_detail, "phone_masked"), kind="text"),
         ),
         order=(by_name, "person_id"),
         phone=("organization", "posts"),
@@ -210,15 +211,7 @@ def rows(
         is_floating=is_absent(AbsenceKind.FLOATING, on),
         is_lost=is_absent(AbsenceKind.LOST_CONTACT, on),
     )
-    if on < request.today:
-        return annotate_reach(request, shown, "person", permission)
-    reached: QuerySet[Any] = shown.annotate(is_reached=Value(True))
-    return reached
-
-
-def get_shown_phone(row: Any) -> str:
-    """Return the masked number of one of those rows; of a person who has moved out of reach, nothing."""
-    return row.person.phone_masked if row.is_reached else ""
+    return annotate_reach(request, shown, on)
 
 
 def _by_person(found: QuerySet[Any], filters: PersonFilter, on: date) -> QuerySet[Any]:

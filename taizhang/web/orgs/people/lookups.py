@@ -4,13 +4,15 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Case, OuterRef, QuerySet, Subquery, When
+from django.db.models import QuerySet, Value
+from django.urls import reverse
 
 from taizhang.domain.access import policy
-from taizhang.domain.access.past_scopes import covered, covered_condition
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.orgs.consequences import list_cancelled_places
-from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.orgs.homes import find_home_paths
+from taizhang.domain.orgs.models import Membership, Person
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.pages import PageRequest
 
@@ -20,7 +22,8 @@ def find_person(request: PageRequest, key: UUID, permission: Permission | None =
     required_permission = permission or request.permission or Permission.PEOPLE_VIEW
     people: QuerySet[Person] = Person.objects.filter(pk=key)
     if not (required_permission is Permission.PEOPLE_VIEW and policy.is_self(request.account, key)):
-        people = annotate_reach(request, people, "pk", required_permission).filter(is_reached=True)
+        visibility = Visibility.of(request.account, request.today, required_permission)
+        people = visibility.annotate_reach(people, "pk").filter(is_reached=True)
     person: Person | None = people.first()
     if person is None:
         raise Refused(
@@ -51,36 +54,18 @@ def require_reach_of_ending(request: PageRequest, person: Person, on: date, ende
 
 def permissions_over(request: PageRequest, key: UUID, *permissions: Permission) -> list[bool]:
     """Check which of some permissions the user holds where a person belongs; one query for any number of them."""
-    path = _path(request, key)
-    scopes = [policy.scope(request.account, permission, on=request.today) for permission in permissions]
-    return [path is not None and covered(scope, path) for scope in scopes]
+    path = find_home_paths([key], request.today).get(key)
+    return [Visibility.of(request.account, request.today, permission).reaches(path) for permission in permissions]
 
 
-def _path(request: PageRequest, key: UUID) -> str | None:
-    """Return the path of the organisation to which a person belongs or last belonged; if closed, its last path."""
-    paths = _find_last_path(key, request.today)
-    return paths[0] if paths else None
+def annotate_reach(request: PageRequest, memberships: QuerySet[Any], on: date) -> QuerySet[Any]:
+    """Annotate `is_reached` on the memberships of a day that `within` has returned."""
+    if on != request.today:
+        return Visibility.of(request.account, request.today).annotate_reach(memberships)
+    reached: QuerySet[Any] = memberships.annotate(is_reached=Value(True))  # Today's membership is the person's home.
+    return reached
 
 
-def _find_last_path(key: UUID | OuterRef, today: date) -> QuerySet[Any]:
-    """Find the path by which a person is within reach or not, as a subquery."""
-    rows = Membership.objects.filter(person_id=key, starts_on__lte=today).order_by("-starts_on")
-    return annotate_last_place(rows, today).values_list("last_path", flat=True)[:1]
-
-
-def annotate_last_place(memberships: QuerySet[Any], today: date) -> QuerySet[Any]:
-    """Annotate `last_path` and `last_name` of each organisation: those of today, or those at its closure."""
-    placements = Placement.objects.filter(organization=OuterRef("organization"), starts_on__lte=today)
-    last = placements.order_by("-starts_on")[:1]
-    placed: QuerySet[Any] = memberships.annotate(
-        last_path=Subquery(last.values("path")), last_name=Subquery(last.values("name"))
-    )
-    return placed
-
-
-def annotate_reach(request: PageRequest, rows: QuerySet[Any], person: str, permission: Permission) -> QuerySet[Any]:
-    """Annotate `is_reached`: whether the person in a column is within the user's reach today."""
-    is_covered = covered_condition(policy.scope(request.account, permission, on=request.today), "path_today")
-    placed = rows.alias(path_today=Subquery(_find_last_path(OuterRef(person), request.today)))
-    annotated: QuerySet[Any] = placed.annotate(is_reached=Case(When(is_covered, then=True), default=False))
-    return annotated
+def build_member_url(key: UUID, name: str, on: date, *, is_reached: bool) -> str:
+    """Build the address of a person's page or, if they have moved out of reach, of their line in a day's roster."""
+    return reverse("person", args=[key]) if is_reached else reverse("people", query={"on": str(on), "q": name})

@@ -18,6 +18,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission, Reach
 from taizhang.domain.access.staffing import count_columns
+from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.completion import Completion
 from taizhang.domain.duties.measures import NOTHING
@@ -268,6 +269,7 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
 def _summary_context(request: PageRequest, place: Placement, day: date) -> Any:
     """Return the place with its secretary, its people including those below, and overdue reviews; one query."""
     secretary = Post.objects.on(request.on).filter(organization=place.organization_id, kind=PostKind.SECRETARY)
+    visibility = Visibility.of(request.account, request.today)
     people = Membership.objects.on(request.on).placed(request.on).under(place.path)
     places = Placement.objects.select_related("organization").annotate(
         **count_columns({"members": people}),
@@ -275,7 +277,7 @@ def _summary_context(request: PageRequest, place: Placement, day: date) -> Any:
         has_ended_around=Exists(find_ended_around(place.organization_id, request.on)),
         reviews=count_left_waiting(day, "organization"),
         secretary=Subquery(secretary.values("person__name")[:1]),
-        secretary_id=Subquery(secretary.filter(_has_page(request)).values("person_id")[:1]),
+        secretary_id=Subquery(visibility.annotate_reach(secretary).filter(is_reached=True).values("person_id")[:1]),
     )
     return places.get(pk=place.pk)
 
@@ -284,18 +286,8 @@ def _posts(request: PageRequest, place: Placement, kinds: tuple[PostKind, ...]) 
     """List who holds some posts, in the order in which the kinds are given."""
     rows = Post.objects.on(request.on).filter(organization=place.organization_id, kind__in=kinds)
     order = Case(*(When(kind=kind, then=Value(number)) for number, kind in enumerate(kinds)))
-    posts: QuerySet[Post] = rows.annotate(has_page=_has_page(request))
+    posts: QuerySet[Post] = Visibility.of(request.account, request.today).annotate_reach(rows)
     return posts.select_related("person").order_by(order, "person__sort_key", "pk")
-
-
-def _has_page(request: PageRequest) -> Exists:
-    """Check, for a post, that its holder has a page: only members do, and one of an earlier day may have left."""
-    memberships = Membership.objects.filter(person=OuterRef("person"))
-    if request.on >= request.today:
-        return Exists(memberships)
-    return Exists(
-        policy.within(memberships.on(request.today), request.account, Permission.PEOPLE_VIEW, on=request.today)
-    )
 
 
 def _groups(request: PageRequest, place: Placement) -> list[dict[str, Any]]:

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from dataclasses import dataclass
 from datetime import date
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -14,12 +15,12 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered_condition
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import read_present_detail
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.reports.statistics.tables import ReturnColumn, Subject
 from taizhang.web.orgs.people.labels import SEX_LABELS
 from taizhang.web.orgs.people.lists import calculate_age
-from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
@@ -62,20 +63,20 @@ class OrganizationFilter(CellFilter):
 def build_member_list(
     request: PageRequest, column: ReturnColumn, memberships: QuerySet[Any], days: ChangeDays, on: date
 ) -> tuple[Listing, Filter, QuerySet[Any]]:
-    """Build the list of some memberships, with the ages of a day."""
+    """Build the list of some memberships that have `is_reached`, with the ages of a day."""
     columns = (
         Column("name", _("Name of the member"), "person.name", by=("person__sort_key",)),
         Column("sex", _("Sex"), lambda row: SEX_LABELS.get(row.person.sex, "")),
         Column(
             "age", _("Age"), lambda row: calculate_age(row.person.born_on, on), align="end", by=("-person__born_on",)
         ),
-        Column("education", _("Education"), lambda row: row.person.education if row.is_reached else ""),
+        Column("education", _("Education"), partial(read_present_detail, "education")),
         Column("joined_on", _("Joined on"), "person.joined", by=("person__joined_on",)),
-        Column("job", _("Occupation"), lambda row: row.person.job if row.is_reached else ""),
+        Column("job", _("Occupation"), partial(read_present_detail, "job")),
         *_list_day_columns(days),
     )
     table = Table(columns, order=("person__sort_key", "id"), phone=("age", "joined_on" if days is None else "day"))
-    rows = annotate_reach(request, memberships.select_related("person"), "person", Permission.PEOPLE_VIEW)
+    rows = memberships.select_related("person")
     return Listing(_name_column(column), table, TEMPLATE), MemberFilter.from_query(request.GET), rows
 
 

@@ -13,9 +13,11 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.orgs.imports.storage import temporary_file
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.actions.returns import save_annual_return
+from taizhang.domain.reports.statistics.counts import PRESENT_FACTS
 from taizhang.domain.reports.statistics.movements import TOTAL, CountedYear
 from taizhang.domain.reports.statistics.returns import (
     ReturnSheet,
@@ -84,7 +86,7 @@ def people(request: PageRequest, code: str) -> HttpResponseBase:
         raise _unknown_cell(year)
     unit, unit_name = units[request.GET.get("unit") or code]
     days = find_change_days(counted, unit, column)
-    rows, omitted = _keep_visible(request, counted, find_rows(counted, unit, column, days))
+    rows, omitted = _keep_visible(request, counted, column, find_rows(counted, unit, column, days))
     if column.subject is Subject.ORGANIZATIONS:
         listing, asked, rows = lists.build_organization_list(request, column, rows, days)
     else:
@@ -131,18 +133,20 @@ def _find_day(request: PageRequest) -> date:
 
 
 def _keep_visible(
-    request: PageRequest, counted: CountedYear, rows: QuerySet[Any]
+    request: PageRequest, counted: CountedYear, column: ReturnColumn, rows: QuerySet[Any]
 ) -> tuple[QuerySet[Any], dict[str, int]]:
-    """Keep the rows of organisations that are in the user's scope, or were in the year; say how many are not.
-
-    A grant may cover an office without those below it, whose members its return still counts.
-    """
-    scope = policy.scope(request.account, VIEW, on=request.today)
-    inside = {place.organization_id for place in counted.places if covered(scope, place.path)}
-    outside = {place.organization_id for place in counted.places} - inside
-    is_hidden = Q(organization__in=outside) & ~Q(organization__in=policy.standing_in(scope, on=request.today))
-    hidden = rows.filter(is_hidden).count()
-    return rows.exclude(is_hidden), {"hidden": hidden, "count": rows.count()} if hidden else {"hidden": 0}
+    """Keep the rows that the user may list, and say how many others the return counts."""
+    visibility = Visibility.of(request.account, request.today)
+    if column.subject is Subject.ORGANIZATIONS:  # One that has moved away is still named, unlike its members.
+        inside = {place.organization_id for place in counted.places if covered(visibility.scope, place.path)}
+        reached = policy.standing_in(visibility.scope, on=request.today)
+        visible = rows.filter(Q(organization__in=inside) | Q(organization__in=reached))
+    else:
+        visible = visibility.filter_roster(rows, by_present_details=column.fact in PRESENT_FACTS)
+    if visibility.scope.boundless:
+        return visible, {"hidden": 0}
+    count = rows.count()
+    return visible, {"hidden": count - visible.count(), "count": count}
 
 
 def _choose_year(request: PageRequest, place: Placement) -> tuple[int, int | None]:

@@ -15,6 +15,8 @@ from django.utils.timezone import localtime
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.assessments.models import Result
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.burden.models import Answer
@@ -26,7 +28,8 @@ from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import find_sealed_versions, name_openly
-from taizhang.domain.reports.fields.scope import CountedNumber
+from taizhang.domain.reports.fields.catalogue import find_groups
+from taizhang.domain.reports.fields.scope import CountedNumber, Subject
 from taizhang.domain.reports.files import build_proof_sheet, find_by_code, find_differences, report_file, verify_file
 from taizhang.domain.reports.models import Citation
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
@@ -164,7 +167,7 @@ def row_sources() -> Mapping[str, RowSource]:
             "person__sort_key",
             "starts_on",
             _("Start date"),
-            lambda row: reverse("person", args=[row.person_id]),
+            lambda row: reverse("person", args=[row.person_id]) if row.is_reached else "",
         ),
         "placement": RowSource(
             PlacedQuerySet(Placement).placed(F("starts_on")).select_related("organization"),
@@ -187,17 +190,35 @@ def number_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
     )
     cited = first_or_refuse(Citation.objects.filter(pk=key), refusal)
     number = CountedNumber(cited.text, cited.what, cited.noun, tuple(cited.keys))
-    return render_counted_rows(
-        request, number, "reports/number.html", {"report": find_report(request, cited.report_id)}
-    )
+    context = {"report": find_report(request, cited.report_id)}
+    name, _dot, part = cited.key.partition(".")
+    group = find_groups(Subject.OFFICE).get(name)
+    permission = group.row_permissions.get(part) if group else None
+    return render_counted_rows(request, number, "reports/number.html", context, permission=permission)
 
 
 def render_counted_rows(
-    request: PageRequest, cited: CountedNumber, template: str, context: Mapping[str, Any]
+    request: PageRequest,
+    cited: CountedNumber,
+    template: str,
+    context: Mapping[str, Any],
+    *,
+    permission: Permission | None = None,
+    by_present_details: bool = False,
 ) -> HttpResponseBase:
-    """List the rows behind a number, with a template that is or extends reports/number.html."""
-    source, subject_kind = row_sources()[cited.noun], SUBJECT_KINDS[cited.noun]
-    visible = within(request, source.rows.filter(pk__in=cited.rows), subject_kind.permission)
+    """List the rows behind a number, with a template that is or extends reports/number.html.
+
+    By default they need the permission of their own kind. See `Visibility.filter_roster` for `by_present_details`.
+    """
+    source = row_sources()[cited.noun]
+    subject_kind = SUBJECT_KINDS[cited.noun]
+    required = permission or subject_kind.permission
+    rows = source.rows.filter(pk__in=cited.rows)
+    if cited.noun == "membership":
+        visibility = Visibility.of(request.account, request.today, required)
+        visible = visibility.filter_roster(rows, by_present_details=by_present_details)
+    else:
+        visible = within(request, rows, required)
     if cited.noun == "entry":
         visible = _open_entries(request, visible)
     link = source.link or (lambda row: subject_kind.url.format(key=row.pk))

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from datetime import date, timedelta
+from functools import partial
 from typing import Any
 
 from django.urls import reverse
@@ -16,6 +17,7 @@ from taizhang.kernel.asking.vocabulary import Role
 from taizhang.kernel.periods import add_years
 from taizhang.web.orgs.people import lists
 from taizhang.web.orgs.people.labels import SEX_LABELS, STANDING_LABELS
+from taizhang.web.orgs.people.lookups import build_member_url
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
 from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_number
@@ -59,12 +61,21 @@ def count_members(asked: Asked) -> Reply:
     rows = chosen.apply(lists.rows(page, chosen, lists.find_filter_path(page, chosen))).order_by("org_path", lists.NAME)
     count = rows.count()
     by_branch = asked.tier == BRANCH_TIER and not asked.is_about_branch and not chosen.post
-    shown = asked.count_by_tier(rows, url) if by_branch else asked.list_rows(rows, _describe, url)
+    shown = (
+        asked.count_by_tier(rows, url) if by_branch else asked.list_rows(rows, partial(describe_member, page.on), url)
+    )
     sentence = ngettext("There is %(count)s such member.", "There are %(count)s such members.", count)
     if not asked.conditions and age == (None, None) and not (since or until):
         sentence = ngettext("There is %(count)s member.", "There are %(count)s members.", count)
     note = gettext("Members whose day of admission was not entered are not counted.") if since or until else ""
     return Reply(sentence % {"count": format_number(count)}, url, shown, count, note)
+
+
+def describe_member(on: date, membership: Any) -> Result:
+    """Describe a placed membership of a day, which has `is_reached`."""
+    name = membership.person.name
+    url = build_member_url(membership.person_id, name, on, is_reached=membership.is_reached)
+    return Result(name, membership.org_name, url)
 
 
 def _find_admission_days(asked: Asked, on: date) -> tuple[date | None, date | None]:
@@ -76,7 +87,3 @@ def _find_admission_days(asked: Asked, on: date) -> tuple[date | None, date | No
         firsts.append(asked.span.first if asked.span else date(on.year, 1, 1))
         lasts.append(asked.span.last if asked.span else on)
     return max(firsts, default=None), min(lasts, default=None)
-
-
-def _describe(membership: Any) -> Result:
-    return Result(membership.person.name, membership.org_name, f"/people/{membership.person_id}/")
