@@ -15,6 +15,11 @@ def read_text(response: HttpResponseBase) -> str:
     content = response.getvalue()
     if "officedocument" not in response.get("Content-Type", ""):
         return TOKENS.sub(r'\1""', content.decode(errors="replace"))
+    return read_office_file(content)
+
+
+def read_office_file(content: bytes) -> str:
+    """Return the XML of the contents of a workbook or a Word file."""
     with ZipFile(BytesIO(content)) as archive:
         return "\n".join(archive.read(name).decode() for name in sorted(archive.namelist()) if PARTS.fullmatch(name))
 

@@ -5,11 +5,10 @@ from datetime import date
 import pytest
 
 from taizhang.domain.orgs.actions.placements import move_organization
-from tests.authorization.matrix import ROWS
-from tests.authorization.test_moved_member import add_query, build_address, read
+from tests.authorization.sweeps import add_query, build_address, list_reading_routes, read
 from tests.authorization.world import world
 from tests.factories.orgs import DAY, SEED
-from tests.site_routes import Address, addresses
+from tests.site_routes import Address
 from tests.surface import UUID
 from tests.web.district import browser_of, seen_lately
 
@@ -20,8 +19,7 @@ EARLIER = "on=2018-01-10"
 
 def list_viewing_routes() -> list[Address]:
     """List the routes that need at most a permission to view, since no other permission reaches into the past."""
-    gated = (route for route in addresses() if route.name in ROWS and route.gate and not route.gate.public)
-    readable = (route for route in gated if "GET" in route.gate.methods)
+    readable = (route for route in list_reading_routes() if not route.gate.public)
     return [route for route in readable if route.gate.permission is None or route.gate.permission.endswith(".view")]
 
 

@@ -10,26 +10,23 @@ from collections.abc import Iterable, Iterator
 import pytest
 from django.db import transaction
 from django.test import Client
-from django.urls import reverse
 
-from taizhang.domain.orgs.models import Exemption, Organization
+from taizhang.domain.orgs.models import Exemption
 from tests.authorization import moved_member
 from tests.authorization.matrix import ROWS
 from tests.authorization.moved_member import EARLIER, KEPT, NEW, NEW_DUES, NEW_MARKERS, TODAY, get_mover
-from tests.authorization.routes import enter
+from tests.authorization.sweeps import add_query, build_address, list_reading_routes, read
 from tests.authorization.world import World, world
-from tests.response_texts import describe_difference, read_text
-from tests.site_routes import Address, addresses
+from tests.response_texts import describe_difference
+from tests.site_routes import Address
 from tests.snapshots import once_built
 from tests.surface import UUID
 from tests.web.district import browser_of, seen_lately
 
 pytestmark = pytest.mark.slow
-enter()
 ON = f"on={EARLIER}"
 PERIODS = ("period=2018-M04", "year=2017")
 OF_A_PERSON = re.compile(r"(people|members)/<uuid:key>[^<]*(<str:kind>.*)?$")
-TIME_OF_DAY = re.compile(r"\d\d:\d\d(:\d\d(\.\d+)?)?")
 # Each names the member as of the earlier day.
 CHOSEN = (
     "/api/v1/people",
@@ -56,31 +53,13 @@ def build_world() -> World:
 
 def list_readable_routes() -> list[Address]:
     """List the routes that a secretary may read, apart from those that anybody may."""
-    ours = (route for route in addresses() if route.name in ROWS and route.gate)
-    readable = (route for route in ours if "GET" in route.gate.methods and not route.gate.public)
+    readable = (route for route in list_reading_routes() if not route.gate.public)
     return [route for route in readable if ROWS[route.name].right.allows("S", "own")]
-
-
-def build_address(there: World, route: Address, at: Organization) -> str:
-    """Build the address of a route for a record of a branch; a document is asked for as a Word file."""
-    row = ROWS[route.name]
-    query = row.query(at) if callable(row.query) else row.query
-    return reverse(route.name, kwargs=row.keys(there, at) if row.keys else None).replace(".pdf", ".docx") + query
 
 
 def list_searches(there: World) -> list[str]:
     mover = get_mover(there)
     return [f"/search/?q={mover.name}", f"/history/?subject={mover.pk}", f"/api/v1/people?q={mover.name}"]
-
-
-def add_query(address: str, query: str) -> str:
-    return f"{address}{'&' if '?' in address else '?'}{query}"
-
-
-def read(client: Client, address: str) -> str:
-    response = client.get(address, follow=True)
-    assert response.status_code < 500, address
-    return TIME_OF_DAY.sub("", read_text(response)) if response.status_code == 200 else ""
 
 
 def names_mover(there: World, address: str, text: str) -> bool:
