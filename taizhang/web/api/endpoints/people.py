@@ -43,6 +43,7 @@ from taizhang.web.orgs.merges.questions import refuse_duplicates
 from taizhang.web.orgs.people.lists import PersonFilter, find_filter_path, rows
 from taizhang.web.orgs.people.lookups import find_person, require_reach_of_ending
 from taizhang.web.orgs.people.views.changes import update_from_form
+from taizhang.web.ui.locked_periods import mention_corrected_roster
 from taizhang.web.ui.pages import PageRequest, find_organization
 from taizhang.web.ui.shortcuts import first_or_refuse
 
@@ -100,6 +101,7 @@ class Person(Schema):
 def people(request: PageRequest) -> Page[PersonLine]:
     """Everyone who belongs to an organisation in the caller's scope, as of a day."""
     filters = read_filter(request, PersonFilter)
+    mention_corrected_roster(request, filters.organization)
     return paginate(request, filters.apply(rows(request, filters, find_filter_path(request, filters))), ORDER, _lines)
 
 

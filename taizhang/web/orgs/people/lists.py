@@ -39,6 +39,7 @@ from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
+from taizhang.web.ui.locked_periods import mention_corrected_roster
 from taizhang.web.ui.pages import PageRequest, cached_for_user, find_organization, page, within
 from taizhang.web.ui.templating import organization_options
 
@@ -119,6 +120,7 @@ def _render_branch(request: PageRequest) -> HttpResponseBase:
     request.GET = query  # type: ignore[assignment]
     filters, on = MemberFilter.from_query(query), request.on
     path = find_filter_path(request, filters)
+    mention_corrected_roster(request, filters.organization)
     members = prepare(_select_members, request, filters, path).select_related("person", "organization")
     count = partial(branch.count_concerns, prepare(_select_members, request, PersonFilter(), ""))
     counts = cached_for_user(request, ("concerns",), count)
@@ -146,6 +148,7 @@ def _render_register(request: PageRequest) -> HttpResponseBase:
     filters = PersonFilter.from_query(request.GET)
     reach = policy.scope(request.account, Permission.PEOPLE_VIEW, on=request.today)
     path = find_filter_path(request, filters)
+    mention_corrected_roster(request, filters.organization)
     # Of a part its people are found first and then put in order. By the indexed name itself PostgreSQL would read
     # through the names of the whole district until a page is full.
     by_name = "name_key" if path or not reach.everything else NAME

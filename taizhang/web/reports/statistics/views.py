@@ -14,6 +14,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import Visibility
+from taizhang.domain.duties.corrections import Aspect
 from taizhang.domain.orgs.imports.storage import temporary_file
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.actions.returns import save_annual_return
@@ -29,6 +30,7 @@ from taizhang.domain.reports.statistics.returns import (
 from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
 from taizhang.domain.reports.statistics.tables import ADMITTED_PREFIX, ReturnColumn, Subject, load_return_form
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import Period
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.reports.statistics import lists
 from taizhang.web.reports.views.printouts import list_years, requested_year
@@ -36,6 +38,7 @@ from taizhang.web.ui.http import download_response, see_other, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.lists.paging import SIZE
 from taizhang.web.ui.lists.views import render_list
+from taizhang.web.ui.locked_periods import mention_corrections
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
 from taizhang.web.ui.templating import change_query
 
@@ -58,6 +61,7 @@ def statistics(request: PageRequest, code: str) -> HttpResponse:
     place = find_organization(request, code)
     year, lacking_year = _choose_year(request, place)
     annual_return = load_annual_return(place, year, _find_day(request))
+    request.lock_note = annual_return.sheet.note
     context = {
         **annual_return._asdict(),
         **_page_lower_lines(request, annual_return.sheet),
@@ -85,6 +89,7 @@ def people(request: PageRequest, code: str) -> HttpResponseBase:
     if column is None or (request.GET.get("unit") or code) not in units:
         raise _unknown_cell(year)
     unit, unit_name = units[request.GET.get("unit") or code]
+    mention_corrections(request, place, Period.of_year(year), [Aspect.PARTICULARS])
     days = find_change_days(counted, unit, column)
     rows, omitted = _keep_visible(request, counted, column, find_rows(counted, unit, column, days))
     if column.subject is Subject.ORGANIZATIONS:
