@@ -12,7 +12,7 @@ from django.db.models import Q
 from django.utils.translation import gettext
 
 from taizhang.core.actor import Actor
-from taizhang.core.inputs import serialize_inputs
+from taizhang.core.inputs import read_inputs
 from taizhang.core.language import in_words
 from taizhang.domain.duties.forecast import build_forecast_id, is_forecast
 from taizhang.domain.duties.models import Duty
@@ -224,12 +224,14 @@ def _says_more(transcript: Transcript, record: Activity) -> bool:
 def _list_facts(entry: RecordEntry) -> dict[str, object]:
     """Return what an entry says besides its roll, without the identifiers of its parts."""
     return {
-        **serialize_inputs(RecordEntry, entry),
+        **read_inputs(RecordEntry, entry),
         **{f"named {code}": people for code, people in (entry.named or {}).items()},
+        "topics": list(entry.topics),
+        "guest_names": list(entry.guest_names),
         "institutions": set(entry.institutions),
         "dues": entry.dues,
-        "decisions": [serialize_inputs(DecisionEntry, decision) for decision in entry.decisions],
-        "ballots": [serialize_inputs(BallotEntry, ballot) for ballot in entry.ballots],
+        "decisions": [read_inputs(DecisionEntry, decision) for decision in entry.decisions],
+        "ballots": [read_inputs(BallotEntry, ballot) for ballot in entry.ballots],
     }
 
 
