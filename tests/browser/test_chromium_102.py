@@ -93,7 +93,7 @@ def test_a_workbook_is_imported_and_a_row_is_left_out_in_its_chip(district, live
     expect(page.locator(".tz-search kbd")).to_have_text("Ctrl K")  # scripts run on the answer to an upload too
     page.get_by_label("第 4 行", exact=True).select_option(label="不存")
     page.get_by_role("button", name="确认，写入 1 项").click()
-    page.get_by_text("文件内容已全部导入").wait_for()
+    page.get_by_text("有部分内容没有存入").wait_for()
     assert Person.objects.filter(born_on=BORN).count() == 2
 
 
