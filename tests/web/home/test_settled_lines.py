@@ -121,6 +121,18 @@ def test_a_move_that_was_entered_beforehand_takes_the_reviews_along_on_its_day(t
     assert submissions.get().reviewer == town.unit
 
 
+def test_an_open_finding_of_a_merged_branch_goes_back_to_its_office(town):
+    finding = inspections.finding(inspections.visited(town.first))
+    assert finding.words not in read_list(town.district_officer)
+    merge_organizations(organization=town.first, into=town.joint, on=DAY, because=WHY, by=SEED)
+    assert finding.words in read_list(town.district_officer)
+    office = browser_of(town.district_officer)
+    withdrawal = f"/findings/{finding.pk}/withdrawal/"
+    assert withdrawal in office.get(f"/findings/{finding.pk}/").text
+    office.post(withdrawal, {"because": WHY})
+    assert finding.words not in read_list(town.district_officer)
+
+
 def test_a_reviewer_is_not_asked_to_review_their_own_record(town):
     gathering(town, by=town.street_officer)
     assert "等您审核" not in read_list(town.street_officer)

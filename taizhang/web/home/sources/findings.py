@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
@@ -16,6 +16,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.models import Finding
+from taizhang.domain.orgs.waiting import find_ended
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.inspections.findings.labels import describe_time_left
 from taizhang.web.inspections.findings.lookups import count_office_work
@@ -48,10 +49,24 @@ def list_findings(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(prepare(_select_open, key), OpenFinding, partial(_describe_open, request.on))
     if desk.view is not View.OWN and desk.may(Permission.FINDINGS_RAISE):
         yield Lookup(prepare(count_office_work, key, request.on), FindingCounts, partial(_describe_counts, desk))
+        yield Lookup(prepare(_select_orphaned, key, request.on), OpenFinding, _describe_orphaned)
 
 
 def _select_open(organization_id: UUID) -> QuerySet[Any, Any]:
     return Finding.objects.in_state(*OPEN_STATES).filter(organization=organization_id).order_by("id")
+
+
+def _select_orphaned(office_id: UUID, on: date) -> QuerySet[Any, Any]:
+    """Select an office's open findings at organisations that have ended, where nobody is left to correct them."""
+    ended = find_ended(on)
+    is_own = Q(office=office_id) | Q(office__in=ended.filter(parent=office_id))
+    return Finding.objects.in_state(*OPEN_STATES).filter(is_own, organization__in=ended).order_by("id")
+
+
+def _describe_orphaned(findings: list[OpenFinding]) -> Iterator[ToDo]:
+    note = gettext("The organisation has ended. Withdraw the finding, and raise it at the successor if it remains.")
+    for finding in findings:
+        yield ToDo(finding.words, note, reverse("findings:finding", args=[finding.pk]), "flag")
 
 
 def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:
