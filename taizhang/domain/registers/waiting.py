@@ -1,5 +1,6 @@
 """Let the steps that wait for a confirmation, and the notices of returned ones, follow their subjects."""
 
+from collections.abc import Collection
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -43,13 +44,15 @@ def pass_on_steps(by: Actor, **_signal: Any) -> None:
             lapse_step(step=taken, because=in_site_language(N_("The receiving branch was merged or closed.")), by=by)
 
 
-@receiver([tenures_ended, day_begun])
-def end_overtaken_transfers(by: Actor, **_signal: Any) -> None:
+@receiver([tenures_ended, tree_changed, day_begun])
+def end_overtaken_transfers(by: Actor, people: Collection[UUID] | None = None, **_signal: Any) -> None:
     """Take back the waiting transfers of members who have left their branch in another way."""
     waiting = Submission.objects.waiting().filter(subject_kind=SUBJECT)
     for taken in _find_waiting_steps().filter(pk__in=waiting.values("subject_id"), reopens=None):
         person_id = _find_moving_member(taken)
-        if person_id and find_non_members(taken.entry.organization_id, [person_id], by.on):
+        if person_id is None or (people is not None and person_id not in people):
+            continue
+        if find_non_members(taken.entry.organization_id, [person_id], by.on):
             lapse_step(step=taken, because=in_site_language(N_("The member has already left this branch.")), by=by)
 
 
