@@ -15,13 +15,14 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.waiting import WANTING_AN_ACT
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
-from taizhang.domain.orgs.actions.merges import merge_people
+from taizhang.domain.orgs.actions.merges import merge_people, preview_merge, withdraw_person
 from taizhang.domain.orgs.actions.placements import close_organization, merge_organizations, move_organization
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.years.actions import lock_year, skip_step
 from taizhang.domain.years.models import Step
 from taizhang.kernel.errors import Refused
 from taizhang.web.additions import home_page, read_lines
+from taizhang.web.home.duty_lines import add_duties
 from taizhang.web.home.inbox import LISTED
 from taizhang.web.home.sources.notices import list_messages
 from taizhang.web.ui import clock
@@ -29,7 +30,7 @@ from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.factories import orgs
 from tests.invariants.waiting_district import TODAY, build_district
-from tests.invariants.waiting_matters import MATTERS, WHY, WITHOUT_ROW
+from tests.invariants.waiting_matters import DUTIES, MATTERS, WHY, WITHOUT_ROW
 from tests.snapshots import once_built
 from tests.web.district import browser_of
 
@@ -72,6 +73,11 @@ def merge_member(town):
     merge_people(duplicate=town.member.person, survivor=survivor, because=WHY, by=now())
 
 
+def withdraw_newcomer(town):
+    options = preview_merge(town.newcomer.person, None, now()).options
+    withdraw_person(person=town.newcomer.person, because=WHY, accepted=list(options), by=now())
+
+
 def lock(town):
     skip_step(office=town.district, step=Step.ASSESS, year=2018, by=now())
     lock_year(office=town.district, year=2018, by=now())
@@ -89,6 +95,7 @@ EVENTS = {
     "member left": (lambda town: leave(town.member.person), ("member",)),
     "member moved": (lambda town: transfer_member(person=town.member.person, to=town.unit_branch, **dated()), ()),
     "member merged": (merge_member, ()),
+    "member withdrawn": (withdraw_newcomer, ("newcomer",)),
     "holders left": (lambda town: leave(town.secretary.person, town.colleague.person), STAFF),
     "roles ended": (end_roles, STAFF),
     "branch moved": (lambda town: move_organization(organization=town.first, under=town.new_street, **dated()), ()),
@@ -116,9 +123,9 @@ def find_addresses(town, matter, request) -> set[str]:
     if isinstance(matter.source, Kind):
         keys = [line.url.split("/")[-2] for line in read_lines(list_messages(request))]
         return {notice.link for notice in Notice.objects.filter(pk__in=keys, kind=matter.source, link__contains=mark)}
-    _order, source = home_page.sources[matter.source]
+    source = partial(add_duties, lines=[]) if matter.source == DUTIES else home_page.sources[matter.source][1]
     lines = [line for desk in desks(request) for line in read_lines(source(request, desk)) if line.section in LISTED]
-    return {line.action_url or line.url for line in lines if mark in line.what + line.note + line.url}
+    return {line.action_url or line.url for line in lines if mark in line.what + line.note + line.url + line.action_url}
 
 
 def settle(town, matter, request, act, by):
@@ -133,7 +140,7 @@ def settle(town, matter, request, act, by):
 
 
 def test_every_source_of_lines_and_every_listed_notice_has_a_row():
-    assert {matter.source for matter in MATTERS} | WITHOUT_ROW == {*home_page.sources, *WANTING_AN_ACT}
+    assert {matter.source for matter in MATTERS} | WITHOUT_ROW == {DUTIES, *home_page.sources, *WANTING_AN_ACT}
 
 
 @pytest.mark.parametrize("event", EVENTS)
@@ -168,3 +175,10 @@ def test_a_line_ends_when_its_subject_is_withdrawn(town):
         if matter.withdraw:
             faults += settle(town, matter, build_request(town, matter.holder), matter.withdraw, now())
     assert not faults, "\n".join(faults)
+
+
+def test_nobody_is_asked_to_answer_an_objection_of_their_own_or_of_their_branch(town):
+    matters = {matter.source: matter for matter in MATTERS}
+    transfer_member(person=town.colleague.person, to=town.first, **dated())
+    assert not find_addresses(town, matters[Kind.OBJECTION_RAISED], build_request(town, "colleague"))
+    assert not find_addresses(town, matters["appraisal"], build_request(town, "recorder"))

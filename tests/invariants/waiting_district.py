@@ -115,6 +115,7 @@ def _add_records(town) -> None:
     town.plan = plan_gathering(organization=town.first, entry=PlanEntry(institutions=("L05",), day=SOON), by=OPERATOR)
     town.draft = save_draft(id=uuid7(), organization=town.first, person=town.secretary.person, body={}, at=BEGUN)
     town.missed = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M11")
+    town.owed = Duty.objects.get(organization=town.first, institution="L05", occurrence="2018-M10")
     explain_duties(duty=town.missed, words="补不了", by=_by(town.secretary))
     assignee_id = town.other_secretary.person_id
     town.decision = duties.decision_duty(town.first.placements.get(), due_on=SOON, assignee_id=assignee_id)
@@ -182,6 +183,8 @@ def _add_courses(town) -> None:
     [town.invitation] = invite_people(course=offer(town, "一班"), people=member, by=OPERATOR)
     [town.place] = enrol_people(course=offer(town, "二班"), people=member, by=OPERATOR)
     add_session(course=town.place.course, entry=SessionEntry(SOON + timedelta(days=1), *learning.MORNING), by=OPERATOR)
+    town.newcomer = access.account(orgs.person(town.unit_branch))
+    invite_people(course=town.invitation.course, people=[town.newcomer.person_id], by=OPERATOR)
     town.cancelled = offer(town, "三班")
     enrol_people(course=town.cancelled, people=member, by=OPERATOR)
     cancel_course(course=town.cancelled, reason="场地维修", by=OPERATOR)

@@ -45,6 +45,7 @@ from tests.web.district import gathering
 WHY = "情况有变"
 # The sources that yield only links below the list, and the one whose rows are the kinds of notice.
 WITHOUT_ROW = {"inspections", "shortcuts", "messages"}
+DUTIES = "duties"  # the lines that the list adds to those of its sources
 FOLLOWS_BRANCH = {"branch moved": "new_officer", "office merged": "new_officer"}
 ENDS_WITH_BRANCH = {"branch merged": None, "branch closed": None}
 EXPIRES = {"expired": None}
@@ -185,6 +186,15 @@ MATTERS = [
         lambda town, by: take_step(entry=town.returned_step.entry, step="received", on=by.on, words=WHY, by=by),
         lambda town, by: remove_entry(entry=town.returned_step.entry, because=WHY, by=by),
         mark="{town.returned_step.entry_id}",
+    ),
+    Matter(Kind.COURSE_INVITATION, "newcomer", _read, after=EXPIRES),
+    Matter(
+        DUTIES,
+        "secretary",
+        lambda town, by: gathering(town, "L05", held_on=town.owed.starts_on, at=by.at),
+        lambda town, by: waive_duty(duty=town.owed, because=WHY, by=by),
+        {"locked": None},
+        "{town.owed.pk}",
     ),
     Matter("year end", "district_officer", None),  # it stays after the lock, until the year is archived
     Matter(

@@ -47,6 +47,7 @@ class OpenRound:
     period: str
     objections_until: date
     is_disputed: bool
+    can_answer: bool  # nobody answers their own objection
 
 
 def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
@@ -55,15 +56,17 @@ def add_to_home(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         return
     branch, day = desk.place.organization_id, request.on
     yield Lookup(prepare(find_ungraded_gatherings, branch, day).limit(1), Key, _describe_ungraded)
-    yield Lookup(prepare(_select_open_rounds, branch), OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
+    rounds = prepare(_select_open_rounds, branch, request.account.person_id)
+    yield Lookup(rounds, OpenRound, lambda rows: _describe_rounds(rows, desk.code, day))
     if codes := tuple(list_talk_codes(day)):
         waiting = prepare(find_talk_status, day).filter(organization=branch, has_talked=False)
         yield Lookup(waiting, Key, lambda rows: _describe_talks(len(rows), desk.code, codes))
 
 
-def _select_open_rounds(branch_id: UUID) -> QuerySet[Any, Any]:
-    disputed = Exists(MemberScore.objects.disputed().filter(round=OuterRef("pk")))
-    return ScoreRound.objects.filter(organization=branch_id, closed_at=None).annotate(is_disputed=disputed)
+def _select_open_rounds(branch_id: UUID, person_id: UUID) -> QuerySet[Any, Any]:
+    disputed = MemberScore.objects.disputed().filter(round=OuterRef("pk"))
+    rounds = ScoreRound.objects.filter(organization=branch_id, closed_at=None)
+    return rounds.annotate(is_disputed=Exists(disputed), can_answer=Exists(disputed.exclude(person=person_id)))
 
 
 def add_to_gathering(request: PageRequest, activity: Activity) -> Iterator[Addition]:
@@ -114,9 +117,9 @@ def _describe_discarded(activity_id: UUID, sheets: list[Key]) -> Iterator[ToDo]:
 def _describe_rounds(rounds: list[OpenRound], code: str, day: date) -> Iterator[ToDo]:
     for score_round in rounds:
         url = f"{reverse('appraisal:branch_scores', args=[code])}?period={score_round.period}"
-        if score_round.is_disputed:
+        if score_round.can_answer:
             yield ToDo(gettext("A member objects to their score"), "", url, "score", gettext("Answer"))
-        elif day > score_round.objections_until:
+        elif day > score_round.objections_until and not score_round.is_disputed:
             yield ToDo(gettext("The members' scores can be closed"), "", url, "score")
 
 
