@@ -121,7 +121,7 @@ class Proceedings:
     @cached_property
     def counted(self) -> list[CountedRound]:
         """The rounds that have ended."""
-        return [self._count(row) for row in self.rounds if row != self.open_round]
+        return [_count_round(self, row) for row in self.rounds if row != self.open_round]
 
     @cached_property
     def elected(self) -> dict[UUID, CountedRound]:
@@ -193,16 +193,6 @@ class Proceedings:
         kept = [key for key in by_hand if key in people]
         return kept + self.sort_by_strokes(key for key in people if key not in kept)
 
-    def _count(self, row: ElectionRound) -> CountedRound:
-        if row.ballot is None:
-            return CountedRound(row, Papers(row.present, row.void_papers), {}, {}, None)
-        marks = self.marks[row.ballot.pk]
-        votes = {key: marks.votes.get(str(key), 0) for key in row.candidates}
-        votes |= {UUID(key): marks.write_ins[name] for name, key in row.write_ins.items()}
-        unknown = {name: number for name, number in marks.write_ins.items() if name not in row.write_ins}
-        papers = Papers(row.present, row.ballot.valid + row.ballot.spoilt, row.ballot.valid, row.ballot.spoilt)
-        return CountedRound(row, papers, votes, unknown, decide_round(votes, row.seats, len(self.entitled)))
-
 
 def load_proceedings(election: Election) -> Proceedings:
     """Load an election whole, in at most seven queries."""
@@ -224,3 +214,14 @@ def load_proceedings(election: Election) -> Proceedings:
     proceedings = Proceedings(election, place, members, exclusions, without_vote, candidates, rounds, marks, last_day)
     people = members if rounds else proceedings.voters  # once they have voted, the register changes nothing
     return replace(proceedings, exclusions={key: exclusions[key] for key in people if key in exclusions})
+
+
+def _count_round(proceedings: Proceedings, row: ElectionRound) -> CountedRound:
+    if row.ballot is None:
+        return CountedRound(row, Papers(row.present, row.void_papers), {}, {}, None)
+    marks = proceedings.marks[row.ballot.pk]
+    votes = {key: marks.votes.get(str(key), 0) for key in row.candidates}
+    votes |= {UUID(key): marks.write_ins[name] for name, key in row.write_ins.items()}
+    unknown = {name: number for name, number in marks.write_ins.items() if name not in row.write_ins}
+    papers = Papers(row.present, row.ballot.valid + row.ballot.spoilt, row.ballot.valid, row.ballot.spoilt)
+    return CountedRound(row, papers, votes, unknown, decide_round(votes, row.seats, len(proceedings.entitled)))
