@@ -1,17 +1,21 @@
 """The dues of a branch in which a member is registered twice."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
+from taizhang.domain.duties.seals import Seal
+from taizhang.domain.orgs.actions.merges import undo_merge
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.dues.sheets import Row
+from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.imports import Line, SheetEntry, plan_import
 from taizhang.modules.dues.members import load_branch
 from taizhang.modules.dues.models import Assessment, Payment
 from tests.domain.orgs.merges.merging import merge, withdraw
-from tests.factories import dues, orgs
+from tests.factories import dues, duties, orgs
 from tests.factories.orgs import FOUNDED, SEED
+from tests.web.district import district
 
 
 @pytest.fixture
@@ -61,3 +65,22 @@ def test_months_that_the_duplicate_paid_in_other_books_stay_paid(namesakes):
     Assessment.objects.filter(pk=dues.assessment(duplicate).pk).update(paid_through=date(2018, 4, 1))
     merge(duplicate, kept)
     assert Assessment.objects.standing().get().paid_through == date(2018, 4, 1)
+
+
+def test_the_copy_of_a_payment_in_a_locked_period_is_taken_back_in_the_open_one(db):
+    cast = district()
+    kept = orgs.person(cast.first)
+    duplicate = orgs.person(cast.first)
+    in_march = SEED.later(SEED.at.replace(month=3))
+    for person in (kept, duplicate):
+        dues.collection(person, "20", in_march).payments.update(month=date(2018, 3, 1))
+    duties.seal(cast.district.placements.get())  # the first quarter
+    Seal.objects.update(at=SEED.at - timedelta(days=30))
+
+    def read_sums():
+        return [load_accounts([cast.first.pk], day)[cast.first.pk].total.held for day in (in_march.on, SEED.on)]
+
+    done = merge(duplicate, kept, accepted=["locked"])
+    assert read_sums() == [40, 20]
+    undo_merge(merge=done, by=SEED)
+    assert read_sums() == [40, 40]

@@ -4,16 +4,19 @@ from datetime import date
 
 import pytest
 
+from taizhang.domain.inspections.models import Round, Visit
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.merges import preview_merge
 from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.sealing import is_sealed
 from taizhang.modules.dues.models import Assessment
 from tests.domain.orgs.merges.merging import find_mentions, list_discrepancies, read_rows, undo, withdraw
 from tests.domain.refusals import refused
-from tests.factories import dues, orgs, registers
+from tests.factories import dues, inspections, orgs, registers
 from tests.factories.orgs import FOUNDED, SEED
 from tests.web.district import district, gathering
 
@@ -69,3 +72,24 @@ def test_payments_and_hours_are_named_and_prevent_a_withdrawal():
     with refused("people.has-facts"):
         withdraw(person)
     assert Person.objects.get(pk=person.pk).memberships.exists()
+
+
+def test_an_entry_of_a_sensitive_register_prevents_a_withdrawal_but_is_neither_named_nor_counted():
+    person = orgs.person()
+    sensitive = registers.register("transfers")
+    assert is_sealed(sensitive.pk)
+    Entry.objects.filter(pk=registers.entry().pk).update(person=person, register=sensitive)
+    assert preview_merge(person, None, SEED).facts == {"Entries in registers": [""]}
+    assert "Entries in registers" not in preview_merge(person, orgs.person(), SEED).moves
+
+
+@pytest.mark.parametrize(
+    ("permissions", "name"), [({"visits.view"}, ""), ({"visits.view", "visits.plan"}, "2018-05-31")]
+)
+def test_only_its_planners_learn_the_day_of_an_unannounced_visit(permissions, name):
+    assignment = inspections.assignment()
+    Visit.objects.update(round=inspections.round(assignment.visit.plan), visits_on=SEED.on)
+    Round.objects.update(kind="unannounced")
+    offices = [assignment.visit.plan.organization_id]
+    outcome = preview_merge(assignment.person, None, SEED, lambda wanted: offices if wanted in permissions else [])
+    assert outcome.facts == {"Visits": [name]}
