@@ -79,7 +79,7 @@ def _describe(outline: Sequence[FormSheet], by: Actor) -> dict[str, str]:
     titles = (get_pattern("part_of_year").sub("", plain_word(form.title)) for form in outline)
     return {
         "same-headings": identify_layout(outline),
-        "same-title": _hash(re.sub(r"\d+(?=\W|$)", "", title) for title in titles),
+        "same-title": _hash(re.sub(r"(?<!\d)\d+(?=\W|$)", "", title) for title in titles),
         "same-rows": _hash(f"{form.sheet.name} {form.roles}" for form in outline),
         "same-user": str(by.person_id),
     }

@@ -26,7 +26,7 @@ NOT_ADDED = re.compile(
 )
 PERCENT_SIGN = re.compile(r"[%％]|百分")
 RATIO = re.compile(r"率|比例|占比|比重")
-UNIT_IN_LABEL = re.compile(r"\s*[（(](?:[十百千万亿]*元|yuan|[^（(]*[%％])[)）]$")
+UNIT_IN_LABEL = re.compile(r"(?<!\s)\s*[（(](?:[十百千万亿]*元|yuan|[^（(]*[%％])[)）]$")
 
 
 class Quantity(StrEnum):

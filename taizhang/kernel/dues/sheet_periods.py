@@ -16,7 +16,8 @@ MONTHS = re.compile(
     rf"""(?<![\d.])(?:(?P<year>20\d\d)(?:年度?|[./-]))?(?:
         第?(?P<quarter>[1-4])(?:(?:季度)?{TO}第?(?P<last_quarter>[1-4]))?季度
         | (?P<half>[上下])半年 | (?P<whole>全年)
-        | (?P<month>\d\d?)(?:(?:月份?)?(?:{TO}(?:(?P<last_year>20\d\d)[年./-])?|(?P<listed>(?:[、,](?:\d\d?月?[、,])*)))
+        | (?P<month>\d\d?)(?:(?:月份?)?(?:{TO}(?:(?P<last_year>20\d\d)[年./-])?
+          |(?P<listed>(?:[、,](?:\d\d?月?[、,]){{0,24}})))
           (?P<last>\d\d?))?(?:月份?(?!\d)|$)
     )""",
     re.VERBOSE,
@@ -27,7 +28,7 @@ SIGNED_ON = re.compile(r"(?:日期|时间):.*|20\d\d(?:年\d{1,2}月\d{1,2}日|[
 QUALIFIED_BEFORE = re.compile(r"(?:前|截止到?|[至到]|\d[、,和及]|[去上明]年度?)$")
 QUALIFIED_AFTER = re.compile(r"[至到起]|以?[前后]|以来|[、和及]\d")
 SHORT_YEAR = re.compile(r"(?<!\d)(?=[12]\d年)")
-NUMERALS = re.compile(r"[〇○零一二三四五六七八九十]+(?=[年月季至到、-])|元(?=月)")
+NUMERALS = re.compile(r"[〇○零一二三四五六七八九十]{1,20}(?=[年月季至到、-])|元(?=月)")
 LENGTHS = ((re.compile("半年"), 6), (re.compile("季"), 3), (re.compile("月"), 1), (re.compile(r"(?<!\d)年"), 12))
 AHEAD = timedelta(days=92)  # months that begin later than this may be last year's, whatever the title says
 LONGEST_WRAP = 6  # months of 11-2月; 5-3月 is rather a mistake

@@ -14,8 +14,10 @@ from taizhang.kernel.tables.values import AFTER_NOON, BEFORE_NOON, NOON, read_ex
 MINUTE, HOUR, DAY = 60, 3600, 86_400  # seconds
 LONGEST_DURATION = timedelta(hours=10**7)
 PART_OF_DAY = "|".join((*BEFORE_NOON, NOON, *AFTER_NOON))
+# A run of spaces is tried once, from its start: a search that backtracks through it takes cubic time.
 TIME_BEHIND = re.compile(
-    rf"(?:[T\s]|(?<=[日号)])|(?={PART_OF_DAY}))\s*((?:{PART_OF_DAY})?\s*\d{{1,2}}[:时点][\d:分秒半整]*\s*(?:[ap]m)?)$",
+    rf"(?:T|(?<!\s)\s|(?<=[日号)])|(?={PART_OF_DAY}))\s*+"
+    rf"((?:{PART_OF_DAY})?\s*+\d{{1,2}}[:时点][\d:分秒半整]*\s*(?:[ap]m)?)$",
     re.IGNORECASE,
 )
 WITH_SECONDS = re.compile(r"(\d[:时点]\d\d?)[:分]([0-5]?\d)秒?")

@@ -17,8 +17,8 @@ from taizhang.kernel.tables.units import find_factor, find_unit
 from taizhang.kernel.tables.vocabulary import choices, row_words
 
 SHOWN = 20  # characters of a cell that a sentence repeats
-CLOCK = re.compile(r"(?:[T\s]|(?<=日))\s*\d{1,2}:\d{2}(?::\d{2})?(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)?$")
-WEEKDAY = re.compile(r"\([^)]*\)|(?:星期|周)[一二三四五六日天]")
+CLOCK = re.compile(r"(?:T|(?<!\s)\s|(?<=日))\s*+\d{1,2}:\d{2}(?::\d{2})?(?:\.\d+)?(?:Z|[+-]\d\d:?\d\d)?$")
+WEEKDAY = re.compile(r"\([^)]{0,200}\)|(?:星期|周)[一二三四五六日天]")
 SEPARATED = re.compile(r"(\d{2}|\d{4})[-/.年,、\\](\d{1,2})(?:月份|[-/.月,、\\](\d{1,2})?日?)?")
 YEAR_LAST = re.compile(r"(\d{1,2})[-/.](\d{1,2})[-/.](\d{4})")
 MONTH_NAMED = re.compile(

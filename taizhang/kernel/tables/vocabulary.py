@@ -14,7 +14,7 @@ from typing import Any
 from taizhang.kernel.characters import strip_hidden_characters
 
 FILE = Path(__file__).with_name("vocabulary.toml")
-BRACKETS = re.compile(r"\([^()]*\)|\[[^\[\]]*\]|【[^】]*】|〔[^〕]*〕|\([^()]*$")
+BRACKETS = re.compile(r"\([^()]*\)|\[[^\[\]]*\]|【[^【】]*】|〔[^〔〕]*〕|\([^()]*$")
 DECORATION = re.compile(r"[\s*:;,。.、★☆●#\"“”'‘’_]+")
 NUMBERED = re.compile(r"^(?:\d{1,2}|[一二三四五六七八九十]{1,2})[.、．)](?=\D)")
 UNIT_BEHIND = re.compile(r"/?(?:单位)?(?:[十百千]?[万亿]?元|%)$")  # 总投资/万元

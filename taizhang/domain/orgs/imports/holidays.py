@@ -32,7 +32,7 @@ HYPHEN = re.compile(
 )  # one that parts days, not their numbers
 DAYS = re.compile(r"(?!\d{1,4}年?$)(?=.*\d)[\d年月日号./\-至、]+")
 DAY = re.compile(r"\d月\d+日|\d{4}[-/.]\d+[-/.]\d|\d{8}")
-CLAUSE = re.compile(r"([\d年月日至、,]*\d日) ?(放假|上班)")  # of the yearly notice, in which gaps part nothing
+CLAUSE = re.compile(r"([\d年月日至、,]{0,200}\d日) ?(放假|上班)")  # of the yearly notice, in which gaps part nothing
 NAMED = re.compile(r"(?:[一二三四五六七八九十]+、)?([^\s:]+):")  # 二、春节:
 NUMBERED = re.compile(r"[一二三四五六七八九十]+、")  # an item of that notice
 TITLED = re.compile(r"(?<!\d)((?:19|20)\d\d)年(?!\d)")  # the year that a title names, not one within a day

@@ -39,7 +39,9 @@ VALUES: dict[str, Callable[[str], Any]] = {
     "floating": "yes".__eq__,
 }
 ENDINGS = {**{ending.value: ending for ending in Ending}, Registration.EXPELLED.value: Ending.LEFT_PARTY}
-DAY_BESIDE_WORD = re.compile(r"[\s(（,，:：于]*(\d{4}[\d年月日./-]*)[\s)）,，]*")  # 2017年11月去世, 转出（2026-03-05）
+DAY_BESIDE_WORD = re.compile(
+    r"[\s(（,，:：于]{0,9}(\d{4}[\d年月日./-]*)[\s)）,，]*"
+)  # 2017年11月去世, 转出（2026-03-05）
 ParseCell = Callable[[Any], Any]
 
 

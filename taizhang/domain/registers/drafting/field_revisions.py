@@ -26,7 +26,7 @@ from taizhang.kernel.identity import mask_numbers
 from taizhang.kernel.tables.units import find_unit, is_unit
 from taizhang.kernel.tables.vocabulary import plain_heading, plain_word
 
-BRACKETS_AT_END = re.compile(r"\s*[(\uff08]([^()\uff08\uff09]+)[)\uff09]$")
+BRACKETS_AT_END = re.compile(r"(?<!\s)\s*[(\uff08]([^()\uff08\uff09]+)[)\uff09]$")
 MONTH = re.compile(r"\d{4}\D\s*\d{1,2}\s*[^\d\s]?")  # 2026-03, or with the words for year and month
 MASKED = re.compile(r"\d\*{3}")
 

@@ -10,6 +10,7 @@ from taizhang.kernel.tables.lines import is_title
 from taizhang.kernel.tables.table import Table
 
 SHORTEST_TITLE, LONGEST_TITLE = 4, 60
+LONGEST_LINE = 300  # characters of a cell in which a title is sought
 ENDINGS = (".xlsx", ".xls", ".et", ".csv", ".txt")
 SIGNS = " -_—·"
 
@@ -23,7 +24,8 @@ def find_title(table: Table) -> str:
     """Return the line above a table that names it: one that ends as titles do, else the first that stands alone."""
     numbers = (number for number, role in table.roles.items() if role is Role.TITLE and number <= table.head.first)
     rows = [
-        [shown_text(cell) for _column, cell in filled(table.original.rows[number - 1])] for number in sorted(numbers)
+        [shown_text(cell)[:LONGEST_LINE] for _column, cell in filled(table.original.rows[number - 1])]
+        for number in sorted(numbers)
     ]
     lines = [(" ".join(pattern("beside_title").sub("", row[0]).split()), len(row)) for row in rows if row]
     titles = (line for line, _cells in lines if is_title(line))
