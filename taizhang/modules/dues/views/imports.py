@@ -40,7 +40,7 @@ class SheetPages(ImportPages):
         """Go on to the members, with a way back."""
         if run.added:
             message = gettext("The sheet is imported. Neither the file nor any income was stored.")
-            show_message(request, message, undo=self.address(run, "undoing"))
+            show_message(request, " ".join([message, *run.because.splitlines()]), undo=self.address(run, "undoing"))
         return account_url(_find_branch(request, run), "members")
 
 

@@ -32,7 +32,7 @@ from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, within
 from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
-ABOUT_ROWS = ("row:", "table:", "turn")
+ABOUT_ROWS = ("row:", "cell:", "table:", "turn")
 NO_OUTLINE = MappingProxyType({"private": (), "pictures": (), "text": ""})  # of a file without a table
 
 
@@ -67,7 +67,7 @@ def _begin_draft(request: PageRequest, run: ImportRun) -> None:
 def reread_workbook(request: PageRequest, run: ImportRun, answers: Answers, office: str) -> None:
     """Read a waiting file for another register, with its rows as those of an office, whatever its columns name.
 
-    Of the earlier answers, only the corrections of rows and tables still hold.
+    Of the earlier answers, only the corrections of rows, cells and tables still hold.
     """
     run.answers = {key: answer for key, answer in run.answers.items() if key.startswith(ABOUT_ROWS)}
     import_runs.answer(run=run, answers={**answers, "organization": office, "keeper": "file"}, **import_rights(request))
@@ -86,7 +86,8 @@ def _convert(request: PageRequest, run: ImportRun, form: BasisForm) -> HttpRespo
     refuse_stale(request, run)
     title, code = form.cleaned_data[TITLE], propose_code(form.cleaned_data[TITLE])
     basis = {CODE: code, **{name: str(form.cleaned_data[name]) for name in (TITLE, DOCUMENT, ENDS_ON)}}
-    added = convert_workbook(run=run, basis=basis, **import_rights(request)).added
+    run = convert_workbook(run=run, basis=basis, **import_rights(request))
+    added = run.added
     words = ngettext("“%(title)s” is ready, with %(num)s row.", "“%(title)s” is ready, with %(num)s rows.", added)
-    show_message(request, words % {"title": title, "num": added})
+    show_message(request, " ".join([words % {"title": title, "num": added}, *run.because.splitlines()]))
     return see_other(reverse("registers:entries", args=[code]))
