@@ -213,3 +213,12 @@ def test_a_corrected_subject_holds_for_later_files_until_it_is_taken_back(town):
     run = offer(town, PACKED, write_rows(row)).run
     preview = import_runs.answer(run=run, answers=dict.fromkeys(corrections, ""), **get_rights(town))
     assert preview.sheets[0]["subject"]["value"] == "post"
+
+
+def test_nobody_becomes_a_secretary_unless_the_file_or_the_user_says_so(town):
+    row = {"姓名": "王师傅", "所在党支部": BRANCH}
+    death = offer(town, PACKED, write_rows(row | {"党籍状态": "死亡", "减员日期": "2018-05-02"}))
+    assert (death.sheets[0]["subject"]["value"], death.run.changed) == ("member", 1)
+    run = offer(town, PACKED, write_rows(row)).run
+    assert ([question["key"] for question in run.open_questions], run.changed) == (["subject:A1"], 0)
+    assert store(town, import_runs.answer(run=run, answers={"subject:A1": "post"}, **get_rights(town))).changed == 1

@@ -157,7 +157,7 @@ def test_secretaries_stand_at_their_villages_and_never_at_a_sheet():
     assert (question["key"], question["rows"]) == ("new", 1) and "孙庄村" in question["text"]
     (listing,) = offered({"书记": rows}, new="found").reading.posts
     assert [branch.above.name for branch in listing.rows[-1].may_be] == ["大安镇党委"]
-    unnamed = offered({"书记": [["姓名", "手机号码"], ["王建国", ""]]})
+    unnamed = offered({"书记": [["书记姓名", "手机号码"], ["王建国", ""]]})
     assert [fault["message"][:12] for fault in unnamed.run.refused] == ["The list doe"]
 
 

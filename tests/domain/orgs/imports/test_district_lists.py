@@ -92,7 +92,7 @@ def test_what_cannot_be_is_told_with_its_row_and_heading(rows, faults):
 
 
 def test_organisations_that_only_a_list_of_secretaries_names_are_asked_about():
-    rows = ["单位", "姓名", "手机"], ["汇金社区第九支部", "周建华", "12900000001"]
+    rows = ["单位", "书记姓名", "手机"], ["汇金社区第九支部", "周建华", "12900000001"]
     [question] = offered(*rows).run.questions
     assert question["key"] == "new" and "汇金社区第九支部" in question["text"]
     assert told(offered(*rows, answers={"new": "misspelt"}))[0][:2] == (2, "单位")

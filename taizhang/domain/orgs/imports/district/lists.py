@@ -14,7 +14,12 @@ from django.utils.translation import gettext
 from taizhang.core.import_questions import Answers, Fault, Question, answers_of, file_key
 from taizhang.domain.orgs.imports.cells import CellParser, describe_reading
 from taizhang.domain.orgs.imports.district.listed import OrganizationList, read_list
-from taizhang.domain.orgs.imports.district.subjects import find_subject_tables, list_subjects, recognise_tables
+from taizhang.domain.orgs.imports.district.subjects import (
+    ask_about_secretaries,
+    find_subject_tables,
+    list_subjects,
+    recognise_tables,
+)
 from taizhang.domain.orgs.imports.district.words import settle_words
 from taizhang.domain.orgs.imports.divisions import DivisionList, read_division_tables
 from taizhang.domain.orgs.imports.loading import load_sheets, open_files
@@ -183,7 +188,12 @@ def _read_lists(files: DistrictFiles, file: ReadFile, reader: CellParser) -> Non
         if subject in ("organization", "post"):
             listing = read_list(subject, table, file.label([table]), own, PurePath(file.name).stem)
             listing.prefix = file.name
-            settle_words(listing)
+            is_guessed = subject == "post" and not files.about
+            name = file.name or own.answers.get("file", "")
+            if is_guessed and (question := ask_about_secretaries(table, name, answers_of(file.name, reader.answers))):
+                listing.ask(question, listing.rows)
+            else:
+                settle_words(listing)
             (files.organizations if subject == "organization" else files.posts).append(listing)
     files.files.append(file)
 

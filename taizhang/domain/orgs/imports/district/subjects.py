@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext
 
-from taizhang.core.import_questions import LEAVE_EMPTY, Answers
+from taizhang.core.import_questions import LEAVE_EMPTY, Answers, Question
 from taizhang.domain.orgs.imports.district.words import parse_post
 from taizhang.domain.orgs.imports.divisions import find_division_tables
 from taizhang.domain.orgs.imports.roster import ENTRY_COLUMNS, MEMBER_COLUMNS, NAME_COLUMN, PLACE_COLUMNS
@@ -19,6 +19,17 @@ OF_PARTY = re.compile(r"党|中共|支部|总支|工委")
 OF_SECRETARIES = re.compile(r"书记(?:花?名[册单]|一览|信息|基本|情况|通讯录|台账)")
 ORGANIZATION_COLUMNS = {"parent", "kind", "founded_on", "code", "short_name", "elected_on", "unit_kind"}
 POST_COLUMNS = {"organization", "phone", "kind"}
+MEMBERSHIP_COLUMNS = (
+    "registration",
+    "starts_on",
+    "ended_on",
+    "lost",
+    "lost_contact_on",
+    "floating",
+    "floating_to",
+    "group",
+)
+SECRETARY = re.compile(r"书记|支书")
 NAME = ("name",)
 MOST_NOTES = 5  # rows below a table that make no other one
 SUBJECT_KEY = re.compile(r"subject:(?:(.*)!)?[A-Z]{1,3}([0-9]{1,7})", re.DOTALL)
@@ -55,6 +66,19 @@ def recognise_tables(sheets: Sequence[Sheet], answers: Answers) -> list[Recognis
             found = _follow_answer(sheets, found, key, subject)
     places = {name: place for place, name in enumerate(by_sheet)}
     return sorted(found, key=lambda pair: (places[pair[1].sheet.name], pair[1].head.first, pair[1].span.start))
+
+
+def ask_about_secretaries(table: Table, file: str, answers: Answers) -> Question | None:
+    """Ask what a supposed list of posts is, if most of its people would become secretaries without a word of that."""
+    unnamed = sum("kind" not in entry.cells for entry in table.entries)
+    is_titled = SECRETARY.search(" ".join((file, table.sheet.name, *table.above, *table.head.titles)))
+    references = filter(None, (SUBJECT_KEY.fullmatch(key) for key, answer in answers.items() if answer))
+    is_answered = any(match[1] in (None, table.sheet.name) and int(match[2]) in table.roles for match in references)
+    if 2 * unnamed <= len(table.entries) or is_titled or is_answered or _has(table, "starts_on"):
+        return None
+    text = gettext("The table names no post for %(count)s people. What does it list?") % {"count": unnamed}
+    options = (("member", list_subjects()["member"]), ("post", gettext("Secretaries: appoint these people")))
+    return Question(f"subject:{table.table_key.partition(':')[2]}", text, unnamed, options)
 
 
 def _follow_answer(sheets: Sequence[Sheet], found: list[Recognised], key: str, subject: str) -> list[Recognised]:
@@ -117,7 +141,9 @@ def _has(table: Table, *keys: str) -> bool:
 
 def _is_roster(table: Table, post_tables: Sequence[Table]) -> bool:
     """Check whether a list of people is one of members: in a list of posts most people hold one."""
-    if not (_has(table, *MEMBER_COLUMNS) or (_has(table, "id_number") and _has(table, *PLACE_COLUMNS))):
+    if not (
+        _has(table, *MEMBER_COLUMNS, *MEMBERSHIP_COLUMNS) or (_has(table, "id_number") and _has(table, *PLACE_COLUMNS))
+    ):
         return False
     if OF_SECRETARIES.search(" ".join((*table.above, table.sheet.name))):
         return False
