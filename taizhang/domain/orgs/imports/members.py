@@ -17,7 +17,7 @@ from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.homes import find_home_paths
 from taizhang.domain.orgs.imports.belonging import BranchSettler
 from taizhang.domain.orgs.imports.branches import BranchFinder
-from taizhang.domain.orgs.imports.cells import ImportScope, ask_standing, name_some
+from taizhang.domain.orgs.imports.cells import ImportScope, name_some
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.imports.endings import (
     EndingPlanner,
@@ -39,6 +39,7 @@ from taizhang.domain.orgs.imports.remarks import settle_remarks
 from taizhang.domain.orgs.imports.roster import Roster
 from taizhang.domain.orgs.imports.row_checks import RosterRow, check_day_order, fit_month, month_key, says_day
 from taizhang.domain.orgs.imports.row_parser import MONTH_COLUMNS
+from taizhang.domain.orgs.imports.standing import StandingQuestion
 from taizhang.domain.orgs.models import Group, Membership, Organization
 from taizhang.domain.orgs.models.person import Ending, Sex, Standing
 from taizhang.domain.orgs.secrets import blind_index, reveal
@@ -51,7 +52,6 @@ _PUT = (
     " (person_id, group_id) WHERE membership.person_id = said.person_id AND starts_on <= %s"
     " AND (ends_on IS NULL OR ends_on >= %s)"
 )
-PROBATION = 2  # years at most, an extension included
 COMPARED_COLUMNS = ("name", "ethnicity", "education", "job", "registration", "lost_contact_on")
 
 
@@ -84,39 +84,6 @@ def _assign_members(pairs: Iterable[tuple[UUID, UUID]], today: date) -> None:
 def lacks_standing(roster: Roster) -> bool:
     """Return whether nothing in a roster says of some people whether they are formal members."""
     return not roster.has("standing") and any(row.standing is None for row in roster.rows)
-
-
-class StandingQuestion:
-    """Asks once for a file whether its newcomers are formal members, where no column says so."""
-
-    def __init__(self, roster: Roster, today: date) -> None:
-        self._roster, self._answer = roster, roster.answers.get("standing")
-        self._is_asked = not roster.has("standing")
-        self._sure_until = today.replace(year=today.year - PROBATION, day=min(today.day, 28))
-        self._waiting: list[RosterRow] = []
-        self._sure_count = 0
-
-    def waits(self, row: RosterRow) -> bool:
-        """Check whether a row has to wait for the answer; nobody is probationary who joined years ago."""
-        is_asked = self._is_asked or "standing" in row.worded
-        if row.standing is not None or not is_asked or (row.known and row.known.memberships):
-            return False
-        if row.said.get("joined_on", date.max) < self._sure_until:
-            row.said["standing"] = Standing.FORMAL
-            self._sure_count += 1
-        elif self._answer in Standing.values:
-            row.said["standing"] = Standing(self._answer)
-        else:
-            self._waiting.append(row)
-        return row.standing is None
-
-    def ask(self) -> None:
-        """Put the question to the roster, and say who needs no answer."""
-        if self._waiting:
-            self._roster.ask(ask_standing([row.said["name"] for row in self._waiting]), self._waiting)
-        if self._sure_count:
-            text = gettext("%(count)s people joined more than two years ago, and are entered as formal members.")
-            self._roster.remarks.append(text % {"count": self._sure_count})
 
 
 @dataclass(slots=True)
