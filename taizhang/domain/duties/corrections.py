@@ -24,10 +24,11 @@ from taizhang.core.tracking import Changes, tracked_tables
 from taizhang.domain.duties.late_changes import Effect, report_change
 from taizhang.domain.duties.seals import Seal, list_office_labels, list_seals
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence, Person, Placement, Post
+from taizhang.domain.orgs.models import Exemption, Membership, Organization, PastAbsence, Person, Placement, Post
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.period_kind import Kind
 
 VERB = "periods.correct"
 LISTED: tuple[type[Model], ...] = (Person, Membership, Post, Exemption, PastAbsence)
@@ -61,7 +62,7 @@ def refuse_changed_tree(changes: Changes) -> None:
         return
     before, after = _load_versions([Placement], changes)
     for seal in seals:
-        if set(_read_places(before, seal)) != set(_read_places(after, seal)):
+        if set(_read_places(before, seal)) != set(_read_places(after, seal)) or _moves_founding(changes, seal):
             raise Refused(
                 N_("{period} is locked, and this would change its organisations."),
                 N_("If it must be changed, have the period unlocked first."),
@@ -130,6 +131,18 @@ def _load_versions(written: Sequence[type[Model]], changes: Changes) -> tuple[li
         rows = model._default_manager.filter(pk__in=bind_keys([UUID(key) for key in table.before]))
         after += rows.values(*tracked_tables()[model._meta.db_table].remembered)
     return before, after
+
+
+def _moves_founding(changes: Changes, seal: Seal) -> bool:
+    """Check whether an organisation of a locked year is now counted as founded in it, or no longer is."""
+    if seal.period.kind is not Kind.YEAR or Organization._meta.db_table not in changes:
+        return False
+    before, after = (
+        {row["id"] for row in rows if row["founded_on"] >= seal.first_on}
+        for rows in _load_versions([Organization], changes)
+    )
+    places = Placement.objects.between(seal.first_on, seal.last_on).filter(organization__in=before ^ after)
+    return places.filter(path__contains=f"/{seal.organization.label}/").exists()
 
 
 def _read_places(rows: Sequence[Columns], seal: Seal) -> Iterator[tuple[object, ...]]:

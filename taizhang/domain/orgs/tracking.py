@@ -13,7 +13,7 @@ OF_PERSON = (
     *("joined_on", "confirmed_on", "floating_since", "lost_contact_on"),
 )
 
-track(N_("organisation"), models.Organization, named_by=("code",))
+track(N_("organisation"), models.Organization, named_by=("code",), remembered=("id", "founded_on"))
 track(N_("organisation"), models.Placement, named_by=("organization__code", "starts_on"), remembered=OF_PLACEMENT)
 track(N_("organisation"), models.Office, models.Group, named_by=("organization__code", "starts_on"))
 track(N_("person"), models.Person, remembered=OF_PERSON)

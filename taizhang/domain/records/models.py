@@ -14,6 +14,7 @@ from django_stubs_ext import WithAnnotations
 from taizhang.core.days import end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.reviews.models import Submission, select_state
 from taizhang.kernel.ids import uuid7
@@ -52,11 +53,16 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
         return self.filter(submission__state=State.APPROVED)
 
     def with_parts(self) -> Self:
-        """Add `has_ballots`, `has_decisions` and `has_files`, so that a page queries no part that is missing."""
+        """Add `has_ballots`, `has_decisions`, `has_files` and `may_be_locked`, which spare a page needless queries."""
         parts = {"has_ballots": "Ballot", "has_decisions": "Decision", "has_files": "Evidence"}
         models_of = {name: apps.get_model("records", model) for name, model in parts.items()}
+        seals = Seal.objects.standing()
+        claims = Claim.objects.filter(
+            Exists(seals.filter(last_on__gte=OuterRef("duty__due_on"))), activity=OuterRef("pk")
+        )
         return self.annotate(
-            **{name: Exists(model._base_manager.filter(activity=OuterRef("pk"))) for name, model in models_of.items()}
+            may_be_locked=Exists(seals.filter(last_on__gte=OuterRef("held_on"))) | Exists(claims),
+            **{name: Exists(model._base_manager.filter(activity=OuterRef("pk"))) for name, model in models_of.items()},
         )
 
     def known_on(self, day: date) -> Self:
