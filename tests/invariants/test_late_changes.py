@@ -1,0 +1,198 @@
+"""What users and programs are told about a change to a locked period, and where that change counts."""
+
+import pickle
+from datetime import date, timedelta
+from io import BytesIO
+
+import pytest
+from django.urls import reverse
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.assessments.actions.assessments import add_missing_seals
+from taizhang.domain.duties.seals import Seal
+from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
+from taizhang.domain.orgs.actions.imports import undo_import
+from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.people import update_person
+from taizhang.domain.orgs.actions.placements import correct_founding_day, merge_organizations, rename_organization
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.orgs.names import placement
+from taizhang.domain.records.actions.reviews import undo_approvals
+from taizhang.domain.years.actions import lock_year, unlock_year
+from taizhang.kernel.ids import uuid7
+from taizhang.modules.dues.accounts import load_accounts
+from taizhang.modules.dues.actions import payments, remittances
+from taizhang.modules.dues.year_ledger import YearLedger
+from tests.domain.orgs.imports import offering
+from tests.domain.refusals import refused
+from tests.factories import orgs
+from tests.invariants.locked_district import LOCKED_ON, YEAR, december, load_district
+from tests.invariants.printouts import CORRECTED
+from tests.modules.dues.steps import find_balance, load_total
+from tests.response_texts import read_text
+from tests.web.district import browser_of, seen_lately
+
+pytestmark = pytest.mark.slow
+ROSTER = "/people/?on=2018-12-31"
+YEAR_BOOK = "/organizations/B2/printouts/year-book.docx?year=2018"
+
+
+@pytest.fixture
+def town(db, settings):
+    """The district on the day on which it has locked its year; the first branch took in 560 yuan and sent up 81."""
+    town = load_district()
+    town.lock("year-end page")
+    settings.TODAY = LOCKED_ON
+    return town
+
+
+@pytest.fixture
+def reader(town):
+    return seen_lately(browser_of(town.reader))
+
+
+def test_a_withdrawn_payment_stays_in_the_locked_year_and_is_reversed_in_the_next(town, reader):
+    payments.withdraw_payment(payment=town.payment, by=town.by)
+    account = load_accounts([town.first.pk], LOCKED_ON)[town.first.pk]
+    assert (account.before.held, account.year.monthly, account.total.held) == (479, -40, 439)
+    assert (find_balance(town.payer, YEAR.last), find_balance(town.payer, LOCKED_ON)) == (-200, -280)
+    ledgers = [YearLedger(year, LOCKED_ON).load_totals(placement(town.first, LOCKED_ON)) for year in (YEAR, YEAR.next)]
+    assert [(line.sums.total, line.sums.collected) for [line] in ledgers] == [(520, 560), (0, -40)]
+    for address in ("/dues/accounts/B1/", "/dues/accounts/B1/statement.docx"):
+        assert "（截至2018年12月31日）的冲销，影响结存-40.00元" in read_text(reader.get(address))
+    assert "冲销计入2019年1月1日" in reader.get(f"/dues/members/{town.payer.pk}/?year=2018").text
+
+
+def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):
+    remittances.reopen_remittance(remittance=town.remittances[2], by=town.officer)
+    assert load_total(town.first, LOCKED_ON).in_transit == 81
+    remittances.decide_remittance(remittance=town.remittances[2], accept=False, answer="未到账", by=town.officer)
+    held = [[load_total(side, day).held for side in (town.first, town.streets[0])] for day in (YEAR.last, LOCKED_ON)]
+    assert held == [[479, 47], [526, 0]]
+
+
+def test_a_later_merger_leaves_the_arrears_in_the_locked_ledger(town):
+    ledger = YearLedger(YEAR, Seal.objects.get().limit(date.max))
+    merge_organizations(organization=town.first, into=town.empty, on=date(2019, 1, 1), because="调整", by=town.officer)
+    lines = ledger.list_lines(ledger.load_totals(placement(town.first, YEAR.last)), [town.first.pk])
+    assert list(lines)[-1].owed == 6 * 480 - 560 - 40  # assessed, less paid and relieved
+
+
+def test_a_page_asks_first_and_then_returns_to_where_the_user_was(town, reader):
+    address = reverse("dues:payment_withdrawal", args=[town.payment.pk])
+    question = reader.post(address, HTTP_REFERER="/dues/accounts/B1/")
+    assert "2018年已定案" in question.text
+    assert 'name="came_from" value="/dues/accounts/B1/"' in question.text
+    assert load_total(town.first, LOCKED_ON).held == 479
+    answer = reader.post(address, {"corrects_locked": "on", "came_from": "/dues/accounts/B1/"}, HTTP_REFERER=address)
+    assert (answer.url, load_total(town.first, LOCKED_ON).held) == ("/dues/accounts/B1/", 439)
+
+
+@pytest.mark.parametrize(("day", "is_told"), [("2018-12-31", True), ("2019-01-20", False)])
+def test_the_record_form_names_the_lock(reader, day, is_told):
+    typed = {"id": uuid7(), "organization": "B1", "institutions": "L05", "held_on": day, "title": "党日"}
+    assert ("2018年已定案" in reader.post(reverse("records:preview"), typed).text) is is_told
+
+
+def test_the_reviewer_is_told_and_can_undo_a_late_approval(town, reader):
+    record = town.waiting[0]
+    for address in (f"/records/{record.pk}/", f"/reviews/{record.submission_id}/"):
+        assert "2018年已定案" in reader.get(address).text
+    assert "2018年已定案" in reader.post("/reviews/approvals/", {"id": record.submission_id}).text
+    town.approve(record)
+    assert record.title in reader.get("/records/?organization=B1&state=approved").text
+    assert undo_approvals(submission_ids=[record.submission_id], because="点错了", by=town.officer).count == 1
+
+
+def test_the_list_behind_a_locked_summary_has_the_states_of_the_lock(town, reader, settings):
+    town.approve(town.waiting[0])
+    settings.TODAY = LOCKED_ON + timedelta(days=1)
+    address = f"/records/?organization=B1&period=2018&state=submitted&on={LOCKED_ON}"
+    assert town.waiting[0].title in seen_lately(reader).get(address).text
+
+
+@pytest.mark.parametrize("address", ["/summary/?period=2018&organization=B1", YEAR_BOOK.replace("B2", "B1")])
+def test_a_later_day_shows_the_corrected_view_and_says_so(town, reader, address):
+    town.record(15, title="补录的党日")
+    for query, is_shown in (("", False), (f"&on={LOCKED_ON}", True)):
+        text = read_text(reader.get(address + query))
+        assert ("补录的党日" in text, "更正后的情况" in text) == (is_shown, is_shown)
+
+
+@pytest.mark.parametrize(("day", "periods"), [("2018-12-31", ["2018"]), ("2019-01-01", None)])
+def test_the_api_accepts_a_members_date_and_names_the_locked_period(town, reader, day, periods):
+    body = {"id": str(uuid7()), "on": day, "ground": "died", "because": "补录"}
+    answer = reader.post(
+        f"/api/v1/people/{town.mover.pk}/departure", body, content_type="application/json", HTTP_IF_MATCH="*"
+    )
+    assert answer.status_code < 300, answer.text
+    assert answer.json().get("locked_periods") == periods
+
+
+def test_a_new_occupation_marks_only_the_lists_that_may_show_it(town, reader):
+    update_person(person=town.mover, changes={"job": "教师"}, because="调动", by=town.by)
+    assert [CORRECTED in read_text(reader.get(address)) for address in (ROSTER, YEAR_BOOK)] == [True, False]
+
+
+def test_an_exported_roster_that_says_it_was_corrected_can_be_imported_again(town, reader):
+    end_membership(person=town.plain, on=december(27), ground=Ending.DIED, by=town.by)
+    run = offering.offer(BytesIO(reader.get(f"{ROSTER}&organization=B1&format=xlsx").getvalue()), by=town.by).run
+    assert offering.numbers(run) == (0, 0, 8, 0)
+
+
+def test_a_new_lock_keeps_what_is_known_then_and_bookings_stay_where_they_were_made(town, reader):
+    town.record(15, title="补录的党日")
+    end_membership(person=town.plain, on=december(27), ground=Ending.DIED, by=town.by)
+    payments.withdraw_payment(payment=town.payment, by=town.by)
+    assert CORRECTED in reader.get(ROSTER).text
+    unlock_year(office=town.top, year=YEAR.year, by=town.officer)
+    payments.withdraw_collection(collection=town.collection, by=town.by)
+    lock_year(office=town.top, year=YEAR.year, by=town.officer)
+    assert "补录的党日" in reader.get("/summary/?period=2018&organization=B1").text
+    assert CORRECTED not in reader.get(ROSTER).text
+    assert [load_total(town.first, day).monthly for day in (YEAR.last, LOCKED_ON)] == [280, 240]
+
+
+def test_the_return_that_was_saved_before_the_lock_cannot_be_replaced(town):
+    with refused("periods.locked"):
+        town.save_return()
+
+
+def test_results_that_an_earlier_release_locked_without_a_seal_lock_their_year(db):
+    town = load_district()
+    town.lock("yearly assessment")
+    locked_at = Seal.objects.get().at
+    Seal.objects.all().delete()
+    for _run in range(2):
+        add_missing_seals(by=town.by)
+    assert Seal.objects.get().at == locked_at
+    with refused("assessments.locked-tree"):
+        rename_organization(
+            organization=town.first, name="先锋", short_name="", on=YEAR.last, because="调整", by=town.by
+        )
+
+
+def test_the_day_of_a_lock_ends_with_the_lock_and_is_cached_apart_from_the_plain_day(town):
+    day = pickle.loads(pickle.dumps(Seal.objects.get().limit(date.max)))
+    assert end_of_day(day) == town.now + timedelta.resolution
+    assert len({day, LOCKED_ON}) == len({repr(day), repr(LOCKED_ON)}) == 2
+    assert (day + timedelta(days=1), day.replace(day=1)) == (date(2019, 1, 21), date(2019, 1, 1))
+
+
+def test_an_import_cannot_be_undone_once_its_organisations_are_in_a_locked_period(db):
+    town = load_district()
+    preview = offering.offer(offering.divisions("410103099,新城街道,410103,street"), "divisions", by=town.officer)
+    run = apply_in_transaction(run=preview.run, where=offering.WholeTree(), by=town.officer)
+    town.now += timedelta(days=1)
+    lock_year(office=town.top, year=YEAR.year, by=town.officer)
+    with refused("assessments.locked-tree"):
+        undo_import(run=run, by=town.officer)
+
+
+def test_a_founding_cannot_be_moved_out_of_the_return_of_a_locked_year(db):
+    town = load_district()
+    branch = orgs.branch(town.streets[0], founded_on=date(2018, 3, 1))
+    town.lock("year-end page")
+    correct_founding_day(organization=branch, on=YEAR.first, because="查档", by=town.officer)
+    with refused("assessments.locked-tree"):
+        correct_founding_day(organization=branch, on=date(2017, 12, 31), because="查档", by=town.officer)
