@@ -132,10 +132,9 @@ def test_both_parts_of_a_month_are_stored_once_however_often_their_files_are_imp
 @pytest.mark.parametrize(("answer", "added"), [("further", ["40,2018-04-08"]), ("total", [REST]), ("recorded", [])])
 def test_an_amount_beyond_what_is_still_owed_is_asked_about(town, answer, added):
     store(offer_payments(HALF))
-    run = offer_payments("40,2018-04-08")
-    assert list_questions(run) == ["repeated"]
-    for waiting in (run, None):
-        run = waiting or offer_payments("40,2018-04-08")
+    assert list_questions(offer_payments("40,2018-04-08")) == ["repeated"]
+    for _time in range(2):
+        run = offer_payments("40,2018-04-08")
         import_runs.answer(run=run, answers={"repeated": answer}, **RIGHTS)
         assert store(run) == [HALF, *added]
 

@@ -58,14 +58,11 @@ def _show_table(
             if shown_text(table.sheet.rows[number - 1][column]) != name:
                 notes[number][column] = CellNote(read_as=name)
     new = ((NEW, gettext("Add as a new column")),) if plan.may_publish else ()
+    row_states = [(change.typed.row, state) for change, state in states.items()]
     return TableView(
         table,
         {column: show_column(plan, definition, part, column, key) for column, key in used.items()},
-        {
-            number: state
-            for change, state in states.items()
-            for number in (change.typed.row.number, *change.typed.row.joined)
-        },
+        {number: state for row, state in row_states for number in (row.number, *row.joined)},
         {number: cells for number, cells in notes.items() if cells},
         meanings=(*list_meanings(plan.reading, table.head.columns), *new),
         label=table.sheet.name if len(plan.reading.tables) > 1 else "",

@@ -84,9 +84,7 @@ class _OrganizationCreator:
     def __init__(self, directory: Directory, by: Actor) -> None:
         self.directory, self.by, self.done = directory, by, CreationResult()
         self.fresh: dict[int, ListedOrganization] = {}  # by the identity of what is known
-        self._stated: dict[
-            tuple[str, str], Any
-        ] = {}  # what the first row says, by the organisation's code and the item
+        self._stated: dict[tuple[str, str], Any] = {}  # what the first row says, by code and item
 
     @cached_property
     def _described(self) -> dict[str, Any]:
@@ -131,7 +129,7 @@ class _OrganizationCreator:
         if len(organizations) > 1:
             each.refuse(row, "name", _ambiguous_error(values["name"], organizations))
         else:
-            self._drop_contradictions(listed)
+            _drop_contradictions(listed, self._stated)
             self._attempt(listed, "founded_on", self._compare)
         return None
 
@@ -140,44 +138,20 @@ class _OrganizationCreator:
         values, organization = listed.row.said, listed.one
         if "founded_on" in values and not says_day(values, "founded_on", organization.founded_on):
             listed.before["founded_on"] = str(organization.founded_on)
-        category = _compare_unit(listed, self._described[organization.code])
+        stored = self._described[organization.code]
+        category = _compare_unit(listed, stored)
         if organization not in self.directory.find(values["name"]):  # the row names it by its code
             listed.before["name"] = organization.name
-        listed.elected_on = self._described[organization.code][ELECTED_ON] if ELECTED_ON in values else None
+        listed.elected_on = stored[ELECTED_ON] if ELECTED_ON in values else None
         if says_later_election(listed.row, listed.elected_on):
             listed.before[ELECTED_ON] = str(listed.elected_on or "")
-        listed.row.unstored += self._list_unstored(listed)
+        listed.row.unstored += _list_unstored(listed, self.directory, stored, self._short_names.get(stored["code"], ""))
         if not listed.before:
             self.done.unchanged.append(listed)
             return
         with transaction.atomic():  # a refusal here concerns this row alone
             self._correct(listed, category)
         self.done.changed.append(listed)
-
-    def _drop_contradictions(self, listed: ListedOrganization) -> None:
-        """Let the first of several rows about one organisation count where they differ."""
-        row = listed.row
-        for key in ("founded_on", "category", ELECTED_ON, *UNIT_ITEMS):
-            if row.said.get(key) and self._stated.setdefault((listed.one.code, key), row.said[key]) != row.said[key]:
-                del row.said[key]
-                row.unstored.append(key)
-
-    def _list_unstored(self, listed: ListedOrganization) -> list[str]:
-        """List the items that differ from the register, and that a list does not change in an existing organisation."""
-        values = listed.row.said
-        known = listed.one
-        word = values.get("kind", "")
-        above = known.above.kind if known.above else None
-        kind = parse_kind_word(word, known.name, above) if word and not parse_category(word) else None
-        parents = self.directory.find(values["parent"]) if values.get("parent") else []
-        agreements = {
-            "short_name": "name" in listed.before or values.get("short_name") == self._short_names.get(known.code),
-            "contact_name": values.get("contact_name") == self._described[known.code]["contact_name"],
-            "kind": kind in (None, known.kind) or (kind is Kind.BRANCH and known.kind in BRANCHES),
-            # A row without a code was recognised by its parent.
-            "parent": not (values.get("code") and known.above) or known in parents or known.above in parents,
-        }
-        return [key for key, agrees in agreements.items() if values.get(key) and not agrees]
 
     def _correct(self, listed: ListedOrganization, category: Category | None) -> None:
         organization, one = Organization.objects.get(code=listed.one.code), listed.one
@@ -252,6 +226,35 @@ class _OrganizationCreator:
             parent=above.code,
             described=described,
         )
+
+
+def _drop_contradictions(listed: ListedOrganization, stated: dict[tuple[str, str], Any]) -> None:
+    """Let the first of several rows about one organisation count where they differ."""
+    row = listed.row
+    for key in ("founded_on", "category", ELECTED_ON, *UNIT_ITEMS):
+        if row.said.get(key) and stated.setdefault((listed.one.code, key), row.said[key]) != row.said[key]:
+            del row.said[key]
+            row.unstored.append(key)
+
+
+def _list_unstored(
+    listed: ListedOrganization, directory: Directory, stored: dict[str, Any], short_name: str
+) -> list[str]:
+    """List the items that differ from the register, and that a list does not change in an existing organisation."""
+    values = listed.row.said
+    known = listed.one
+    word = values.get("kind", "")
+    above = known.above.kind if known.above else None
+    kind = parse_kind_word(word, known.name, above) if word and not parse_category(word) else None
+    parents = directory.find(values["parent"]) if values.get("parent") else []
+    agreements = {
+        "short_name": "name" in listed.before or values.get("short_name") == short_name,
+        "contact_name": values.get("contact_name") == stored["contact_name"],
+        "kind": kind in (None, known.kind) or (kind is Kind.BRANCH and known.kind in BRANCHES),
+        # A row without a code was recognised by its parent.
+        "parent": not (values.get("code") and known.above) or known in parents or known.above in parents,
+    }
+    return [key for key, agrees in agreements.items() if values.get(key) and not agrees]
 
 
 def _compare_unit(listed: ListedOrganization, stored: dict[str, Any]) -> Category | None:
