@@ -62,7 +62,7 @@ MARKS = {
     # She has an account, and its administrator tells namesakes apart by the masked number.
     "identity number after the move": Mark(f"****{MOVER_NUMBER[-4:]}", NEW_HOME | {"system_admin"}),
     "member of the moved branch": Mark("随迁标记", NEW_HOME | {"audit_admin"}),  # The trail names its subjects.
-    "entry of the moved branch": Mark("迁册标记", NEW_HOME - {"leader"}),
+    "entry of the moved branch": Mark("迁册标记", NEW_HOME | {"audit_admin"}),
 }
 CARE = """
 register: care
@@ -143,12 +143,13 @@ def _plant_appraisal(there: World) -> Iterator[Model]:
 
 
 def _plant_entries(there: World) -> Iterator[Model]:
-    """Enter two households in a register that is declared sensitive only afterwards."""
+    """Enter one household in a register that is declared sensitive afterwards, and one in an ordinary register."""
     cast = there.cast
     care = registers.register(text=CARE)
     day = date(2018, 5, 2)
     yield registers.entry(care, cast.first, day, who=MARKS["sensitive entry"].text, visitor=str(cast.member.person_id))
-    yield registers.entry(care, cast.second, day, who=MARKS["entry of the moved branch"].text)
+    ordinary = registers.register(text=CARE.replace("care", "help").replace("慰问", "帮扶"))
+    yield registers.entry(ordinary, cast.second, day, who=MARKS["entry of the moved branch"].text)
     registers.register(text=CARE.replace("version: 1", "version: 2\nsensitive: true"))
 
 
