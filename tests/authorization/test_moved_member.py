@@ -12,6 +12,7 @@ from django.db import transaction
 from django.test import Client
 
 from taizhang.domain.orgs.models import Exemption
+from taizhang.modules.experts.models import Expert
 from tests.authorization import moved_member
 from tests.authorization.matrix import ROWS
 from tests.authorization.moved_member import EARLIER, KEPT, NEW, NEW_DUES, NEW_MARKERS, TODAY, get_mover
@@ -107,6 +108,8 @@ def test_no_route_tells_the_former_branch_what_the_new_one_recorded(there):
         *list_searches(there),
     ]
     Exemption.objects.update(ends_on=EARLIER.replace(day=16))  # else the matrix's exemption would hide the hours
+    # The matrix makes her the expert of the branch's own consultation, which rightly needs another once she has left.
+    Expert.objects.filter(person=get_mover(there)).update(person=there.cast.member.person)
     moved_member.move(there)
     client = seen_lately(browser_of(there.cast.secretary))
     with transaction.atomic():
