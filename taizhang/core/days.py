@@ -47,6 +47,11 @@ class LockedDay(date):
         return self.year, self.month, self.day, self.cutoff
 
 
+def keep_cutoff(day: date, known_on: date) -> date:
+    """Return a day as it was known at the same lock as another one, if that is a locked day."""
+    return LockedDay(day.year, day.month, day.day, known_on.cutoff) if isinstance(known_on, LockedDay) else day
+
+
 def end_of_day(on: date) -> datetime:
     """Return the first moment after a local day; the day of a lock ends with the lock."""
     end = timezone.make_aware(datetime.combine(on + timedelta(days=1), time.min))

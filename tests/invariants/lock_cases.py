@@ -9,6 +9,7 @@ from typing import Any
 
 from taizhang.domain.access.actions import staffing
 from taizhang.domain.duties.actions import issue, packs, waivers
+from taizhang.domain.duties.actions.decisions import Decided, revise_decisions
 from taizhang.domain.orgs.actions import (
     absences,
     admissions,
@@ -94,9 +95,11 @@ def list_additions(town: District) -> list[Case]:
     branch = {"organization_id": town.first.pk}
     late = town.build_record(11, decisions=(DecisionEntry(text="慰问", due_on=december(28)),))
     bonus = points.ManualEntry(**branch, rule=town.points.rule, happened_on=DAY, because="表彰")
+    postponed = {"title": "走访", "assignee_id": None, "decided_on": december(4), "due_on": LOCKED_ON}
     lesson = HomeLessonEntry(held_on=DAY, **MORNING, topic="党章")
     return [
         call(organizations.create_organization, entry=_build_branch(town)),
+        call(revise_decisions, decisions=[Decided(decision_id=town.open_decision.source_id, **branch, **postponed)]),
         call(issue.issue_duties, period=Period.parse("2018-M11"), on=LOCKED_ON),
         call(issuing.issue_period, period=Period.parse("2018-M10"), on=LOCKED_ON),
         call(issuing.issue_due_months, on=LOCKED_ON),

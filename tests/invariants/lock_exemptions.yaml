@@ -3,7 +3,7 @@
 An action that has a case calls it, or it calls such an action or shares its check:
   access: add_staff_member
   duties: continue_pack drop_decisions from_decisions fulfil issue_open_duties replan_duties restore_pack
-    revise_decisions unfulfil withdraw_pack withdraw_waivers
+    unfulfil withdraw_pack withdraw_waivers
   learning: offer_course
   orgs: appoint_people create_groups create_organizations exempt_people register_people
   points: reverse_sources

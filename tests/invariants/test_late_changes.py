@@ -2,6 +2,7 @@
 
 import pickle
 from datetime import date, timedelta
+from functools import partial
 from io import BytesIO
 
 import pytest
@@ -10,6 +11,7 @@ from django.urls import reverse
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import end_membership
@@ -18,11 +20,13 @@ from taizhang.domain.orgs.actions.placements import correct_founding_day, merge_
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import undo_approvals
+from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.years.actions import lock_year, unlock_year
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.year_ledger import YearLedger
+from taizhang.web.orgs.figures import OrganizationFigures
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
 from tests.factories import orgs
@@ -196,3 +200,19 @@ def test_a_founding_cannot_be_moved_out_of_the_return_of_a_locked_year(db):
     correct_founding_day(organization=branch, on=YEAR.first, because="查档", by=town.officer)
     with refused("assessments.locked-tree"):
         correct_founding_day(organization=branch, on=date(2017, 12, 31), because="查档", by=town.officer)
+
+
+def test_the_lights_of_a_locked_summary_ignore_decisions_that_are_approved_later(town, reader):
+    address = "/summary/?period=2018&format=xlsx"
+    before = read_text(reader.get(address))
+    decisions = tuple(DecisionEntry(text=f"走访第{number}户", due_on=december(20)) for number in range(9))
+    lights = partial(OrganizationFigures, ("/",), Seal.objects.get().limit(YEAR.last))
+    owed = lights().light(town.first.pk)
+    town.approve(town.record(15, decisions=decisions))
+    assert (lights().light(town.first.pk), read_text(reader.get(address))) == (owed, before)
+
+
+def test_a_suspension_and_a_return_in_the_open_year_correct_nothing(town, reader):
+    end_membership(person=town.plain, on=date(2019, 1, 5), ground=Ending.SUSPENDED, by=town.by)
+    readmit_member(person=town.plain, to=town.first, on=LOCKED_ON, because="恢复党籍", by=town.by)
+    assert CORRECTED not in reader.get(ROSTER).text

@@ -26,6 +26,7 @@ from taizhang.domain.duties.seals import Seal, list_office_labels, list_seals
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models import Exemption, Membership, Organization, PastAbsence, Person, Placement, Post
 from taizhang.domain.orgs.models.absence import AbsenceKind
+from taizhang.domain.orgs.models.person import Registration
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
@@ -34,6 +35,7 @@ VERB = "periods.correct"
 LISTED: tuple[type[Model], ...] = (Person, Membership, Post, Exemption, PastAbsence)
 PREVIEWED_VERBS = ("imports.apply", "people.merge", "people.withdraw")  # whose previews ask about locked periods
 ABSENCES = {"floating_since": AbsenceKind.FLOATING.value, "lost_contact_on": AbsenceKind.LOST_CONTACT.value}
+UNDATED_ENDINGS = (Registration.SUSPENDED, Registration.EXPELLED)  # Without a day, they hold for every period.
 Columns = dict[str, Any]
 
 
@@ -180,8 +182,10 @@ def _read_dated(row: Columns, seal: Seal) -> Iterator[MemberFact]:
 
 def _read_person(row: Columns, seal: Seal) -> Iterator[MemberFact]:
     key = row["id"]
-    particulars = ("born_on", "ethnicity", "education", "job", "registration")
-    yield MemberFact(Aspect.NAMES, key, (row["name"], row["sex"], row["joined_on"]))
+    particulars = ("born_on", "ethnicity", "education", "job")
+    yield MemberFact(
+        Aspect.NAMES, key, (row["name"], row["sex"], row["joined_on"], row["registration"] in UNDATED_ENDINGS)
+    )
     yield MemberFact(Aspect.PARTICULARS, key, tuple(row[column] for column in particulars))
     yield MemberFact(Aspect.NUMBERS, key, (row["id_masked"], row["phone_masked"]))
     for column in ("joined_on", "confirmed_on"):

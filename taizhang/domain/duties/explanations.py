@@ -11,7 +11,7 @@ from django.db.models import Count, Exists, OuterRef, Q, Subquery
 from django.db.models.functions import JSONObject, TruncDate
 
 from taizhang.core.actor import Actor
-from taizhang.core.days import end_of_day
+from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.names import office_name
 from taizhang.domain.reviews.models import LATE_AFTER, Submission, SubmissionQuerySet, last_return_reason
@@ -33,7 +33,12 @@ class ExplanationQuerySet(models.QuerySet["Explanation"]):
 
     def late_on(self, on: date) -> Self:
         """Return those that had waited for more than a week, of duties that are still neither met nor waived."""
-        return self.waiting_on(on).filter(at__date__lt=on - LATE_AFTER, duty__fulfilment=None, duty__waiver=None)
+        is_unmet = Q(duty__fulfilment=None)
+        is_owed = Q(duty__waiver=None)
+        if isinstance(on, LockedDay):
+            is_unmet |= Q(duty__fulfilment__learnt_at__gte=on.cutoff)
+            is_owed |= Q(duty__waiver__at__gte=on.cutoff)
+        return self.waiting_on(on).filter(is_unmet, is_owed, at__date__lt=on - LATE_AFTER)
 
     def accepted_on(self, on: date) -> Self:
         """Return those that leave the organisation nothing to do by the end of a day: they wait, or were noted."""

@@ -11,6 +11,7 @@ from django.db.models import Count, Q
 from django.utils.functional import cached_property
 
 from taizhang.core.cache import cached
+from taizhang.core.days import keep_cutoff
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.queries import Lights, LightStatus, calculate_lights, find_published_day
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -84,7 +85,7 @@ class OrganizationFigures:
     @cached_property
     def lights(self) -> Lights:
         """The lines of all, by organisation; none while no pack rules."""
-        return calculate_lights(self.paths, find_published_day(self.on))
+        return calculate_lights(self.paths, keep_cutoff(find_published_day(self.on), self.on))
 
     @cached_property
     def _places(self) -> list[tuple[UUID, str]]:

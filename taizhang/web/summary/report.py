@@ -12,6 +12,7 @@ from django.db.models import Count, Q, Sum
 from django.utils.functional import cached_property
 from django.utils.translation import gettext, pgettext, pgettext_lazy
 
+from taizhang.core.days import keep_cutoff
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kind_rules import KIND_RULES
@@ -237,7 +238,7 @@ class SummaryReport:
         yield SummaryLine(gettext("Points for activities in this period"), points, opens="/points/?" + urlencode(query))
 
     def _lights(self) -> Iterator[SummaryLine]:
-        figures = OrganizationFigures((self.place.path,), self.book.tree_on)
+        figures = OrganizationFigures((self.place.path,), keep_cutoff(self.book.tree_on, self.request.on))
         names = {
             Light.GREEN: pgettext("light", "Green"),
             Light.YELLOW: pgettext("light", "Yellow"),

@@ -15,6 +15,7 @@ from taizhang.domain.duties.actions.fulfil import hold
 from taizhang.domain.duties.actions.waivers import LONGEST_REASON
 from taizhang.domain.duties.explanations import DutySubmission
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
+from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 
@@ -52,10 +53,13 @@ def from_decisions(*, decisions: Sequence[Decided], by: Actor) -> list[Duty]:
 
 @action
 def revise_decisions(*, decisions: Sequence[Decided], by: Actor) -> None:
-    """Let the duties of decisions follow a new text and, unless they are met, a new day."""
+    """Let the duties of decisions follow a new text and, unless they are met, a new day; not in a locked period."""
     wanted = {decision.decision_id: _duty(decision, by) for decision in decisions}
     changed = []
-    for duty in Duty.objects.filter(source_id__in=list(wanted)).annotate(met=F("fulfilment")):
+    duties = list(Duty.objects.filter(source_id__in=list(wanted)).annotate(met=F("fulfilment")))
+    duties = leave_out_locked(duties, lambda duty: (duty.organization_id, duty.due_on))
+    duties = leave_out_locked(duties, lambda duty: (duty.organization_id, wanted[cast(UUID, duty.source_id)].due_on))
+    for duty in duties:
         names = REVISED[:1] if duty.met else REVISED
         values = {name: getattr(wanted[cast(UUID, duty.source_id)], name) for name in names}
         if any(getattr(duty, name) != value for name, value in values.items()):
