@@ -130,7 +130,9 @@ class Terms:
     def is_in_balance(self, month: Month) -> bool:
         """Check whether payments for a month count in the balance; those for months of other books are no credit."""
         if month.organization_id is None:
-            return self.is_after_end(month.first)
+            # Nothing is owed for a month that began after a departure, even if the member returned during it.
+            begun = [stay for stay in self.stays if stay.first <= month.first]
+            return bool(begun) and not any(stay.holds(month.first) for stay in begun)
         return not month.is_stated and self.find_amount(month.first) is not None
 
     def _list_stays(self, month: date) -> list[Stay]:

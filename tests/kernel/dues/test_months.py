@@ -93,3 +93,10 @@ def test_six_months_are_paid_afterwards_and_a_quarter_at_once():
         schedule.plan_payment(DECEMBER, A, date(2018, 5, 31))
     with pytest.raises(Refused, match="up to February 2019"):
         schedule.plan_payment(DECEMBER, A, date(2019, 3, 1))
+
+
+@pytest.mark.parametrize(("returned", "credit"), [(1, 0), (2, 10), (28, 10)])
+def test_an_advance_for_the_month_of_a_return_is_a_credit_unless_that_month_is_owed(returned, credit):
+    stays = [Stay(A, LONG_AGO, date(2018, 1, 30)), Stay(B, date(2018, 2, returned))]
+    paid = {date(2018, 1, 1): Decimal(10), date(2018, 2, 1): Decimal(10)}
+    assert Schedule(Terms(stays, TEN), paid).find_credit(date(2018, 2, 28)) == credit
