@@ -155,7 +155,7 @@ def last_handed_in(on: date) -> Subquery:
         state="known_state",
         because=last_return_reason("pk"),
     )
-    submissions = _records().in_states((State.SUBMITTED, State.RETURNED), on)
+    submissions: models.QuerySet[Any] = _records().in_states((State.SUBMITTED, State.RETURNED), on)
     ordered = submissions.order_by("-known_state", "-submitted_at")  # "submitted" comes first
     return Subquery(ordered.values(told=data)[:1])
 

@@ -95,7 +95,8 @@ class Seal(BaseModel):
     def limit(self, on: date) -> LockedDay:
         """Return a day, or that of the lock if it is earlier, as it was known at the moment of the lock."""
         day = min(on, timezone.localdate(self.at))
-        return LockedDay(day.year, day.month, day.day, self.at + timedelta.resolution)
+        locked: LockedDay = LockedDay(day.year, day.month, day.day, self.at + timedelta.resolution)
+        return locked
 
 
 class Due(Protocol):

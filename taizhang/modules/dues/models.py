@@ -72,7 +72,7 @@ class BookedQuerySet(WithdrawableQuerySet[M]):
 
         They are annotated with that day, `counts_on`, with its year, `counts_in`, and with `reversed_on`.
         """
-        rows = self.with_reversal().annotate(counts_on=day, counts_in=ExtractYear(day))
+        rows: models.QuerySet[Any] = self.with_reversal().annotate(counts_on=day, counts_in=ExtractYear(day))
         return rows.filter(Q(withdrawn_at=None) | Q(reversed_on__gt=F("counts_on")))
 
 

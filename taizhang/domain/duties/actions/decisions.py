@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, timedelta
-from typing import cast
+from typing import Any, cast
 from uuid import UUID
 
 from django.db.models import F
@@ -56,7 +56,7 @@ def revise_decisions(*, decisions: Sequence[Decided], by: Actor) -> None:
     """Let the duties of decisions follow a new text and, unless they are met, a new day; not in a locked period."""
     wanted = {decision.decision_id: _duty(decision, by) for decision in decisions}
     changed = []
-    duties = list(Duty.objects.filter(source_id__in=list(wanted)).annotate(met=F("fulfilment")))
+    duties: list[Any] = list(Duty.objects.filter(source_id__in=list(wanted)).annotate(met=F("fulfilment")))
     duties = leave_out_locked(duties, lambda duty: (duty.organization_id, duty.due_on))
     duties = leave_out_locked(duties, lambda duty: (duty.organization_id, wanted[cast(UUID, duty.source_id)].due_on))
     for duty in duties:
