@@ -29,13 +29,13 @@ def notify_published(assessment: Assessment, by: Actor) -> int:
     return _notify_judged(assessment, Kind.SCORE_PUBLISHED, {}, by)
 
 
-def notify_objection(objection: Objection, by: Actor) -> int:
-    """Notify the people who answer objections for this office."""
+def notify_objection(objection: Objection, scorers: Collection[UUID], by: Actor) -> int:
+    """Notify the people who answer objections for this office, except those who may not answer this one."""
     assessment = objection.assessment
     people = holders(Permission.SCORES_ANSWER, on=by.on, organization_id=assessment.organization_id)
     name = find_nearest_place(objection.organization_id, by.on).short_name
     return notify(
-        people=people,
+        people=[person for person in people if person not in {*scorers, objection.by_id}],
         kind=Kind.OBJECTION_RAISED,
         about=About("objection", objection.pk, name_assessment(assessment)),
         link=f"/scores/objections/{objection.pk}/",

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.db import IntegrityError, transaction
 
+from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.actions.objections import (
     ObjectionEntry,
     answer_objection,
@@ -17,7 +18,7 @@ from taizhang.domain.inspections.models import Visit
 from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments.quarter import AFTER, CLOSING, WINDOW, answered, by, closed, objected, second
-from tests.factories import assessments, inspections
+from tests.factories import access, assessments, inspections
 from tests.factories.orgs import SEED, branch
 
 pytestmark = pytest.mark.slow
@@ -115,6 +116,14 @@ def test_who_gave_the_mark_does_not_answer_the_objection_to_it(cast, node):
     assert refusal.value.code == "assessments.own-mark"
     objection.refresh_from_db()
     assert objection.upheld is None
+
+
+def test_who_gave_the_mark_is_not_asked_to_answer_the_objection_to_it(cast):
+    access.grant(cast.street_officer, Role.DISTRICT_OFFICE, cast.district)
+    objected(cast, closed(cast))
+    asked = set(Notice.objects.filter(kind="objection-raised").values_list("person", flat=True))
+    assert cast.district_officer.person_id in asked
+    assert cast.street_officer.person_id not in asked
 
 
 def test_who_inspected_does_not_answer_the_objection_to_the_visit(cast):

@@ -56,7 +56,7 @@ def raise_objection(*, assessment: Assessment, entry: ObjectionEntry, by: Actor)
         by_name=by.name,
         at=by.at,
     )
-    notify_objection(objection, by)
+    notify_objection(objection, find_scorers(objection, result), by)
     note(_note("assessments.object", objection, by))
     return objection
 
