@@ -4,16 +4,12 @@ from __future__ import annotations
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.duties.late_changes import (
-    build_locked_refusal,
-)
-from taizhang.domain.duties.seals import Seal
+from taizhang.domain.duties.late_changes import build_locked_refusal
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.reports.models import AnnualReturn
-from taizhang.domain.reports.statistics.returns import ReturnSheet
+from taizhang.domain.reports.statistics.returns import ReturnSheet, find_holding_seal
 from taizhang.domain.reports.statistics.tables import find_faults, load_return_form
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.periods import Period
 
 
 @action
@@ -40,7 +36,8 @@ def save_annual_return(*, office: Organization, sheet: ReturnSheet, from_sheet: 
             wanted=fault.wanted,
         )
     Organization.objects.select_for_update(no_key=True).get(pk=office.pk)
-    _require_replaceable(office, sheet.year)
+    if seal := find_holding_seal(AnnualReturn.objects.filter(organization=office, year=sheet.year).first()):
+        raise build_locked_refusal(seal)
     values = {"numbers": numbers, "from_sheet": from_sheet, "kept_at": by.at}
     annual_return, _new = AnnualReturn.objects.update_or_create(
         organization=office, year=sheet.year, defaults={**values, "kept_by_id": by.person_id, "kept_by_name": by.name}
@@ -48,12 +45,3 @@ def save_annual_return(*, office: Organization, sheet: ReturnSheet, from_sheet: 
     total = numbers[office.code].get("total", 0)
     note(Note("statistics.keep", annual_return, by, office.pk, label=str(sheet.year), details={"members": total}))
     return annual_return
-
-
-def _require_replaceable(office: Organization, year: int) -> None:
-    """Refuse to replace the return with which a year was locked; one that was saved afterwards can be corrected."""
-    saved = AnnualReturn.objects.filter(organization=office, year=year).first()
-    days = Period.of_year(year)
-    seals = Seal.objects.standing().of(office.pk).filter(first_on=days.first, last_on=days.last)
-    if saved and (seal := seals.filter(at__gte=saved.kept_at).first()):
-        raise build_locked_refusal(seal)

@@ -19,7 +19,7 @@ from taizhang.core.cache import cached
 from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.duties.corrections import Aspect, describe_correction
-from taizhang.domain.duties.seals import find_seal
+from taizhang.domain.duties.seals import Seal, find_seal
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.models import AnnualReturn
 from taizhang.domain.reports.statistics.counts import count_columns
@@ -159,6 +159,15 @@ def load_annual_return(place: Placement, year: int, today: date) -> AnnualReturn
     seal = find_seal(place.path, Period.of_year(year)) if year < today.year else None
     note = describe_correction(seal, place.path, [Aspect.PARTICULARS]) if seal else ""
     return AnnualReturnView(ReturnSheet(place.organization.code, year, lines, note), days, faults, kept_of.get(year))
+
+
+def find_holding_seal(saved: AnnualReturn | None) -> Seal | None:
+    """Find the seal that locked a year with a saved return; one that was saved afterwards can still be replaced."""
+    if saved is None:
+        return None
+    year = Period.of_year(saved.year)
+    seals = Seal.objects.standing().of(saved.organization_id)
+    return seals.filter(first_on=year.first, last_on=year.last, at__gte=saved.kept_at).first()
 
 
 def list_units(place: Placement, year: CountedYear) -> dict[str, Unit]:

@@ -22,6 +22,7 @@ from taizhang.domain.reports.statistics.counts import PRESENT_FACTS
 from taizhang.domain.reports.statistics.movements import TOTAL, CountedYear
 from taizhang.domain.reports.statistics.returns import (
     ReturnSheet,
+    find_holding_seal,
     list_units,
     load_annual_return,
     read_return_workbook,
@@ -75,6 +76,7 @@ def statistics(request: PageRequest, code: str) -> HttpResponse:
         "year": year,
         "lacking_year": lacking_year,
         "years": list_years(request.today),
+        "is_final": find_holding_seal(annual_return.kept) is not None,
         "may_keep": has_permission_over(request, WRITE, place),
     }
     return render_page(request, "reports/statistics/statistics.html", context)
