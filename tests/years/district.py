@@ -1,169 +1,133 @@
-"""A district of four branches, in which every event is carried out by the product's actions and noted in the model."""
+"""The state of a simulated district: what the model expects of it, and how an event chooses its subject and user."""
 
-from collections.abc import Callable
+from collections import Counter
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from datetime import date, time
-from decimal import Decimal
-from itertools import count
+from datetime import date, timedelta
 from random import Random
+from typing import Any, TypeVar
+from uuid import UUID
 
-from taizhang.core.actor import Actor
-from taizhang.domain.access.models import Account
-from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.orgs.actions.people import PersonEntry, register_person
-from taizhang.domain.orgs.actions.posts import appoint_person
-from taizhang.domain.orgs.kinds import PostKind
+from django.utils import timezone
+
+from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.orgs.models.person import Standing
-from taizhang.domain.records.actions.records import submit_record
-from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.domain.records.entry import RecordEntry
-from taizhang.kernel.dues.payers import Payer
-from taizhang.modules.dues.actions.assessments import assess_dues
-from taizhang.modules.dues.actions.payments import collect_dues
-from taizhang.modules.dues.entries import AssessmentEntry, PaymentEntry, RollEntry
-from taizhang.modules.dues.members import load_members
-from tests.factories import access, duties, orgs, schemes
-from tests.modules.attempts import local_time
-from tests.years.model import Member, Span
+from taizhang.kernel.periods import Period
+from tests.years.model import ONE_DAY, Branch, Member
+from tests.years.users import User
 
-FIRST_DAY = date(2018, 1, 1)
-KEPT, ABSORBED = ("B1", "B2"), ("B3", "B4")  # the codes of the branches
-MEMBERS_EACH = 5
-INCOMES = (2400, 3000, 3001, 4750, 5000, 5001, 8333, 10001)
+Row = TypeVar("Row")
+TOP = "410103"
+STREETS = ("S1", "S2")
+LASTING_BRANCH = "B1"
+RANDOM_BITS = 1 << 60  # The low bits of an identifier do not depend on the clock.
+BUSY_ONE_IN = 5  # One row in five is chosen much more often, so that several events meet in it.
+BUSY_WEIGHT = 6
+
+
+class NoSubject(Exception):
+    """There is nobody and nothing to which an event could happen."""
+
+
+@dataclass
+class LockedPeriod:
+    """A locked period, with what was printed of it."""
+
+    period: Period
+    assessment: Any  # None for a year that was locked without one
+    locked_on: date
+    printed: dict[str, str] = field(default_factory=dict)
+    is_corrected: bool = False  # Somebody has changed its members, as the rule allows.
 
 
 @dataclass
 class District:
-    """The product's organisations, and the model of their members."""
+    """What the events have done to a district so far."""
 
-    random: Random
-    top: Organization
-    branches: dict[str, Organization]  # those that still exist
-    today: date = FIRST_DAY
-    locked_until: date = date.min
-    members: list[Member] = field(default_factory=list)
-    staff: list[Member] = field(default_factory=list)  # a recorder and a reviewer, to whom nothing happens
-    duplicates: dict[Member, Member] = field(default_factory=dict)  # with the first record of each
-    numbers: count = field(default_factory=lambda: count(1))
-
-    @property
-    def by(self) -> Actor:
-        """The recorder, today."""
-        return self._act(self.staff[0]) if self.staff else Actor("录入", local_time(f"{self.today} 10:00"))
+    seed: int
+    first_day: date
+    random: Random = field(default_factory=Random)  # Each step has its own.
+    staff: dict[str, list[Account]] = field(default_factory=dict)  # by the code of their office
+    reader: Account | None = None  # prints locked periods, for the district and for the lasting branch
+    branches: dict[str, Branch] = field(default_factory=dict)
+    members: dict[UUID, Member] = field(default_factory=dict)
+    merged: dict[UUID, Any] = field(default_factory=dict)  # what is needed to undo each merge
+    told_apart: list[set[UUID]] = field(default_factory=list)
+    withdrawn: set[UUID] = field(default_factory=set)  # gatherings and lessons that give no hours
+    cash: Counter[UUID] = field(default_factory=Counter)  # what each organisation holds
+    locks: dict[Period, LockedPeriod] = field(default_factory=dict)
 
     @property
-    def reviewer(self) -> Actor:
-        """The reviewer, today."""
-        return self._act(self.staff[1])
+    def today(self) -> date:
+        return timezone.localdate()
 
-    def choose(self, condition: Callable[[Member], object] = bool) -> Member | None:
-        """Choose a member who fulfils a condition and is in the register only once."""
-        spared = {*self.staff, *self.duplicates, *self.duplicates.values()}
-        candidates = [member for member in self.members if member not in spared and condition(member)]
-        return self.random.choice(candidates) if candidates else None
+    @property
+    def locked_until(self) -> date:
+        return max((period.last for period in self.locks), default=date.min)
 
-    def choose_settled(self, condition: Callable[[Member], object] = bool) -> Member | None:
-        """Choose likewise among those who have been in their branch since last month."""
+    @property
+    def open_branches(self) -> list[Branch]:
+        return [branch for branch in self.branches.values() if branch.find_street(self.today)]
+
+    def choose(self, rows: Iterable[Row]) -> Row:
+        """Choose a row by a lot of its own, so that the choice stays the same when other events are left out."""
+        draw = self.random.getrandbits(60)
+
+        def draw_lot(row: Any) -> float:
+            bits = row.pk.int % RANDOM_BITS
+            return Random(draw ^ bits).expovariate(1 if bits % BUSY_ONE_IN else BUSY_WEIGHT)
+
+        chosen = min(rows, key=draw_lot, default=None)
+        if chosen is None:
+            raise NoSubject
+        return chosen
+
+    def draw_lots(self) -> Callable[[str], float]:
+        """Return a key that sorts texts into a random order, whichever other texts there are."""
+        draw = self.random.random()
+        return lambda text: Random(f"{draw} {text}").random()
+
+    def choose_member(self, condition: Callable[[Member], object] = bool) -> Member:
+        """Choose a present member."""
+        return self.choose(member for member in self.members.values() if not member.ending and condition(member))
+
+    def choose_former_member(self) -> Member:
+        return self.choose(member for member in self.members.values() if member.ending)
+
+    def choose_branch(self, other_than: str = "") -> Branch:
+        return self.choose(branch for branch in self.open_branches if branch.code != other_than)
+
+    def choose_day(self, after: date = date.min) -> date:
+        """Choose today or an earlier day, preferably at the boundary of a period, of a lock, or of `after`."""
         month = self.today.replace(day=1)
-        return self.choose(lambda member: not member.ending and member.stays[-1].first < month and condition(member))
+        boundaries = [month, month.replace(month=1), self.locked_until + ONE_DAY, after + 2 * ONE_DAY]
+        recent = [self.today - timedelta(days=self.random.randrange(days)) for days in (1, 1, 10, 60)]
+        day = self.random.choice([*boundaries, *(day - ONE_DAY for day in boundaries), *recent])
+        if self.today <= after:
+            raise NoSubject
+        return day if max(after, self.first_day, self.today - timedelta(days=120)) < day <= self.today else self.today
 
-    def choose_branch(self, other_than: str = "") -> str:
-        """Choose a branch that still exists."""
-        return self.random.choice([code for code in self.branches if code != other_than])
+    def list_members(self, branch: str, day: date) -> list[Member]:
+        return [member for member in self.members.values() if member.find_branch(day) == branch]
 
-    def register(self, branch: str, *, since: date, joined_on: date, name: str = "") -> Member:
-        """Register a member and assess the dues; one who joins the Party today is on probation."""
-        is_new = joined_on == self.today
-        entry = PersonEntry(
-            name=name or f"党员{next(self.numbers):02d}",
-            organization=self.branches[branch],
-            standing=Standing.PROBATIONARY if is_new else Standing.FORMAL,
-            starts_on=since,
-            joined_on=joined_on,
-            born_on=date(self.random.randrange(1950, 1985), 6, 1),
-        )
-        member = Member(register_person(entry=entry, by=self.by), [Span(since, branch=branch)], is_probationary=is_new)
-        member.admitted_on = joined_on if is_new else None
-        self.members.append(member)
-        self.assess(member)
-        return member
+    def office(self, code: str = TOP, colleague: int = 0) -> User:
+        """Return somebody who works in an office, or in the office above a branch."""
+        return User(self.staff[self.branches[code].street if code in self.branches else code][colleague])
 
-    def assess(self, member: Member) -> None:
-        """Assess a new income from this month on."""
-        income = self.random.choice([income for income in INCOMES if income not in member.incomes.values()] or INCOMES)
-        changed_on = self.today if member.incomes else None
-        values = {"person_id": member.person.pk, "kind": Payer.EMPLOYED, "changed_on": changed_on}
-        assess_dues(entries=[AssessmentEntry(**values, income=Decimal(income))], by=self.by)
-        member.incomes[self.today.replace(day=1)] = income
+    def secretary(self, branch: str) -> User:
+        grants = Grant.objects.on(self.today).filter(role=Role.SECRETARY, organization__code=branch)
+        return self.sign_in(grants.values("person"))
 
-    def appoint(self, member: Member, kind: PostKind) -> None:
-        """Give a member a post on the committee of the branch."""
-        branch = self.branches[member.find_branch(self.today)]
-        appoint_person(person=member.person, organization=branch, kind=kind, starts_on=self.today, by=self.by)
-        member.posts.append(Span(self.today))
+    def sign_in(self, people: Iterable[UUID]) -> User:
+        """Return one of some people who has an open account."""
+        return User(self.choose(Account.objects.filter(person__in=people, is_active=True).select_related("person")))
 
-    def hold_gathering(self, branch: str, day: date) -> bool:
-        """Record and approve a theme day, at which one of the members is on leave."""
-        expected = [member for member in self.members if member.find_branch(day) == branch and member.is_expected(day)]
-        if len(expected) < 2:
-            return False
-        absent, starts = self.random.choice(expected), self.random.randrange(8, 12)
-        hours = range(starts, starts + self.random.randrange(2, 6))
-        entry = RecordEntry(
-            organization_id=self.branches[branch].pk,
-            institutions=("L05",),
-            title=f"{day.month}月主题党日",
-            held_on=day,
-            starts_at=time(hours.start),
-            ends_at=time(hours.stop),
-            absences={absent.person.pk: ("leave", "")},
-        )
-        approve_records(submission_ids=[submit_record(entry=entry, by=self.by).submission_id], by=self.reviewer)
-        for member in (member for member in expected if member is not absent):
-            member.studied |= {(day, hour) for hour in hours}
-        return True
-
-    def collect(self, branch: str, day: date, through: date, share: float) -> bool:
-        """Let a share of the members pay what the branch asks of them up to a month."""
-        key = self.branches[branch].pk
-        present = (member for member in self.members if member.find_branch(day) == branch and not member.ending)
-        payers = {member.person.pk: member for member in present if member not in self.duplicates}
-        payments = tuple(
-            PaymentEntry(row.id, through)
-            for row in load_members(list(payers))
-            if self.random.random() < share
-            and any(month.first <= through for month in row.schedule.list_payable(day, key))
-        )
-        if payments:
-            collection = collect_dues(entry=RollEntry(organization_id=key, paid_on=day, payments=payments), by=self.by)
-            for payment in collection.payments.all():
-                payers[payment.person_id].paid += payment.amount
-        return bool(payments)
-
-    def _act(self, member: Member) -> Actor:
-        return Actor(member.person.name, local_time(f"{self.today} 10:00"), member.person.pk)
+    def note_correction(self, day: date) -> None:
+        """Note that the members were changed from a day on."""
+        for lock in self.locks.values():
+            lock.is_corrected |= day <= lock.period.last
 
 
-def found_district(random: Random) -> District:
-    """Found two streets with two branches each, and publish the rules."""
-    duties.pack()
-    streets = [orgs.street(code=code, name=f"{code}街道") for code in ("S1", "S2")]
-    codes = enumerate((*KEPT, *ABSORBED))
-    branches = {code: orgs.branch(streets[number % 2], code=code, name=f"{code}支部") for number, code in codes}
-    district = District(random, orgs.district(), branches)
-    for code in branches:
-        members = [district.register(code, since=orgs.FOUNDED, joined_on=date(2005, 7, 1)) for _ in range(MEMBERS_EACH)]
-        district.appoint(members[-1], PostKind.SECRETARY)
-    district.staff = district.members[:2]
-    for name in ("default-quarter", "default-year"):
-        schemes.published(name)
-    return district
-
-
-def open_reader_account(district: District) -> Account:
-    """Open an account that reads for the district's office and for the first branch."""
-    account = access.account(district.staff[1].person)
-    access.grant(account, Role.DISTRICT_OFFICE, district.top)
-    access.grant(account, Role.SECRETARY, district.branches[KEPT[0]], Reach.OWN)
-    return account
+def load_organization(code: str) -> Organization:
+    return Organization.objects.get(code=code)

@@ -1,0 +1,59 @@
+"""What was printed of a locked period stays the same, or is a list of members which says that it was corrected."""
+
+import re
+from datetime import date
+
+from taizhang.domain.assessments.models import Assessment
+from taizhang.kernel.periods import Period
+from tests.invariants.printouts import CORRECTED, list_addresses, print_all
+from tests.response_texts import describe_difference
+from tests.years.checks import Problems
+from tests.years.district import TOP, District, LockedPeriod
+from tests.years.users import User
+
+PRINTOUTS_AT_ONCE = 4
+WITHOUT_MEMBERS = re.compile(r"^/(scores|ledger|duties|points/below|api/v1/measures)|/statement\.")
+# Tags are not on the paper, and a list of any day has the telephone numbers of today.
+IGNORED = re.compile(r"<[^>]*>|\d{3}\*{4}\d{4}")
+YEAR_OF_A_DAY = re.compile(r"\d{4}年(?=\d+月\d+日)")  # Pages leave it out when they are printed in the same year.
+
+
+def note_lock(district: District, period: Period, assessment: Assessment | None) -> None:
+    """Print a period that has just been locked, except for the branches that had ended by its last day."""
+    lock = district.locks[period] = LockedPeriod(period, assessment, district.today)
+    ended = [f"/{code}/" for code, branch in district.branches.items() if not branch.find_street(period.last)]
+    addresses = list_addresses(TOP, period, assessment)
+    lock.printed = _print(district, [address for address in addresses if not any(code in address for code in ended)])
+
+
+def check_some_printouts(district: District) -> Problems:
+    """Compare a few printouts of the last lock, since a later event may undo a change before the simulation ends."""
+    for lock in list(district.locks.values())[-1:]:
+        yield from _compare(district, lock, district.random.sample(list(lock.printed), PRINTOUTS_AT_ONCE))
+
+
+def check_all_printouts(district: District) -> Problems:
+    for lock in district.locks.values():
+        yield from _compare(district, lock, list(lock.printed))
+
+
+def _compare(district: District, lock: LockedPeriod, addresses: list[str]) -> Problems:
+    days = (lock.locked_on, district.today)
+    for address, text in _print(district, addresses).items():
+        may_change = lock.is_corrected and CORRECTED in text and not WITHOUT_MEMBERS.search(address)
+        before = _remove_days(lock.printed[address], days)
+        after = _remove_days(text, days)
+        if before != after and not may_change:
+            topic = re.sub(r"\?.*|[0-9a-f-]{36}", "", address)
+            yield topic, f"{lock.period}, locked on {lock.locked_on}: {describe_difference(before, after)}"
+
+
+def _print(district: District, addresses: list[str]) -> dict[str, str]:
+    """Print with the day of printing left in, because it may also be a day that the earlier printout names."""
+    texts = print_all(User(district.reader).client, addresses, today=date.max)
+    return {address: " ".join(IGNORED.sub(" ", text).split()) for address, text in texts.items()}
+
+
+def _remove_days(text: str, days: tuple[date, ...]) -> str:
+    written = "|".join(f"{day}|{day.month}月{day.day}日" for day in days)
+    return re.sub(rf"({written})([ T]?\d\d:\d\d(:\d\d)?)?", "", YEAR_OF_A_DAY.sub("", text))
