@@ -1,6 +1,7 @@
 """What users and programs are told about a change to a locked period, and where that change counts."""
 
 import pickle
+from base64 import b64decode
 from datetime import date, timedelta
 from functools import partial
 from io import BytesIO
@@ -21,8 +22,11 @@ from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import undo_approvals
 from taizhang.domain.records.entry import DecisionEntry
+from taizhang.domain.reports.actions.reports import draft_report
+from taizhang.domain.reports.files import find_differences
 from taizhang.domain.years.actions import lock_year, unlock_year
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
 from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.year_ledger import YearLedger
@@ -30,11 +34,13 @@ from taizhang.web.orgs.figures import OrganizationFigures
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
 from tests.factories import orgs
+from tests.factories.filling import blank_form, read_rows
 from tests.invariants.locked_district import LOCKED_ON, YEAR, december, load_district
 from tests.invariants.printouts import CORRECTED
 from tests.modules.dues.steps import find_balance, load_total
 from tests.response_texts import read_text
 from tests.web.district import browser_of, seen_lately
+from tests.years.users import User
 
 pytestmark = pytest.mark.slow
 ROSTER = "/people/?on=2018-12-31"
@@ -65,6 +71,27 @@ def test_a_withdrawn_payment_stays_in_the_locked_year_and_is_reversed_in_the_nex
     for address in ("/dues/accounts/B1/", "/dues/accounts/B1/statement.docx"):
         assert "（截至2018年12月31日）的冲销，影响结存-40.00元" in read_text(reader.get(address))
     assert "冲销计入2019年1月1日" in reader.get(f"/dues/members/{town.payer.pk}/?year=2018").text
+
+
+def test_a_report_and_a_form_count_a_locked_year_as_it_was_at_the_lock(town, reader):
+    user = User(town.reader)
+    report = draft_report(kind="monthly-report", office=town.top, period=Period.parse("2018-M12"), by=town.officer)
+    filling = user.upload("fillings", blank_form(("序号", "活动名称", "活动日期")), name="活动.xlsx")
+    user.send(f"fillings/{filling['id']}/answers", answers={"period": "2018"})
+    town.approve(town.record(21, "L04"))
+    end_membership(person=town.plain, on=december(28), ground=Ending.DIED, by=town.by)
+    assert [row.what for row in find_differences(report, LOCKED_ON) if "党员" not in row.what] == []
+    rows = str(read_rows(b64decode(user.send(f"fillings/{filling['id']}/file")["content"])))
+    assert "12月3日的活动" in rows
+    assert "12月21日的活动" not in rows
+    assert CORRECTED in reader.get(f"/filling/{filling['id']}/").text
+
+
+def test_the_return_with_which_a_year_was_locked_has_no_button_to_save_it_again(town, reader):
+    address = f"/organizations/{town.top.code}/statistics/"
+    assert f"{address}keeping/" not in reader.get(f"{address}?year=2018").text
+    unlock_year(office=town.top, year=YEAR.year, by=town.officer)
+    assert f"{address}keeping/" in reader.get(f"{address}?year=2018").text
 
 
 def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):

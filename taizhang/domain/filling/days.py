@@ -8,6 +8,8 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
+from taizhang.domain.duties.corrections import Aspect, describe_correction
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.filling.context import Clerk, Context
 from taizhang.domain.filling.dialogue import Dialogue, Question
 from taizhang.domain.filling.words import get_pattern
@@ -18,7 +20,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.filling.structure import FormSheet
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
-from taizhang.kernel.periods import Period, days_in_month
+from taizhang.kernel.periods import Period, Span, days_in_month
 from taizhang.kernel.tables.corrections import Role
 from taizhang.kernel.tables.values import read_exact_day
 from taizhang.kernel.tables.vocabulary import plain_word
@@ -48,6 +50,9 @@ def build_context(sheets: Sequence[FormSheet], dialogue: Dialogue, clerk: Clerk)
     place = find_nearest_place(office.organization_id, day)
     if not place.holds(day):
         raise not_standing(office.organization_id, day)
+    seal = find_seal(place.path, Span(day, day))
+    if seal and (correction := describe_correction(seal, place.path, list(Aspect))):
+        dialogue.notes.append(correction)
     return Context(clerk, place, day, known_on, period)
 
 

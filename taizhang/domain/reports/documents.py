@@ -18,6 +18,7 @@ from django.utils.translation import override
 from taizhang import packs
 from taizhang.core.yaml_cursor import Cursor, read_file
 from taizhang.core.yaml_syntax import FileRefused
+from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.duties.corrections import describe_corrected_view, describe_correction
 from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.duties.packfile.sections import read_wording as words_of
@@ -191,15 +192,17 @@ def build_scope(organization: Organization, period: Period, on: date, kind: Docu
             period=period,
             day=opens_on,
         )
-    return Scope(find_nearest_place(organization.pk, min(period.last, on)), period, on)
+    place = find_nearest_place(organization.pk, min(period.last, on))
+    return Scope(place, period, find_known_day(place.path, period, on), written_on=on)
 
 
 def compose_document(kind: DocumentKind, wording: Wording, scope: Scope) -> tuple[Document, FilledWording]:
     """Build the document, without number, and its citations."""
     filled = fill_wording(wording, FieldReader(scope))
     issuer = scope.place
-    if scope.of is Subject.OFFICE and not issuer.holds(scope.on):  # an office signs with its present name
-        issuer = find_nearest_place(issuer.organization_id, scope.on)
+    written_on = scope.written_on or scope.on
+    if scope.of is Subject.OFFICE and not issuer.holds(written_on):  # an office signs with its present name
+        issuer = find_nearest_place(issuer.organization_id, written_on)
     mark = kind.mark.replace("{office}", issuer.short_name).replace("{name}", issuer.name)
     document = Document(kind.form, mark, filled.title, filled.blocks, addressees=kind.addressees, signed_by=issuer.name)
     return document, filled

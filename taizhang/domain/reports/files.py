@@ -17,6 +17,8 @@ from django.conf import settings
 from django.utils.timezone import localdate
 
 from taizhang.core.cache import cached_as
+from taizhang.domain.duties.seals import find_seal
+from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.records.actions.evidence import require_unaltered
 from taizhang.domain.records.evidence import store
 from taizhang.domain.reports.documents import build_scope, find_kind, report_wording
@@ -93,7 +95,12 @@ def _proof_note(report: Report, cited: Sequence[Citation]) -> Paragraph:
         how = "登录系统后，在“核验文件”页上传该文件，可核对是否与签发时一致。"
     if not cited:
         return Paragraph((f"《{report.title}》没有统计数。{how}",))
-    as_of = report.as_of.astimezone().strftime("%Y-%m-%d %H:%M")
+    period = Period.parse(report.period)
+    seal = find_seal(find_nearest_place(report.organization_id, period.last).path, period)
+    if seal and seal.at <= report.as_of:
+        as_of = f"{seal.at.astimezone():%Y-%m-%d %H:%M}定案时"
+    else:
+        as_of = f"{report.as_of.astimezone():%Y-%m-%d %H:%M}"
     return Paragraph(
         (
             f"《{report.title}》共有{len(cited)}个数，均由系统按截至{as_of}的记录算出。"

@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from django.urls import reverse
 from django.utils import timezone
 
+from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.documents import find_hints, find_kind, report_wording
 from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader
@@ -153,7 +154,9 @@ class EditorBuilder:
 def _read_headings(report: Report) -> Iterator[tuple[str, str]]:
     """Yield the fields of period and office, which no citation holds."""
     place = Placement(name=report.org_name, short_name=report.org_short)  # type: ignore[attr-defined]  # placed
-    reader = FieldReader(Scope(place, Period.parse(report.period), timezone.localdate(report.as_of)))
+    period = Period.parse(report.period)
+    known_on = find_known_day(report.org_path, period, timezone.localdate(report.as_of))  # type: ignore[attr-defined]
+    reader = FieldReader(Scope(place, period, known_on))
     for group in HEADING_GROUPS:
         yield from ((f"{group}.{part}", str(value)) for part, value in reader.lines(group)[0].items())
 

@@ -26,7 +26,8 @@ VIEW = (Permission.RECORDS_VIEW,)
 
 def load_gatherings(context: Context, period: Period) -> list[Row]:
     """Load the submitted and approved gatherings of a period, the earliest first."""
-    gatherings = find_gatherings(Scope(context.office, period, context.known_on)).filter(held_on__lte=context.day)
+    scope = Scope(context.office, period, context.find_known_day(period))
+    gatherings = find_gatherings(scope).filter(held_on__lte=context.day)
     rows: Any = gatherings.order_by("held_on", "pk").values_list(*COLUMNS, *NUMBERS, named=True)
     return [Row(row.pk, row.title, row.org_path, row) for row in rows]
 

@@ -28,7 +28,7 @@ def list_duty_measures(context: Context) -> Iterator[Measure]:
 
     @cache
     def load(period: Period) -> Mapping[str, list[Row]]:
-        duties = find_reported_duties(context.office.path, period, context.known_on)
+        duties = find_reported_duties(context.office.path, period, context.find_known_day(period))
         return group_by_place(Row(duty.key, "", duty.path, duty) for duty in duties)
 
     for part in DUTY_PARTS:
@@ -51,7 +51,9 @@ def list_supervision_measures(context: Context) -> Iterator[Measure]:
 
     @cache
     def load(group: str, path: str, period: Period) -> Any:
-        return FIELD_GROUPS[group].load(Scope(context.places[trees.label(path)], period, context.known_on))
+        return FIELD_GROUPS[group].load(
+            Scope(context.places[trees.label(path)], period, context.find_known_day(period))
+        )
 
     def find(group: str, part: str, path: str, period: Period) -> list[Row]:
         return [Row(key, "", path, None) for key in load(group, path, period)[part].rows]

@@ -217,7 +217,9 @@ def _published_assessments(scope: Scope) -> list[Assessment]:
 
     They are those of the office or, if it has none, those of the offices above it.
     """
-    rows = Assessment.objects.filter(period=str(scope.period), published_at__lt=end_of_day(scope.on))
+    # A street's or a quarter's results may be published after the year was locked.
+    published_by = end_of_day(scope.written_on or scope.on)
+    rows = Assessment.objects.filter(period=str(scope.period), published_at__lt=published_by)
     rows = rows.select_related("scheme").order_by("scheme__overlay", "scheme__code")
     own = list(rows.filter(organization=scope.place.organization_id))
     placed: Any = rows.placed(scope.tree_on)

@@ -75,6 +75,7 @@ class Scope:
     of: Subject = Subject.OFFICE
     about: UUID | None = None
     held_on: date | None = None
+    written_on: date | None = None  # later than `on` in a report about a locked period
 
     @property
     def tree_on(self) -> date:
