@@ -237,3 +237,31 @@
   old: exclude(ends_on__lt=row.starts_on)
   new: exclude(ends_on__lte=row.starts_on)
   test: tests/domain/orgs/merges/test_overlaps.py::test_a_later_membership_of_the_duplicate_is_added_only_if_it_shares_no_day
+
+- subject: money
+  fault: A merge takes a payment of another day for a copy, and withdraws it.
+  file: taizhang/modules/dues/merging.py
+  old: attrgetter("organization_id", "month", "paid_on", "amount")
+  new: attrgetter("organization_id", "month", "amount")
+  test: tests/modules/dues/test_merging.py::test_a_merge_withdraws_only_the_copy_of_a_payment
+
+- subject: money
+  fault: A request for relief lapses although the member still owes its first month.
+  file: taizhang/modules/dues/waiting.py
+  old: Q(ends_on__gte=OuterRef("first_month"))
+  new: Q(ends_on__gt=OuterRef("first_month"))
+  test: tests/modules/dues/test_lapsed_relief.py::test_relief_for_may_waits_only_if_the_membership_lasted_into_may
+
+- subject: permissions
+  fault: A former branch finds a member by the telephone number that the next branch recorded.
+  file: taizhang/domain/orgs/search.py
+  old: members.filter(numbered, is_reached=True)
+  new: members.filter(numbered)
+  test: tests/authorization/test_present_details.py::test_a_present_detail_finds_a_member_only_for_those_who_reach_them_today
+
+- subject: days
+  fault: A lock that was lifted still holds.
+  file: taizhang/domain/duties/seals.py
+  old: Seal.objects.standing().select_related("organization").order_by("at", "id")
+  new: Seal.objects.select_related("organization").order_by("at", "id")
+  test: tests/domain/years/test_locking.py::test_a_year_that_is_locked_without_an_assessment_keeps_its_tree_until_it_is_unlocked
