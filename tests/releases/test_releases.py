@@ -27,7 +27,18 @@ from tests import databases
 from tests.releases import reading
 from tests.releases.servers import create_empty_database
 
-RELEASES = ("904d05f", "2250b65d", "6fd8dcfd", "c5e69e9a", "17d7f1f9", "f2793054", "24637e03", "92ad1200", "5a7196d5")
+RELEASES = (
+    "904d05f",
+    "2250b65d",
+    "6fd8dcfd",
+    "c5e69e9a",
+    "17d7f1f9",
+    "f2793054",
+    "24637e03",
+    "92ad1200",
+    "5a7196d5",
+    "60fb3595",
+)
 MOVED_ROWS = {"assessments_votecount": "ballots_count"}  # tables whose rows a migration took to another
 HERE = Path(__file__).parent
 DAY = date(2018, 5, 31)  # on which the districts live
