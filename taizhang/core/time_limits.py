@@ -3,8 +3,8 @@
 PostgreSQL ends a query after half of the time. Python cannot end a thread: a watcher raises an exception in it, which
 rolls back its transaction as any other would. Commands, jobs and migrations have no such limit.
 
-The same watcher limits the analysis of an uploaded file where that needs Django, and so cannot run in the child process
-of `taizhang.kernel.isolation`.
+The same watcher limits the time and memory of analysing an uploaded file where that needs Django, and so cannot run in
+the child process of `taizhang.kernel.isolation`.
 """
 
 import ctypes
@@ -24,7 +24,7 @@ from django.db.backends.signals import connection_created
 from django.dispatch import receiver
 from psycopg import sql
 
-from taizhang.kernel.isolation import LEAST_SECONDS
+from taizhang.kernel.isolation import LEAST_MEMORY, LEAST_SECONDS, MOST_MEMORY
 from taizhang.kernel.tables.limits import too_costly
 
 LONG = 10  # times the usual limit, for requests that save, or write a file
@@ -32,6 +32,8 @@ TICK, SHORT_TICK = 0.5, 0.01  # seconds between two rounds of the watcher; while
 GRACE = 10  # seconds in which a thread may clean up before it is interrupted again
 ANALYSED_BYTES_PER_SECOND = 10_000  # For so many bytes of a file, its analysis may take a further second.
 LONGEST_ANALYSIS = 240  # seconds
+ANALYSIS_MEMORY_RATIO = 200  # For each byte of a file, which is usually compressed, the process may grow by so many.
+MOST_ANALYSIS_MEMORY = 2 * MOST_MEMORY  # for what the child process has read, and for what is made of it
 # Modules that only calculate. Elsewhere an exception can fall between taking a lock and the `try` that releases it,
 # and stop every thread of the process; `taizhang.core` likewise sets and resets what outlasts a request.
 INTERRUPTIBLE: tuple[str, ...] = (
@@ -48,8 +50,8 @@ class TimeLimitExceeded(BaseException):
     """The time of a request is over. Like KeyboardInterrupt, it passes every `except Exception`."""
 
 
-class _AnalysisTooLong(BaseException):
-    """The time for analysing a file is over. Importers catch `Refused` for single cells, so it is none yet."""
+class _AnalysisTooCostly(BaseException):
+    """An analysis has used up its time or memory. Importers catch `Refused` for single cells, so it is none yet."""
 
 
 @dataclass(slots=True)
@@ -60,6 +62,7 @@ class _Limit:
     interruptions: int = 0
     clock: Callable[[], float] = time.monotonic
     exception: type[BaseException] = TimeLimitExceeded
+    most_memory: int | None = None  # resident bytes of the whole process, because threads share their memory
 
     @property
     def seconds(self) -> float:
@@ -67,11 +70,13 @@ class _Limit:
 
     @property
     def is_over(self) -> bool:
+        if self.most_memory is not None and not self.interruptions and _read_memory() > self.most_memory:
+            return True
         return self.clock() > self.started + self.seconds + GRACE * self.interruptions
 
 
 class AnalysisBudget:
-    """The processor time that the analysis of a file of some bytes may take, in one step or in several."""
+    """What the analysis of a file of some bytes may take: processor time for all its steps, and memory for each."""
 
     def __init__(self, size: int) -> None:
         self._size = size
@@ -87,17 +92,18 @@ class AnalysisBudget:
 
     @contextmanager
     def spend(self) -> Iterator[None]:
-        """Refuse the file once the block has used up the time. Waiting, and the work of other threads, do not count."""
+        """Refuse the file once the block is past a limit. Waiting, and the time of other threads, do not count."""
         thread = threading.get_ident()
         if thread in _analyses:  # The block is a part of a larger analysis.
             yield
             return
         clock = partial(time.clock_gettime, time.pthread_getcpuclockid(thread))
-        limit = _Limit(self._seconds, clock(), clock=clock, exception=_AnalysisTooLong)
+        most_memory = _read_memory() + min(MOST_ANALYSIS_MEMORY, LEAST_MEMORY + ANALYSIS_MEMORY_RATIO * self._size)
+        limit = _Limit(self._seconds, clock(), clock=clock, exception=_AnalysisTooCostly, most_memory=most_memory)
         try:
             with _watching(_analyses, limit):
                 yield
-        except _AnalysisTooLong:
+        except _AnalysisTooCostly:
             raise too_costly() from None
         self._spent += clock() - limit.started
         if self._seconds < 0:  # Short steps may all fall between the rounds of the watcher.
@@ -105,7 +111,7 @@ class AnalysisBudget:
 
 
 def limit_analysis(path: Path) -> AbstractContextManager[None]:
-    """Refuse a file whose analysis in the block takes more processor time than its size allows."""
+    """Refuse a file whose analysis in the block takes more processor time or memory than its size allows."""
     return AnalysisBudget(path.stat().st_size).spend()
 
 
@@ -134,6 +140,15 @@ def limit_queries(*, connection: Any, **_signal: Any) -> None:
         connection.connection.execute(sql.SQL("SET statement_timeout = {}").format(milliseconds))
     elif connection.pool:
         connection.connection.execute("RESET statement_timeout")
+
+
+def _read_memory() -> int:
+    """Return the resident bytes of this process; zero where /proc cannot be read, so that only time is limited."""
+    try:
+        pages = Path("/proc/self/statm").read_text("ascii").split()[1]
+    except OSError:
+        return 0
+    return int(pages) * os.sysconf("SC_PAGE_SIZE")
 
 
 @contextmanager

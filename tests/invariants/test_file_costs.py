@@ -1,6 +1,7 @@
 """A file cannot choose what it costs: every reader of tables passes the limits of size, time and memory."""
 
 import ast
+import time
 from io import BytesIO
 from pathlib import Path
 from zipfile import ZipFile
@@ -113,6 +114,20 @@ def test_an_analysis_that_would_never_end_is_refused(way, path, monkeypatch):
     monkeypatch.setattr(files, "check_extents", analyse_for_ever)
     with refused("imports.bomb"):
         read(way, path)
+
+
+def test_an_analysis_that_takes_too_much_memory_is_refused(path, monkeypatch):
+    def hold_memory(_sheets) -> None:
+        held = b"x" * 100_000_000
+        for _round in range(1000):  # Sleeping takes no processor time, so only the memory can end this early.
+            time.sleep(0.01)
+        raise AssertionError(f"{len(held)} bytes were not refused")
+
+    monkeypatch.setattr(time_limits, "LEAST_MEMORY", 20_000_000)
+    monkeypatch.setattr(time_limits, "INTERRUPTIBLE", (__name__,))
+    monkeypatch.setattr(files, "check_extents", hold_memory)
+    with refused("imports.bomb"):
+        read(PACKED, path)
 
 
 @pytest.mark.child_process
