@@ -6,10 +6,10 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef
+from django.db.models import Exists, F, OuterRef, Q
 
 from taizhang.domain.orgs.models import Membership
-from taizhang.modules.learning.models import Answer, Course, Invitation, PlacedInvitation, Share
+from taizhang.modules.learning.models import Answer, Course, Invitation, PlacedInvitation, Session, Share
 
 
 @dataclass(slots=True)
@@ -78,3 +78,9 @@ class Seating:
         own = (pool for pool in self.pools if pool.organization_id == organization_id)
         above = (pool for pool in self.pools if path.startswith(pool.path))
         return next(own, None) or max(above, key=lambda pool: len(pool.path))
+
+
+def has_lapsed(on: date) -> Q:
+    """Build the condition that an invitation is to a coming course, and its person is no longer a member."""
+    sessions = Session.objects.filter(course=OuterRef("course"), held_on__gte=on)
+    return Q(Exists(sessions), ~Exists(Membership.objects.on(on).filter(person=OuterRef("person"))))

@@ -20,7 +20,7 @@ from taizhang.modules.learning.actions.courses import (
     lock_course,
 )
 from taizhang.modules.learning.models import Answer, Course, Invitation, SessionAttendance
-from taizhang.modules.learning.seating import Pool, Seating
+from taizhang.modules.learning.seating import Pool, Seating, has_lapsed
 
 MAX_NAMES = 5  # in a refusal
 
@@ -74,6 +74,7 @@ def answer_invitations(*, course: Course, answers: Mapping[UUID, Answer], by: Ac
         raise Refused(N_("This invitation was withdrawn."), N_("Open the course again."), code="learning.withdrawn")
     answered = [invitations[key] for key in answers]
     _require_open(course, answered, by)
+    _require_members([key for key, answer in answers.items() if answer != Answer.DECLINED], by)
     last_turn = max((invitation.turn for invitation in invitations.values()), default=0)
     for turn, invitation in enumerate(answered, start=last_turn + 1):
         answer = _decide(invitation, answers[invitation.pk], seating.find_pool(invitation), course)
@@ -137,6 +138,18 @@ def _require_open(course: Course, invitations: Sequence[Invitation], by: Actor) 
             N_("If you attended, ask the office to correct the attendance."),
             code="learning.over",
             course=str(course),
+        )
+
+
+def _require_members(invitation_ids: Sequence[UUID], by: Actor) -> None:
+    """Refuse a place in a coming course, or on its waiting list, to people who have left."""
+    lapsed = Invitation.objects.filter(has_lapsed(by.on), pk__in=invitation_ids)
+    if people := list(lapsed.values_list("person", flat=True)):
+        raise Refused(
+            N_("Not a member under the organisation that offers the course: {names}."),
+            N_("Check the person's membership and its dates."),
+            code="learning.stranger",
+            names=_list_names(people),
         )
 
 

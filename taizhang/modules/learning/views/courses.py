@@ -37,7 +37,7 @@ from taizhang.modules.learning.lookups import (
     may_at,
 )
 from taizhang.modules.learning.models import Course, PlacedCourse, Session
-from taizhang.modules.learning.seating import Pool, Seating
+from taizhang.modules.learning.seating import Pool, Seating, has_lapsed
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import see_other, show_message
@@ -69,7 +69,7 @@ def course_page(request: PageRequest, key: UUID) -> HttpResponseBase:
         "may_invite": is_open and policy.may(request.account, INVITE, on=request.today),
     }
     listing = Listing(str(course), INVITATION_TABLE, "learning/course.html", chips=("answer",))
-    rows = find_invitations(request, course)
+    rows = find_invitations(request, course).annotate(is_lapsed=has_lapsed(request.today))
     return render_list(request, listing, InvitationFilter.from_query(request.GET), rows, context=context)
 
 

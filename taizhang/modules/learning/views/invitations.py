@@ -20,7 +20,7 @@ from taizhang.modules.learning.forms import AnswerForm, BranchInvitationForm, Of
 from taizhang.modules.learning.labels import ANSWER_LABELS
 from taizhang.modules.learning.lookups import INVITE, find_course, find_invitation, find_own_invitation, require_members
 from taizhang.modules.learning.models import Answer, Invitation, Session, SessionAttendance
-from taizhang.modules.learning.seating import Seating
+from taizhang.modules.learning.seating import Seating, has_lapsed
 from taizhang.modules.learning.views.courses import back_to, submit_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page, within
@@ -74,8 +74,8 @@ def own_courses(request: PageRequest) -> HttpResponse:
     attended = Exists(SessionAttendance.objects.filter(session=OuterRef("pk"), person=person_id))
     sessions = Prefetch("course__sessions", Session.objects.annotate(attended=attended))
     rows = Invitation.objects.filter(person=person_id).select_related("course__entry").prefetch_related(sessions)
-    invitations = list(rows.order_by("-pk")[:MAX_OWN])
-    coming = [invitation for invitation in invitations if _is_coming(request, invitation)]
+    invitations = list(rows.annotate(is_lapsed=has_lapsed(request.today)).order_by("-pk")[:MAX_OWN])
+    coming = [invitation for invitation in invitations if _is_coming(request, invitation) and not invitation.is_lapsed]
     seatings = Seating.load_many([invitation.course for invitation in coming], request.today)
     cards = [_describe(invitation, seatings[invitation.course_id]) for invitation in coming]
     cards += [{"invitation": invitation} for invitation in invitations if invitation not in coming]
