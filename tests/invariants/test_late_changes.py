@@ -17,13 +17,19 @@ from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.people import update_person
-from taizhang.domain.orgs.actions.placements import correct_founding_day, merge_organizations, rename_organization
+from taizhang.domain.orgs.actions.placements import (
+    correct_founding_day,
+    merge_organizations,
+    move_organization,
+    rename_organization,
+)
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import undo_approvals
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.files import find_differences
+from taizhang.domain.reviews.models import Submission
 from taizhang.domain.years.actions import lock_year, unlock_year
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
@@ -36,7 +42,7 @@ from tests.domain.refusals import refused
 from tests.factories import orgs
 from tests.factories.filling import blank_form, read_rows
 from tests.invariants.locked_district import LOCKED_ON, YEAR, december, load_district
-from tests.invariants.printouts import CORRECTED
+from tests.invariants.printouts import CORRECTED, list_silent_changes, print_all
 from tests.modules.dues.steps import find_balance, load_total
 from tests.response_texts import read_text
 from tests.web.district import browser_of, seen_lately
@@ -92,6 +98,15 @@ def test_the_return_with_which_a_year_was_locked_has_no_button_to_save_it_again(
     assert f"{address}keeping/" not in reader.get(f"{address}?year=2018").text
     unlock_year(office=town.top, year=YEAR.year, by=town.officer)
     assert f"{address}keeping/" in reader.get(f"{address}?year=2018").text
+
+
+def test_a_locked_year_keeps_the_reviewer_of_a_branch_that_moves_later(town, reader):
+    addresses = ["/duties/?period=2018&organization=B1&format=xlsx", "/summary/?period=2018&organization=S1"]
+    before = print_all(reader, addresses, LOCKED_ON)
+    move_organization(organization=town.first, under=town.streets[1], on=LOCKED_ON, because="调整", by=town.officer)
+    assert Submission.objects.get(pk=town.waiting[0].submission_id).reviewer == town.streets[1]
+    assert "等S1街道审核" in before[addresses[0]]
+    assert list_silent_changes(before, print_all(reader, addresses, LOCKED_ON)) == []
 
 
 def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):

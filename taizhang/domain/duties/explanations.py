@@ -13,7 +13,7 @@ from django.db.models.functions import JSONObject, TruncDate
 from taizhang.core.actor import Actor
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
-from taizhang.domain.orgs.names import office_name
+from taizhang.domain.orgs.waiting import select_addressee_name
 from taizhang.domain.reviews.models import LATE_AFTER, Submission, SubmissionQuerySet, last_return_reason
 from taizhang.kernel.workflow import State
 
@@ -106,8 +106,8 @@ def unanswered(on: date) -> Q:
 def last_explained(on: date) -> Subquery:
     """Return who is to answer such a duty, since when, and whether the office noted it; else nothing."""
     waits: Any = Q(answered_at=None) | Q(answered_at__gte=end_of_day(on))
-    data = JSONObject(office=office_name("office", on), since=TruncDate("at"), noted=models.Case(
-        models.When(waits, then=False), default=True))  # fmt: skip
+    noted = models.Case(models.When(waits, then=False), default=True)
+    data = JSONObject(office=select_addressee_name("office", "duty", on), since=TruncDate("at"), noted=noted)
     rows = Explanation.objects.filter(duty=OuterRef("pk")).accepted_on(on)
     return Subquery(rows.order_by("-at").values(told=data)[:1])
 
@@ -150,7 +150,7 @@ def last_handed_in(on: date) -> Subquery:
     """Return data for `parse_last_submission`: the record that awaits review, else the last one returned."""
     data = JSONObject(
         record="subject_id",
-        office=office_name("reviewer", on),
+        office=select_addressee_name("reviewer", "pk", on),
         since=TruncDate("submitted_at"),
         state="known_state",
         because=last_return_reason("pk"),

@@ -30,6 +30,7 @@ from taizhang.domain.duties.packs import find_pack, pack_in_force
 from taizhang.domain.duties.waiting import find_explanations_to_answer
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import prepare_places
+from taizhang.domain.orgs.waiting import select_addressee
 from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
 from taizhang.domain.reviews.models import Submission
@@ -137,21 +138,24 @@ def _counted(duties: DutyQuerySet, offices: Keys | QuerySet[Any, Any], on: date)
             reviews=Value(0),
         )
     )
-    return rows.union(*(_left(late, office, offices, count) for late, office, count in _late(on)), all=True)
+    return rows.union(*(_left(late, offices, count) for late, count in _late(on)), all=True)
 
 
-def _late(on: date) -> tuple[tuple[QuerySet[Any], str, Count], ...]:
-    """Return what offices let wait for over a week, the column of the office, and how it is counted.
+def _late(on: date) -> tuple[tuple[QuerySet[Any], Count], ...]:
+    """Return what offices let wait for over a week, with the office in `addressee`, and how it is counted.
 
     What was explained at once is answered at once.
     """
     records = Submission.objects.of_records().late_on(on)
     explanations = find_explanations_to_answer(on).late_on(on)
-    return (records, "reviewer_id", Count("pk")), (explanations, "office_id", Count("at", distinct=True))
+    return (
+        (records.annotate(addressee=select_addressee("reviewer_id", "pk", on)), Count("pk")),
+        (explanations.annotate(addressee=select_addressee("office_id", "duty", on)), Count("at", distinct=True)),
+    )
 
 
-def _left(late: QuerySet[Any], office: str, offices: Any, count: Count) -> QuerySet[Any, Any]:
-    rows = late.filter(**{f"{office}__in": offices}).order_by().values_list(office, Value(False))
+def _left(late: QuerySet[Any], offices: Any, count: Count) -> QuerySet[Any, Any]:
+    rows = late.filter(addressee__in=offices).order_by().values_list("addressee", Value(False))
     counts: QuerySet[Any, Any] = rows.annotate(duties=count, of_month=Value(0), spared=Value(0), reviews=count)
     return counts
 
@@ -159,8 +163,8 @@ def _left(late: QuerySet[Any], office: str, offices: Any, count: Count) -> Query
 def count_left_waiting(on: date, office: str) -> Combinable:
     """Within a query: how many records and explanations the office that a column names has let wait for over a week."""
     counts = (
-        Subquery(late.filter(**{column: OuterRef(office)}).order_by().values(column).values(left=count))
-        for late, column, count in _late(on)
+        Subquery(late.filter(addressee=OuterRef(office)).order_by().values("addressee").values(left=count))
+        for late, count in _late(on)
     )
     return reduce(add, (Coalesce(count, 0) for count in counts))
 

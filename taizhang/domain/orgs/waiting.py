@@ -5,15 +5,19 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet
+from django.db.models import F, OuterRef, QuerySet, Subquery, UUIDField
+from django.db.models.functions import Coalesce
 
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
-from taizhang.core.models import BaseModel
+from taizhang.core.days import LockedDay
+from taizhang.core.models import AuditEntry, BaseModel
 from taizhang.domain.orgs.models import Organization, Placement
-from taizhang.domain.orgs.names import REVIEWING, find_last_places, reviewers_of
+from taizhang.domain.orgs.names import REVIEWING, find_last_places, office_name, reviewers_of
 from taizhang.domain.orgs.past_places import ended_before
 from taizhang.kernel import trees
+
+READDRESS = "reviews.readdress"
 
 
 def find_ended(on: date) -> QuerySet[Placement, Any]:
@@ -36,6 +40,33 @@ def find_current_offices(organization_ids: Iterable[UUID], on: date) -> dict[UUI
 def readdress(request: BaseModel, field: str, office_id: UUID, by: Actor, subject: BaseModel | None = None) -> None:
     """Address a request to another office; part of an action. The audit entry names `subject`, or else the request."""
     office = Organization.objects.get(pk=office_id)
+    former = getattr(request, f"{field}_id")
     setattr(request, field, office)
     request.save(update_fields=[field])
-    note(Note("reviews.readdress", subject or request, by, details={"to": office.code, "on": by.on}))
+    details = {"to": office.code, "on": by.on}
+    note(Note(READDRESS, subject or request, by, details=details, subjects=[former] if former else []))
+
+
+def select_addressee(field: str, subject: str, on: date) -> F | Coalesce:
+    """Select the office to which a request is addressed or, for a locked day, was addressed at the lock.
+
+    `subject` is the column that names the subject of its audit entries.
+    """
+    if not isinstance(on, LockedDay):
+        return F(field)
+    return Coalesce(_select_former_office(OuterRef(subject), on), F(field), output_field=UUIDField())
+
+
+def select_addressee_name(field: str, subject: str, on: date) -> Coalesce:
+    """Select the short name of that office."""
+    if not isinstance(on, LockedDay):
+        return office_name(field, on)
+    former = _select_former_office(OuterRef(OuterRef(subject)), on)
+    names = Placement.objects.on(on).filter(organization=former).values("short_name")
+    return Coalesce(Subquery(names[:1]), office_name(field, on))
+
+
+def _select_former_office(subject: OuterRef, on: LockedDay) -> Subquery:
+    """Select the office from which a request was first passed on after a lock, if it was."""
+    later = AuditEntry.objects.filter(verb=READDRESS, subject_id=subject, at__gte=on.cutoff)
+    return Subquery(later.order_by("number").values("subjects__subject_id")[:1])
