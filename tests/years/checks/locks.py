@@ -13,8 +13,8 @@ from tests.years.users import User
 
 PRINTOUTS_AT_ONCE = 4
 WITHOUT_MEMBERS = re.compile(r"^/(scores|ledger|duties|points/below|api/v1/measures)|/statement\.")
-# Tags are not on the paper, and a list of any day has the telephone numbers of today.
-IGNORED = re.compile(r"<[^>]*>|\d{3}\*{4}\d{4}")
+# Tags are not on the paper. Below its results, the page of an assessment lists proposals, such as one to unlock it.
+IGNORED = re.compile(r"<[^>]*>|特别决定.*", re.DOTALL)
 YEAR_OF_A_DAY = re.compile(r"\d{4}年(?=\d+月\d+日)")  # Pages leave it out when they are printed in the same year.
 
 
