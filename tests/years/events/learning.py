@@ -17,7 +17,7 @@ from tests.years.events import event
 from tests.years.model import list_hours
 
 
-@event(2, then="answer_invitation withdraw_invitation")
+@event(2, then="answer_invitation withdraw_invitation cancel_course")
 def offer_course(district):
     """Offer one place and invite some members, two of whom ask for it at once."""
     office = district.office()

@@ -32,7 +32,7 @@ from tests.years.users import BECAUSE
 PROJECTS = "investment-projects"
 
 
-@event(1)
+@event(1, then="cancel_visit")
 def plan_visit(district):
     by = district.office().by
     top = load_organization(TOP)

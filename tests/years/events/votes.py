@@ -49,6 +49,10 @@ def confirm_election(district):
 
 @event(0.5, then="fill_vacancies")
 def revoke_election(district):
+    """Revoke a confirmation. Few seeds get as far as one, so hold a whole election first if there is none."""
+    if not Election.objects.exclude(confirmed_on=None).exists():
+        for step in (open_election, hold_election, confirm_election):
+            step(district)
     election = district.choose(Election.objects.exclude(confirmed_on=None))
     confirmation.revoke_confirmation(election=election, because=BECAUSE, by=district.office().by)
     district.note_correction(election.held_on)
@@ -60,7 +64,7 @@ def cancel_election(district):
     district.secretary(election.organization.code).submit(f"/elections/{election.pk}/cancellation/")
 
 
-@event(1.2, then="announce_grades")
+@event(1.2, then="announce_grades announce_grades correct_grade")
 def open_appraisal(district):
     branch = district.choose_branch().code
     secretary = district.secretary(branch)
@@ -69,7 +73,7 @@ def open_appraisal(district):
     secretary.send(f"activities/{record['id']}/appraisal", year=day.year)
 
 
-@event(2)
+@event(2, then="correct_grade")
 def announce_grades(district):
     appraisal = district.choose(Appraisal.objects.standing().filter(announced_at=None))
     by = district.secretary(appraisal.organization.code).by
@@ -110,7 +114,7 @@ def show_scores(district):
 
 @event(0.5)
 def object_to_score(district):
-    score = district.choose(MemberScore.objects.filter(round__closed_at=None))
+    score = district.choose(MemberScore.objects.filter(round__objections_until__gte=district.today))
     scores.set_objection(score=score, text="少算了一次", by=district.sign_in([score.person_id]).by)
 
 
