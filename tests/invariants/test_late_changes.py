@@ -36,12 +36,14 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.year_ledger import YearLedger
+from taizhang.modules.learning.actions import home_lessons
+from taizhang.modules.learning.entries import HomeLessonEntry
 from taizhang.web.orgs.figures import OrganizationFigures
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
 from tests.factories import orgs
 from tests.factories.filling import blank_form, read_rows
-from tests.invariants.locked_district import LOCKED_ON, YEAR, december, load_district
+from tests.invariants.locked_district import LOCKED_ON, MORNING, YEAR, december, load_district
 from tests.invariants.printouts import CORRECTED, list_silent_changes, print_all
 from tests.modules.dues.steps import find_balance, load_total
 from tests.response_texts import read_text
@@ -107,6 +109,19 @@ def test_a_locked_year_keeps_the_reviewer_of_a_branch_that_moves_later(town, rea
     assert Submission.objects.get(pk=town.waiting[0].submission_id).reviewer == town.streets[1]
     assert "等S1街道审核" in before[addresses[0]]
     assert list_silent_changes(before, print_all(reader, addresses, LOCKED_ON)) == []
+
+
+def test_a_locked_quarter_keeps_its_hours_when_a_lesson_of_an_earlier_month_is_restored(db, settings):
+    town = load_district()
+    entry = HomeLessonEntry(held_on=date(2018, 9, 30), **MORNING, topic="党章")
+    lesson = home_lessons.record_home_lesson(person=town.student, entry=entry, by=town.by)
+    home_lessons.remove_home_lesson(lesson=lesson, by=town.by)
+    town.lock("quarterly assessment")
+    settings.TODAY = LOCKED_ON
+    addresses = ["/learning/?organization=B1&on=2018-12-31&format=xlsx"]
+    before = print_all(browser_of(town.reader), addresses, LOCKED_ON)
+    home_lessons.restore_home_lesson(lesson=lesson, by=town.by)
+    assert print_all(browser_of(town.reader), addresses, LOCKED_ON) == before
 
 
 def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):

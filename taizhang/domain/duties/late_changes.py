@@ -48,8 +48,8 @@ def report_late_entries(*entries: tuple[UUID, date]) -> None:
 
 
 def find_later_seal(organization_id: UUID, day: date, since: datetime) -> Seal | None:
-    """Find a seal that has locked a day of an organisation since a moment, and so shows what was entered then."""
-    return Seal.objects.standing().of(organization_id).holding(day).filter(at__gte=since).first()
+    """Find a seal that has counted a day of an organisation since a moment, and so shows what was entered then."""
+    return Seal.objects.standing().of(organization_id).counting(day).filter(at__gte=since).first()
 
 
 def build_locked_refusal(seal: Seal, remedy: str = "") -> Refused:

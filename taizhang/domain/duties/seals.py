@@ -44,6 +44,10 @@ class SealQuerySet(models.QuerySet["Seal"]):
         """Filter those in whose period a day lies."""
         return self.filter(first_on__lte=day, last_on__gte=day)
 
+    def counting(self, day: date) -> "SealQuerySet":
+        """Filter those whose totals include a day. Hours add up from New Year, also in a locked quarter."""
+        return self.filter(first_on__year__lte=day.year, last_on__gte=day)
+
     def over(self, *paths: str) -> "SealQuerySet":
         """Filter those of the offices at or above some paths."""
         return self.filter(organization__label__in=list_office_labels(paths))

@@ -77,9 +77,12 @@ def remove_home_lesson(district):
 
 @event(1)
 def restore_home_lesson(district):
-    lesson = district.choose(HomeLesson.objects.filter(pk__in=district.withdrawn))
+    lesson = district.choose(HomeLesson.objects.filter(pk__in=district.withdrawn, person__in=district.members))
     home_lessons.restore_home_lesson(lesson=lesson, by=district.secretary(lesson.organization.code).by)
-    district.withdrawn.discard(lesson.pk)
+    # After a lock, the lesson comes back as a new row.
+    for row in HomeLesson.objects.filter(person=lesson.person_id, held_on=lesson.held_on, removed_at=None):
+        district.members[row.person_id].studied[row.pk] = list_hours(row.held_on, 11, 15)
+        district.withdrawn.discard(row.pk)
 
 
 @event(0.8, then="sit_exam sit_exam withdraw_exam")

@@ -280,7 +280,7 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
 def _find_showing_seal(activity: Activity, new_day: date) -> Seal | None:
     """Find a lock whose view a revision would alter: the record stood then, and its old or new day is locked."""
     seals = Seal.objects.standing().of(activity.organization_id).filter(at__gte=activity.recorded_at)
-    for seal in seals.holding(activity.held_on) | seals.holding(new_day):
+    for seal in seals.counting(activity.held_on) | seals.counting(new_day):
         if Activity.objects.standing_on(seal.limit(date.max)).filter(pk=activity.pk).exists():
             return seal
     return None
