@@ -70,7 +70,9 @@ def test_the_office_sees_which_branch_it_is_about(signed_in, offer):
     assert "汇金一支部" in signed_in("street_officer").get("/cases/").content.decode()
 
 
-def test_the_offer_stands_on_the_first_page_of_the_branch_until_it_is_answered(signed_in, offer):
+def test_the_offer_stands_on_the_first_page_of_the_branch_until_it_is_answered(signed_in, offer, monkeypatch):
+    # An offer is listed only while its branch is red.
+    monkeypatch.setattr("taizhang.web.home.sources.cases.needs_help", lambda _lights, _key: True)
     branch = signed_in("secretary")
     page = branch.get("/").content.decode()
     assert "上级主动提供帮助" in page and 'href="/cases/support/"' in page

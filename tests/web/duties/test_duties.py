@@ -7,11 +7,13 @@ from html import unescape
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
+from tests.factories.access import grant
 from tests.factories.duties import decision_duty
 from tests.web.district import actor, gathering
 
@@ -165,6 +167,7 @@ def test_a_committee_reads_its_own_rhythm_and_a_branch_that_of_branches(signed_i
     """Lectures: committees once a year, branches once a quarter (default pack, L04)."""
     street = Duty.objects.get(organization=cast.street, institution="L04")
     branch = Duty.objects.get(organization=cast.first, institution="L04", occurrence="2018-Q2")
+    grant(cast.street_officer, Role.RECORDER, cast.street, Reach.OWN)  # Only a recorder has duties to do.
     office = signed_in("street_officer")
     for address in (f"/duties/{street.pk}/", f"/?organization={cast.street.code}&on=2018-12-03"):
         page = read(office, address)
