@@ -40,7 +40,7 @@
     zh: "[/people/]里每个人只登记一次，按身份证号或姓名认人。电话和身份证号平时只显示一部分，看完整号码要写理由，本人看得到谁看过。"
     en: "In [/people/], each person is registered only once and is identified by identity number or name. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has viewed them."
   steps:
-    - {zh: "转接组织关系用“{Transfer}”，可不参加用“{Exempt from attending}”，都写生效日期。支部之间的转接，须由接收支部确认或由上级办理。", en: "Use “{Transfer}” to move a membership, and “{Exempt from attending}” for someone who does not have to attend. Enter the date from which each applies. A transfer between branches needs the receiving branch or the office above."}
+    - {zh: "转接组织关系用“{Transfer}”，可不参加用“{Exempt from attending}”，都写生效日期。", en: "Use “{Transfer}” to move a membership, and “{Exempt from attending}” for someone who does not have to attend. Enter the date from which each applies."}
 
 - code: branch-members
   pages: []
