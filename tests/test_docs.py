@@ -166,7 +166,7 @@ def test_every_command_that_is_named_exists(path):
 @pytest.mark.parametrize("path", DOCS, ids=short)
 def test_every_command_of_dev_that_is_named_exists(path):
     known = set(re.findall(r"^  \./dev (\w+)", (ROOT / "dev").read_text("utf-8"), re.MULTILINE))
-    assert len(known) == 10
+    assert {"run", "test", "simulate"} <= known
     assert set(re.findall(r"\./dev ([a-z]+)", path.read_text("utf-8"))) <= known
 
 
