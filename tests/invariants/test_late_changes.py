@@ -15,7 +15,8 @@ from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
-from taizhang.domain.orgs.actions.memberships import end_membership
+from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.merges import merge_people
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import (
     correct_founding_day,
@@ -43,7 +44,7 @@ from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
 from tests.factories import orgs
 from tests.factories.filling import blank_form, read_rows
-from tests.invariants.locked_district import LOCKED_ON, MORNING, YEAR, december, load_district
+from tests.invariants.locked_district import LOCKED_ON, MORNING, YEAR, december, load_district, register
 from tests.invariants.printouts import CORRECTED, list_silent_changes, print_all
 from tests.modules.dues.steps import find_balance, load_total
 from tests.response_texts import read_text
@@ -273,3 +274,34 @@ def test_a_suspension_and_a_return_in_the_open_year_correct_nothing(town, reader
     end_membership(person=town.plain, on=date(2019, 1, 5), ground=Ending.SUSPENDED, by=town.by)
     readmit_member(person=town.plain, to=town.first, on=LOCKED_ON, because="恢复党籍", by=town.by)
     assert CORRECTED not in reader.get(ROSTER).text
+
+
+def list_marked(town, settings) -> list[bool]:
+    """Return which lists of the first branch say that they were corrected: its roster, its dues and its hours."""
+    settings.TODAY = LOCKED_ON
+    addresses = (
+        f"{ROSTER}&organization=B1",
+        "/api/v1/dues/accounts/B1/members?on=2018-12-31",
+        "/learning/?organization=B1&on=2018-12-31",
+    )
+    return [
+        CORRECTED in text for text in print_all(seen_lately(browser_of(town.reader)), addresses, LOCKED_ON).values()
+    ]
+
+
+def test_a_correction_in_a_members_later_branch_marks_the_balances_of_the_earlier_one(db, settings):
+    town = load_district()
+    transfer_member(person=town.payer, to=town.second, on=december(20), because="调动", by=town.by)
+    town.lock("year-end page")
+    end_membership(person=town.payer, on=december(27), ground=Ending.DIED, by=town.by)
+    assert list_marked(town, settings) == [False, True, True]
+
+
+def test_a_merge_with_a_record_that_ended_before_the_locked_quarter_marks_its_balances(db, settings):
+    town = load_district()
+    earlier = register("重名", town.second)
+    end_membership(person=earlier, on=date(2018, 3, 1), ground=Ending.MOVED_OUT, by=town.by)
+    later = register("重名", town.first, starts_on=date(2018, 5, 1))
+    town.lock("quarterly assessment")
+    merge_people(duplicate=earlier, survivor=later, because="重复登记", accepted=["locked"], by=town.officer)
+    assert list_marked(town, settings) == [False, True, True]

@@ -24,12 +24,22 @@ from taizhang.core.tracking import Changes, tracked_tables
 from taizhang.domain.duties.late_changes import Effect, report_change
 from taizhang.domain.duties.seals import Seal, list_office_labels, list_seals
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.models import Exemption, Membership, Organization, PastAbsence, Person, Placement, Post
+from taizhang.domain.orgs.models import (
+    Exemption,
+    Membership,
+    Organization,
+    PastAbsence,
+    Person,
+    PersonMerge,
+    Placement,
+    Post,
+)
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Registration
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
 
 VERB = "periods.correct"
 LISTED: tuple[type[Model], ...] = (Person, Membership, Post, Exemption, PastAbsence)
@@ -46,6 +56,7 @@ class Aspect(StrEnum):
     NAMES = "names"
     PARTICULARS = "particulars"
     NUMBERS = "numbers"
+    HISTORY = "history"  # Earlier days and other branches, on which balances, hours and kinds of arrival depend.
 
 
 class MemberFact(NamedTuple):
@@ -81,7 +92,8 @@ def note_corrections(changes: Changes, notes: list[Note]) -> None:
     if not corrected:
         return
     effect = Effect.CONFIRMED if any(note.verb in PREVIEWED_VERBS for note in notes) else Effect.CORRECTED
-    report_change(effect, (seal for seal, aspects in corrected.items() if Aspect.DATES in aspects))
+    dated = {Aspect.DATES, Aspect.HISTORY}
+    report_change(effect, (seal for seal, aspects in corrected.items() if dated.intersection(aspects)))
     details = {str(seal.period): aspects for seal, aspects in corrected.items()}
     subjects = [seal.pk for seal in corrected]
     # It comes first, because what is undone later must be the last entry of its action.
@@ -168,16 +180,26 @@ def _read_facts(rows: Sequence[Columns], seal: Seal) -> set[MemberFact]:
 
 
 def _read_dated(row: Columns, seal: Seal) -> Iterator[MemberFact]:
-    """Yield the locked days of a membership, post, exemption or absence, and the endings among them."""
+    """Yield what a membership, post, exemption or absence says about the locked days and those that lead up to them.
+
+    Dues are carried forward from every earlier membership, whereas hours add up only from New Year.
+    """
+    yield from _read_days(row, Aspect.DATES, Span(seal.first_on, seal.last_on))
+    since = date.min if "standing" in row else Period.of_year(seal.first_on.year).first
+    yield from _read_days(row, Aspect.HISTORY, Span(since, seal.last_on))
+
+
+def _read_days(row: Columns, aspect: Aspect, days: Span) -> Iterator[MemberFact]:
+    """Yield the part of a row that lies within some days, and the endings among them."""
     what = row.get("standing") or row.get("kind") or row.get("ground")
-    first = max(row["starts_on"], seal.first_on)
-    last = min(row["ends_on"] or date.max, seal.last_on)
+    first = max(row["starts_on"], days.first)
+    last = min(row["ends_on"] or date.max, days.last)
     if first <= last:
-        yield MemberFact(Aspect.DATES, row["person_id"], (what, first, last), row.get("organization_id"))
+        yield MemberFact(aspect, row["person_id"], (what, first, last), row.get("organization_id"))
     left_on = row["ends_on"] and row["ends_on"] + ONE_DAY
     for ground, day in ((row.get("ending"), left_on), (row.get("later_ending"), row.get("later_ending_on"))):
-        if ground and day and seal.first_on <= day <= seal.last_on:
-            yield MemberFact(Aspect.DATES, row["person_id"], (ground, day), row["organization_id"])
+        if ground and day and day in days:
+            yield MemberFact(aspect, row["person_id"], (ground, day), row["organization_id"])
 
 
 def _read_person(row: Columns, seal: Seal) -> Iterator[MemberFact]:
@@ -200,8 +222,14 @@ def _read_person(row: Columns, seal: Seal) -> Iterator[MemberFact]:
 def _find_labels(differences: Collection[MemberFact], aspect: Aspect, seal: Seal) -> list[str]:
     """Find the branches that the differences of one aspect concern in a locked period, and all above them."""
     facts = [fact for fact in differences if fact.aspect is aspect]
-    people = bind_keys({fact.person_id for fact in facts if fact.organization_id is None})
-    memberships = Membership.objects.between(seal.first_on, seal.last_on).filter(person__in=people)
+    if aspect is Aspect.HISTORY:
+        people = bind_keys({fact.person_id for fact in facts})
+        survivors = PersonMerge.objects.filter(duplicate__in=people).values("survivor")
+        begun = Membership.objects.filter(starts_on__lte=seal.last_on)
+        memberships = begun.filter(Q(person__in=people) | Q(person__in=survivors))
+    else:
+        people = bind_keys({fact.person_id for fact in facts if fact.organization_id is None})
+        memberships = Membership.objects.between(seal.first_on, seal.last_on).filter(person__in=people)
     named = {fact.organization_id for fact in facts if fact.organization_id}
     places = Placement.objects.between(seal.first_on, seal.last_on)
     concerned = places.filter(Q(organization__in=named) | Q(organization__in=memberships.values("organization")))

@@ -9,6 +9,7 @@ from uuid import UUID
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.domain.duties.corrections import Aspect
 from taizhang.kernel.dues.amounts import ZERO, parse_income
 from taizhang.kernel.dues.payers import Payer
 from taizhang.kernel.periods import Span
@@ -169,7 +170,7 @@ def account(request: PageRequest, code: str) -> DuesAccount:
 def members(request: PageRequest, code: str) -> Items[DuesMember]:
     """List a branch's members with their dues, for those who collect them."""
     place = find_organization(request, code)
-    mention_corrections(request, place, Span(request.on, request.on))
+    mention_corrections(request, place, Span(request.on, request.on), [Aspect.HISTORY])
     branch = load_branch(place.organization_id, request.on, request.on, request.on)
     return Items[DuesMember](items=[_describe_member(member, request.on) for member in branch])
 

@@ -13,7 +13,7 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 
 from taizhang.domain.archives.parts import Folder, Item, Omission
 from taizhang.domain.assessments.lock_days import find_known_day
-from taizhang.domain.duties.corrections import describe_correction
+from taizhang.domain.duties.corrections import Aspect, describe_correction
 from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kind_rules import BRANCHES
@@ -101,7 +101,7 @@ def read_archive_part(folder: Folder) -> Iterator[Item | Omission]:
         return
     has_names = is_branch and folder.may(COLLECT)
     seal = find_seal(place.path, folder.year)
-    note = describe_correction(seal, place.path) if seal else ""
+    note = describe_correction(seal, place.path, [Aspect.HISTORY]) if seal else ""
     content = write_ledger(place, ledger, totals, [place.organization_id] if has_names else [], note)
     remark = "" if has_names else gettext("Sums only. Each member's dues are in the archive that a branch makes.")
     yield Item(f"{format_title(ledger)}.xlsx", content, remark)

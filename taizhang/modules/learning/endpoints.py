@@ -10,6 +10,7 @@ from django.db.models import Count
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.domain.duties.corrections import Aspect
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
 from taizhang.modules.learning.actions.courses import MAX_PLACES, offer_course
@@ -219,7 +220,7 @@ def _find_place(request: PageRequest, code: str) -> Placement:
     year = Period.of_year(follow_year(request).year)
     place = find_organization(request, code)
     show_as_locked(request, place, year)
-    mention_corrections(request, place, year)
+    mention_corrections(request, place, year, [Aspect.HISTORY])
     return place
 
 

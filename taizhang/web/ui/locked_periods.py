@@ -49,7 +49,7 @@ def mention_corrected_roster(request: PageRequest, code: str) -> None:
     """Do the same for all items of the members on the day of the page; without a code, of the user's whole scope."""
     if request.on < request.today:
         place = find_organization(request, code) if code else find_highest_organization(request)
-        mention_corrections(request, place, Span(request.on, request.on), list(Aspect))
+        mention_corrections(request, place, Span(request.on, request.on), [Aspect.PARTICULARS, Aspect.NUMBERS])
 
 
 def get_lock_note(request: HttpRequest) -> str:

@@ -157,7 +157,7 @@ def load_annual_return(place: Placement, year: int, today: date) -> AnnualReturn
     last = {code: told.get(TOTAL, 0) for code, told in before.items()}
     faults = [*find_faults(by_code), *compare_with_last_year(by_code, last)]
     seal = find_seal(place.path, Period.of_year(year)) if year < today.year else None
-    note = describe_correction(seal, place.path, [Aspect.PARTICULARS]) if seal else ""
+    note = describe_correction(seal, place.path, [Aspect.PARTICULARS, Aspect.HISTORY]) if seal else ""
     return AnnualReturnView(ReturnSheet(place.organization.code, year, lines, note), days, faults, kept_of.get(year))
 
 

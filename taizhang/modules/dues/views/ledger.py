@@ -11,6 +11,7 @@ from django.http import HttpResponse
 from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.corrections import Aspect
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
@@ -34,7 +35,7 @@ def ledger_page(request: PageRequest, code: str) -> HttpResponse:
     """Show what was paid for each month of a year; with ?format=xlsx as a workbook."""
     place, year = find_organization(request, code), Period.of_year(requested_year(request))
     ledger = YearLedger(year, min(find_shown_day(request, place, year), request.today))
-    mention_corrections(request, place, year)
+    mention_corrections(request, place, year, [Aspect.HISTORY])
     scope = policy.scope(request.account, VIEW, on=request.today)
     totals = ledger.load_readable_totals(place, partial(covered, scope), request.today)
     if request.GET.get("format") != "xlsx":

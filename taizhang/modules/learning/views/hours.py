@@ -8,6 +8,7 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.domain.duties.corrections import Aspect
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.spelling import plain_words
@@ -54,7 +55,7 @@ def hours(request: PageRequest) -> HttpResponseBase:
     words = plain_words(request.GET.get("q", ""))
     title = gettext("Hours of study: %(name)s") % {"name": place.short_name}
     locked_on = show_as_locked(request, place, Period.of_year(tree_day(request).year))
-    mention_corrections(request, place, Period.of_year(tree_day(request).year))
+    mention_corrections(request, place, Period.of_year(tree_day(request).year), [Aspect.HISTORY])
     context = {"title": title, "place": place, "locked_on": locked_on, **_describe_rule(request, rule)}
     if has_permission_over(request, MEMBERS, place) and (members := list_branch_hours(request, place, rule)):
         totals = Totals.of([member.progress for member in members])

@@ -91,7 +91,7 @@ def people(request: PageRequest, code: str) -> HttpResponseBase:
     if column is None or (request.GET.get("unit") or code) not in units:
         raise _unknown_cell(year)
     unit, unit_name = units[request.GET.get("unit") or code]
-    mention_corrections(request, place, Period.of_year(year), [Aspect.PARTICULARS])
+    mention_corrections(request, place, Period.of_year(year), [Aspect.PARTICULARS, Aspect.HISTORY])
     days = find_change_days(counted, unit, column)
     rows, omitted = _keep_visible(request, counted, column, find_rows(counted, unit, column, days))
     if column.subject is Subject.ORGANIZATIONS:
