@@ -39,7 +39,13 @@ IN_TURN = (
     (waiting.check_to_do_list, balances.check_namesakes),
     (visibility.check_visibility,),
 )
-AT_THE_END = (locks.check_all_printouts, storage.check_audit_trail, storage.check_backup)
+AT_THE_END = (
+    locks.check_all_printouts,
+    locks.check_lock_is_named,
+    visibility.check_refused_reveal,
+    storage.check_audit_trail,
+    storage.check_backup,
+)
 
 
 @dataclass(frozen=True)

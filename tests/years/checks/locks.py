@@ -4,6 +4,7 @@ import re
 from datetime import date
 
 from taizhang.domain.assessments.models import Assessment
+from taizhang.domain.records.models import Activity
 from taizhang.kernel.periods import Period
 from tests.invariants.printouts import CORRECTED, list_addresses, print_all
 from tests.response_texts import describe_difference
@@ -12,6 +13,8 @@ from tests.years.district import TOP, District, LockedPeriod
 from tests.years.users import User
 
 PRINTOUTS_AT_ONCE = 4
+LOCKED = "已定案"
+OTHER_WORDS_FOR_LOCKING = re.compile("锁定|封存|冻结")
 WITHOUT_MEMBERS = re.compile(r"^/(scores|ledger|duties|points/below|api/v1/measures)|/statement\.")
 # Tags are not on the paper. Below its results, the page of an assessment lists proposals, such as one to unlock it.
 IGNORED = re.compile(r"<[^>]*>|特别决定.*", re.DOTALL)
@@ -35,6 +38,21 @@ def check_some_printouts(district: District) -> Problems:
 def check_all_printouts(district: District) -> Problems:
     for lock in district.locks.values():
         yield from _compare(district, lock, list(lock.printed))
+
+
+def check_lock_is_named(district: District) -> Problems:
+    """The author and the reviewer of a late record are told of the lock, with the same word as at the year's end."""
+    office = district.office()
+    for lock in district.locks.values():
+        held = Activity.objects.filter(held_on__range=(lock.period.first, lock.period.last))
+        late = held.filter(submission__submitted_at__date__gt=lock.locked_on).exclude(pk__in=district.withdrawn)
+        for activity in late.order_by("pk")[:1]:
+            for address in (f"/records/{activity.pk}/", f"/reviews/{activity.submission_id}/"):
+                if LOCKED not in office.open(address).text_content():
+                    yield "a late record", f"{address} does not say that {lock.period} is locked."
+    for year in range(district.first_day.year, district.today.year + 1):
+        if word := OTHER_WORDS_FOR_LOCKING.search(office.open(f"/year-end/?year={year}").text_content()):
+            yield "two words for one act", f"The year-end page of {year} says {word[0]}."
 
 
 def _compare(district: District, lock: LockedPeriod, addresses: list[str]) -> Problems:

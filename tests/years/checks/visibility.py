@@ -5,14 +5,16 @@ from base64 import b64decode
 from contextlib import suppress
 from datetime import date
 
+from django.test import override_settings
+
 from taizhang.kernel.errors import Refused
 from tests.factories.filling import blank_form, read_rows
 from tests.response_texts import read_text
-from tests.years.checks import Problems
+from tests.years.checks import Problems, compare
 from tests.years.district import STREETS, TOP, District, NoSubject
 from tests.years.events.votes import SECRET_OF_A_TALK
 from tests.years.model import ONE_DAY
-from tests.years.users import User
+from tests.years.users import BECAUSE, User
 
 FORM = "a filled form"
 OF_A_PERSON = (
@@ -41,6 +43,21 @@ def check_visibility(district: District) -> Problems:
     for check in (_check_dues, _check_moved_member, _check_moved_branch):
         with suppress(NoSubject):
             yield from check(district)
+
+
+def check_refused_reveal(district: District) -> Problems:
+    """A leader, who may reveal no telephone number, is told so, and not that today's allowance is used up."""
+    if not any(member.details_changed_on and not member.ending for member in district.members.values()):
+        return
+    leader = district.office(colleague=-1)
+    filling = leader.upload("fillings", blank_form(("序号", "姓名", "联系电话")), name="通讯录.xlsx")
+    try:
+        with override_settings(REVEALS_A_DAY=0):
+            leader.send(f"fillings/{filling['id']}/file", because=BECAUSE)
+    except Refused as refusal:
+        yield from compare("the refusal to reveal", refusal.code, "filling.protected", "a leader")
+    else:
+        yield "the refusal to reveal", "A leader was given a form with telephone numbers."
 
 
 def _check_dues(district: District) -> Problems:
