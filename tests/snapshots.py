@@ -8,6 +8,7 @@ from typing import Any, TypeVar
 from django.conf import settings
 from django.db import connection, transaction
 
+from taizhang.core import actions
 from tests.harness.repeatable import building_shared_data
 
 T = TypeVar("T")
@@ -36,10 +37,11 @@ _kept: dict[str, Snapshot] = {}
 def once_built(name: str, build: Callable[[], T]) -> T:
     """What `build` makes in a database without nouns; from the second time on its rows are copied and it is unpickled.
 
-    In a database that holds something already it is built there.
+    In a database that holds something already it is built there. The same holds inside an action, whose audit entries
+    are written only when it ends, and so would be missing from the copy.
     """
     key = f"{name} on {settings.TODAY}"
-    if _filled(NOUNS):
+    if _filled(NOUNS) or actions._pending.get() is not None:
         return build()
     if key not in _kept:
         with building_shared_data(key):
