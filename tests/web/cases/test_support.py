@@ -1,12 +1,15 @@
 """A branch sees the help that it is offered before its office does; other branches see nothing of it."""
 
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime, time, timedelta
 
 import pytest
 
 from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case, CaseStep
+from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
+from tests.factories import duties
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 18)
@@ -70,9 +73,10 @@ def test_the_office_sees_which_branch_it_is_about(signed_in, offer):
     assert "汇金一支部" in signed_in("street_officer").get("/cases/").content.decode()
 
 
-def test_the_offer_stands_on_the_first_page_of_the_branch_until_it_is_answered(signed_in, offer, monkeypatch):
-    # An offer is listed only while its branch is red.
-    monkeypatch.setattr("taizhang.web.home.sources.cases.needs_help", lambda _lights, _key: True)
+def test_the_offer_stands_on_the_first_page_of_the_branch_until_it_is_answered(signed_in, offer):
+    assert "上级主动提供帮助" not in signed_in("secretary").get("/").text
+    for month in map(Period.parse, ("2018-M01", "2018-M02", "2018-M03")):  # Their missed duties turn the light red.
+        issue_duties(period=month, on=month.first, by=duties.actor(at=datetime.combine(month.first, time(), UTC)))
     branch = signed_in("secretary")
     page = branch.get("/").content.decode()
     assert "上级主动提供帮助" in page and 'href="/cases/support/"' in page
