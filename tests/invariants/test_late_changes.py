@@ -26,8 +26,9 @@ from taizhang.domain.orgs.actions.placements import (
 )
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import placement
-from taizhang.domain.records.actions.reviews import undo_approvals
-from taizhang.domain.records.entry import DecisionEntry
+from taizhang.domain.records.actions.records import revise_record
+from taizhang.domain.records.actions.reviews import send_back_record, undo_approvals
+from taizhang.domain.records.entry import DecisionEntry, RecordEntry
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.files import find_differences
 from taizhang.domain.reviews.models import Submission
@@ -110,6 +111,33 @@ def test_a_locked_year_keeps_the_reviewer_of_a_branch_that_moves_later(town, rea
     assert Submission.objects.get(pk=town.waiting[0].submission_id).reviewer == town.streets[1]
     assert "等S1街道审核" in before[addresses[0]]
     assert list_silent_changes(before, print_all(reader, addresses, LOCKED_ON)) == []
+
+
+@pytest.mark.parametrize("was_returned", [False, True])
+def test_a_record_that_is_submitted_again_keeps_its_day_reason_and_reviewer_in_the_locked_year(
+    db, settings, was_returned
+):
+    town = load_district()
+    record = town.waiting[0]
+    send_back = partial(send_back_record, submission_id=record.submission_id)
+    if was_returned:
+        send_back(because="缺讲稿", by=town.officer)
+    town.lock("year-end page")
+    settings.TODAY = LOCKED_ON
+    addresses = [
+        "/ledger/?organization=B1&since=2018-01-01&until=2018-12-31",
+        "/duties/?period=2018&organization=B1&format=xlsx",
+    ]
+    before = print_all(browser_of(town.reader), addresses, LOCKED_ON)
+    assert ("缺讲稿" if was_returned else "等S1街道审核") in "".join(before.values())
+    if not was_returned:
+        send_back(because="缺讲稿", by=town.officer)
+    move_organization(organization=town.first, under=town.streets[1], on=LOCKED_ON, because="调整", by=town.officer)
+    revise_record(entry=RecordEntry.of(record), by=town.by)
+    send_back(because="缺签到表", by=town.officer)
+    assert list_silent_changes(before, print_all(browser_of(town.reader), addresses, LOCKED_ON)) == []
+    late = Submission.objects.late_on(Seal.objects.get().limit(LOCKED_ON))
+    assert late.filter(pk=record.submission_id).exists() is not was_returned
 
 
 def test_a_locked_quarter_keeps_its_hours_when_a_lesson_of_an_earlier_month_is_restored(db, settings):

@@ -14,7 +14,13 @@ from taizhang.core.actor import Actor
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.waiting import select_addressee_name
-from taizhang.domain.reviews.models import LATE_AFTER, Submission, SubmissionQuerySet, last_return_reason
+from taizhang.domain.reviews.models import (
+    LATE_AFTER,
+    Submission,
+    SubmissionQuerySet,
+    last_return_reason,
+    select_submitted_at,
+)
 from taizhang.kernel.workflow import State
 
 DUTY = "activity__claims__duty"
@@ -151,12 +157,12 @@ def last_handed_in(on: date) -> Subquery:
     data = JSONObject(
         record="subject_id",
         office=select_addressee_name("reviewer", "pk", on),
-        since=TruncDate("submitted_at"),
+        since=TruncDate(select_submitted_at(on)),
         state="known_state",
-        because=last_return_reason("pk"),
+        because=last_return_reason("pk", on),
     )
     submissions: models.QuerySet[Any] = _records().in_states((State.SUBMITTED, State.RETURNED), on)
-    ordered = submissions.order_by("-known_state", "-submitted_at")  # "submitted" comes first
+    ordered = submissions.order_by("-known_state", select_submitted_at(on).desc())  # "submitted" comes first
     return Subquery(ordered.values(told=data)[:1])
 
 

@@ -38,7 +38,8 @@ class SubmissionQuerySet(PlacedQuerySet["Submission"]):
 
     def late_on(self, day: date) -> Self:
         """Find those waiting for over a week at the end of a day."""
-        return self.waiting_on(day).filter(submitted_at__date__lt=day - LATE_AFTER)
+        waiting = self.waiting_on(day).alias(waits_since=select_submitted_at(day))
+        return waiting.filter(Q(waits_since__date__lt=day - LATE_AFTER))
 
     def of_records(self) -> Self:
         """Records of gatherings, which go to the nearest office above; other things stay with the office that asked."""
@@ -111,10 +112,20 @@ class Step(AppendOnly):
         return f"{self.move} {self.at:%Y-%m-%d}"
 
 
-def last_return_reason(submission: str) -> Subquery:
-    """Return the last return's reason, for the submission in a column."""
+def last_return_reason(submission: str, on: date | None = None) -> Subquery:
+    """Return the last return's reason, for the submission in a column; for a locked day, the last before the lock."""
     returns = Step.objects.filter(submission=OuterRef(submission), move=Move.RETURN).order_by("-at")
+    if isinstance(on, LockedDay):
+        returns = returns.filter(at__lt=on.cutoff)
     return Subquery(returns.values("because")[:1])
+
+
+def select_submitted_at(on: date) -> F | Subquery:
+    """Select when a submission was last submitted; for a locked day, the last time before the lock."""
+    if not isinstance(on, LockedDay):
+        return F("submitted_at")
+    steps = Step.objects.filter(submission=OuterRef("pk"), move=Move.SUBMIT, at__lt=end_of_day(on))
+    return Subquery(steps.order_by("-at").values("at")[:1])
 
 
 def select_state(submission: str, on: date | None) -> F | Subquery:

@@ -10,6 +10,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.statements import bind_keys, prepare_all
+from taizhang.domain.orgs.waiting import readdress
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.review_workflow import REVIEW
@@ -46,7 +47,9 @@ def submit(
     if submission.state == State.SUBMITTED and submission.submitted_by_id == by.person_id:
         return submission
     before, submission.state = State(submission.state), REVIEW.after(State(submission.state), Move.SUBMIT)
-    submission.reviewer_id, submission.label = entry.reviewer_id, entry.label
+    if submission.reviewer_id != entry.reviewer_id:
+        readdress(submission, "reviewer", entry.reviewer_id, by)
+    submission.label = entry.label
     submission.submitted_by_id, submission.submitted_by_name, submission.submitted_at = by.person_id, by.name, by.at
     submission.decided_by_id, submission.decided_by_name, submission.decided_at = None, "", None
     submission.save()
