@@ -29,6 +29,7 @@ from taizhang.domain.points.actions import entries as points
 from taizhang.domain.records.actions import decisions, issuing, records, reviews
 from taizhang.domain.records.entry import DecisionEntry
 from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.kernel.dues.payers import Payer
 from taizhang.kernel.periods import Period
 from taizhang.modules.dues import entries as dues
@@ -87,6 +88,7 @@ def list_refused(town: District) -> list[tuple[str, Case]]:
             call(packs.supersede_pack, pack_file=duties.pack_file(version=2, valid_from="2018-12-31")),
         ),
         ("periods.locked", call(sessions.take_roll, session=town.session, present=[])),
+        ("periods.locked", call(restore_entry, entry=town.removed_course.entry)),
     ]
 
 
@@ -140,6 +142,7 @@ def list_removals(town: District) -> list[Case]:
         call(remittances.reopen_remittance, remittance=town.remittances[2]),
         call(home_lessons.remove_home_lesson, lesson=town.lesson),
         call(sessions.remove_session, session=town.open_sessions[1]),
+        call(remove_entry, entry=town.course.entry),
         call(groups.dissolve_group, group=town.group),
         call(memberships.end_membership, person=town.asking, on=NEW_YEAR, ground=Ending.DIED),
         call(memberships.transfer_member, person=town.relieved, to=town.fourth, on=NEW_YEAR),

@@ -54,7 +54,7 @@ Its own rows are not locked; it reaches duties, points, records and members only
     withdraw_recount withdraw_rectification withdraw_round
   registers: add_entries add_entry add_log_rows adopt_supplied_register change_entries change_entry confirm_step
     continue_register correct_log_row fill_periods insert_entries insert_histories let_register_end remove_entries
-    remove_entry remove_log_row restart_register restore_entry return_log_row return_step revise_register
+    remove_log_row restart_register return_log_row return_step revise_register
     take_over_entries take_over_progress take_step undo_revision undo_rollover undo_step withdraw_log_row
     withdraw_register
 

@@ -1,5 +1,6 @@
 """A district whose December has one of everything that can be changed later, and the ways to lock it."""
 
+from dataclasses import replace
 from datetime import date, time, timedelta
 from decimal import Decimal
 from types import SimpleNamespace
@@ -19,6 +20,7 @@ from taizhang.domain.points.actions.entries import ManualEntry, enter_points
 from taizhang.domain.points.rules import Holder, find_manual_rules
 from taizhang.domain.records.actions import decisions, records, reviews
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
+from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.reports.actions.returns import save_annual_return
 from taizhang.domain.reports.statistics.returns import load_annual_return
 from taizhang.domain.years.actions import lock_year
@@ -203,3 +205,12 @@ def _add_hours(town: District) -> None:
     ]
     invitations.enrol_people(course=town.course, people=[town.student.pk], by=by)
     sessions.take_roll(session=town.session, present=[town.student.pk], by=by)
+    town.removed_course = courses.offer_course(
+        organization=town.streets[0],
+        entry=replace(entry, name="专题班"),
+        session=SessionEntry(december(22), time(14), time(16)),
+        by=by,
+    )
+    invitations.enrol_people(course=town.removed_course, people=[town.plain.pk], by=by)
+    sessions.take_roll(session=town.removed_course.sessions.get(), present=[town.plain.pk], by=by)
+    remove_entry(entry=town.removed_course.entry, because="重复登记", by=town.by)

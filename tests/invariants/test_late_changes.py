@@ -29,6 +29,7 @@ from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.records import revise_record
 from taizhang.domain.records.actions.reviews import send_back_record, undo_approvals
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
+from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.files import find_differences
 from taizhang.domain.reviews.models import Submission
@@ -151,6 +152,13 @@ def test_a_locked_quarter_keeps_its_hours_when_a_lesson_of_an_earlier_month_is_r
     before = print_all(browser_of(town.reader), addresses, LOCKED_ON)
     home_lessons.restore_home_lesson(lesson=lesson, by=town.by)
     assert print_all(browser_of(town.reader), addresses, LOCKED_ON) == before
+
+
+def test_a_course_that_was_removed_after_the_locked_year_can_be_restored(town):
+    remove_entry(entry=town.course.entry, because="点错了", by=town.by)
+    restore_entry(entry=town.course.entry, by=town.by)
+    town.course.entry.refresh_from_db()
+    assert town.course.entry.removed_at is None
 
 
 def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):

@@ -23,7 +23,15 @@ class LearningConfig(AppConfig):
         """Add hours and courses to a person's own page and data, to homes and to reports; let courses meet duties."""
         from taizhang.domain.records.facts import register_facts
         from taizhang.domain.reports.fields.catalogue import register_fields
-        from taizhang.modules.learning import additions, asking, columns, duty_facts, personal, reports
+        from taizhang.modules.learning import (
+            additions,
+            asking,
+            columns,
+            duty_facts,
+            personal,
+            receivers,  # noqa: F401  # the receivers connect themselves
+            reports,
+        )
         from taizhang.web.additions import home_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.orgs.people.columns import ModuleColumn, register_column

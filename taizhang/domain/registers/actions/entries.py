@@ -363,13 +363,14 @@ def restore_entry(*, entry: Entry, by: Actor) -> None:
     found = Entry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
     protect_entries([found], by)
     refuse_doubles(found.register, [found], by.on)
+    removed_at = found.removed_at
     found.removed_at, found.removed_because = None, ""
     found.save(update_fields=["removed_at", "removed_because"])
     recount_people(found)
     follow_deadlines(load_states([found], by.on), by)
     follow_floating([found], by)
     note(Note("registers.restore", found, by))
-    entry_restored.send(sender=Entry, entry=found, by=by)
+    entry_restored.send(sender=Entry, entry=found, removed_at=removed_at, by=by)
 
 
 def lock_entry(entry: Entry) -> Entry:
