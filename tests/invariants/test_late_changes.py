@@ -2,7 +2,7 @@
 
 import pickle
 from base64 import b64decode
-from datetime import date, timedelta
+from datetime import date, time, timedelta
 from functools import partial
 from io import BytesIO
 
@@ -31,6 +31,7 @@ from taizhang.domain.records.actions.reviews import send_back_record, undo_appro
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
 from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.reports.actions.reports import draft_report
+from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.files import find_differences
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.years.actions import lock_year, unlock_year
@@ -41,6 +42,7 @@ from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.year_ledger import YearLedger
 from taizhang.modules.learning.actions import home_lessons
 from taizhang.modules.learning.entries import HomeLessonEntry
+from taizhang.modules.learning.reports import count_study
 from taizhang.web.orgs.figures import OrganizationFigures
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
@@ -152,6 +154,17 @@ def test_a_locked_quarter_keeps_its_hours_when_a_lesson_of_an_earlier_month_is_r
     before = print_all(browser_of(town.reader), addresses, LOCKED_ON)
     home_lessons.restore_home_lesson(lesson=lesson, by=town.by)
     assert print_all(browser_of(town.reader), addresses, LOCKED_ON) == before
+
+
+def test_a_report_counts_the_study_of_a_locked_year_as_it_was_at_the_lock(town):
+    for day in range(11, 20):
+        entry = HomeLessonEntry(held_on=december(day), starts_at=time(8), ends_at=time(12), topic="党章")
+        home_lessons.record_home_lesson(person=town.plain, entry=entry, by=town.by)
+    remove_entry(entry=town.course.entry, because="重复登记", by=town.by)
+    place = placement(town.top, YEAR.last)
+    locked = count_study(Scope(place, YEAR, Seal.objects.get().limit(LOCKED_ON)))
+    assert (locked["met"].text, locked["trained"].text) == ("0", "1")
+    assert count_study(Scope(place, YEAR, LOCKED_ON))["met"].text == "1"
 
 
 def test_a_course_that_was_removed_after_the_locked_year_can_be_restored(town):

@@ -142,7 +142,7 @@ def _find_study_rows(people: People, rule: HoursRule, on: date, known_on: date |
         if starts_at is not None and ends_at is not None and starts_at < ends_at:
             lesson = Lesson(datetime.combine(day, starts_at), datetime.combine(day, ends_at))
         yield StudyRow(GATHERING, activity.pk, activity.title, day, lesson)
-    attended = _find_session_attendances(people, on, known_on).filter(session__held_on__year=on.year)
+    attended = find_session_attendances(people, on, known_on).filter(session__held_on__year=on.year)
     for session in (row.session for row in attended.select_related("session__course__entry")):
         yield StudyRow(COURSE, session.course_id, str(session.course), session.held_on, session.lesson)
     for home_lesson in _find_home_lessons(people, on, known_on):
@@ -156,7 +156,7 @@ def _find_lessons(
     timed = _find_attendances(people, codes, on, known_on).filter(activity__ends_at__gt=F("activity__starts_at"))
     yield "lessons", timed, "activity__"
     yield "lessons", _find_home_lessons(people, on, known_on), ""
-    yield "courses", _find_session_attendances(people, on, known_on), "session__"
+    yield "courses", find_session_attendances(people, on, known_on), "session__"
 
 
 def _find_attendances(
@@ -172,7 +172,7 @@ def _find_attendances(
     )
 
 
-def _find_session_attendances(people: People | None, on: date, known_on: date | None) -> QuerySet[SessionAttendance]:
+def find_session_attendances(people: People | None, on: date, known_on: date | None) -> QuerySet[SessionAttendance]:
     """Find those of earlier years too: a year of probation lies in two."""
     stood = Q(session__course__entry__removed_at=None) | Q(session__course__entry__removed_at__gte=end_of_day(on))
     return SessionAttendance.objects.filter(

@@ -97,12 +97,12 @@ def count_by_branch(path: str, on: date, known_on: date | None = None) -> dict[s
     return cached_as(key, partial(_count_by_branch, path, rule, on, known_on), TABLES, find_records_version())
 
 
-def check_hours(path: str, on: date) -> dict[str, bool]:
+def check_hours(path: str, on: date, known_on: date | None = None) -> dict[str, bool]:
     """Check for each member at or below a path who owes hours whether they have reached them."""
     rule = find_hours_rule(on)
     if rule is None:
         return {}
-    minutes = _sum_minutes(path, rule, on, None)
+    minutes = _sum_minutes(path, rule, on, known_on)
     return {
         key: _has_reached(minutes.get(key, 0), required, rule.norm)
         for owed in _load_owed(path, rule.norm, on).values()
