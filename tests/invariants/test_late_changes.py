@@ -11,6 +11,7 @@ from django.urls import reverse
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
+from taizhang.domain.duties.late_changes import Effect, listen_for_late_changes
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
@@ -37,6 +38,7 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.domain.years.actions import lock_year, unlock_year
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
+from taizhang.modules.appraisal.actions.talks import TalkEntry, record_talk
 from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.year_ledger import YearLedger
@@ -172,6 +174,16 @@ def test_a_course_that_was_removed_after_the_locked_year_can_be_restored(town):
     restore_entry(entry=town.course.entry, by=town.by)
     town.course.entry.refresh_from_db()
     assert town.course.entry.removed_at is None
+
+
+def test_a_talk_in_a_locked_year_is_reported_as_a_late_entry(town):
+    entry = TalkEntry(
+        organization_id=town.first.pk, speaker_id=town.recorder.pk, person_id=town.plain.pk, held_on=december(12)
+    )
+    reported = []
+    with listen_for_late_changes(lambda *change: reported.append(change)):
+        record_talk(entry=entry, by=town.by)
+    assert reported == [(Effect.KEPT, [YEAR])]
 
 
 def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):

@@ -9,6 +9,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.imports.cells import ImportScope
@@ -56,6 +57,7 @@ def submit_sheets(*, upload: PaperUpload, where: ImportScope, by: Actor) -> Pape
     _refuse_wrong(previews)
     entries = [preview.entry for preview in previews if preview.entry is not None]
     records = [submit_record(entry=entry, by=by) for entry in sorted(entries, key=lambda entry: entry.held_on)]
+    report_late_entries(*((record.organization_id, record.held_on) for record in records))
     _close_upload(stored, UploadState.ENTERED, records, by)
     for organization_id in dict.fromkeys(record.organization_id for record in records):
         _notify(organization_id, [record for record in records if record.organization_id == organization_id], by)

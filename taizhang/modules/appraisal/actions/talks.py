@@ -9,6 +9,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import Day, Prose, Reference
 from taizhang.domain.assessments.rules import require_text
+from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.domain.orgs.secrets import reveal, seal
 from taizhang.domain.records.actions.records import submit_record
@@ -53,6 +54,7 @@ def record_talk(*, entry: TalkEntry, by: Actor) -> Activity:
         id=entry.id,
     )
     activity = submit_record(entry=record, by=by)
+    report_late_entries((activity.organization_id, activity.held_on))
     if entry.text.strip():
         other_id = entry.speaker_id if by.person_id == entry.person_id else entry.person_id
         seal_note(activity=activity, person_id=other_id, text=entry.text, by=by)
