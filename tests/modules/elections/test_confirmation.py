@@ -1,11 +1,14 @@
 """Submitting a result, its record, who may confirm it, and when a confirmation can be revoked."""
 
-from datetime import date
+from datetime import date, time
 from uuid import UUID
 
 import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
 
 from taizhang.domain.access.roles import Role
+from taizhang.domain.duties.actions.seals import JudgedScope, seal_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.memberships import transfer_member
@@ -13,6 +16,10 @@ from taizhang.domain.orgs.actions.posts import appoint_person, end_post
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Person, Post
 from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.domain.records.evidence import keep
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
 from taizhang.modules.elections.actions import confirmation, preparation, voting
 from taizhang.modules.elections.members import find_committee_posts
 from tests.domain.refusals import refused
@@ -21,7 +28,7 @@ from tests.factories.elections import DAY, meeting
 from tests.factories.orgs import FOUNDED, SEED
 from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene, find_refusal
-from tests.web.district import actor
+from tests.web.district import actor, browser_of
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 FORMER_POSTS = {("周建华", "secretary"), ("HJ1党员1", "organization"), ("HJ1党员2", "publicity")}
@@ -113,6 +120,27 @@ def test_cancelling_a_returned_election_withdraws_its_record():
     scene.held.do(confirmation.return_election, because="请补填监票人", by=scene.officer())
     scene.held.do(preparation.cancel_election)
     assert scene.held.now.election.activity.submission.state == "withdrawn"
+
+
+def test_a_result_that_is_returned_after_a_lock_is_corrected_in_a_new_record():
+    scene = stages.counted()
+    election = scene.held.now.election
+    browser = browser_of(scene.town.street_officer)
+    content = browser.get(reverse("elections:document", args=[election.pk, "result", "docx"])).content
+    upload = SimpleUploadedFile("计票单.docx", content)
+    file = keep(upload=upload, organization=election.organization, draft_id=election.pk, by=scene.held.by)
+    earlier = scene.held.do(confirmation.submit_election, added=[file.pk])
+    locked = {"period": Period.parse("2018-Q2"), "label": "第二季度", "judged": JudgedScope(duties="ABCD", visits="")}
+    seal = seal_duties(office=scene.town.street, **locked, source_id=uuid7(), by=scene.officer(50))
+    scene.held.do(confirmation.return_election, because="请补填时间", by=scene.officer(51))
+    scene.change(starts_at=time(14), ends_at=time(16))
+    record = scene.held.do(confirmation.submit_election, by=actor(scene.town.secretary, scene.officer(52).at))
+    scene.held.do(confirmation.confirm_election, by=scene.officer(53))
+    records = Activity.objects.filter(organization=election.organization).values_list("pk", "starts_at")
+    assert list(records.standing_on(seal.limit(date.max))) == [(earlier.pk, earlier.starts_at)]
+    assert list(records.exclude(submission__state="withdrawn")) == [(record.pk, time(14))]
+    for row in (earlier, record):
+        assert browser.get(reverse("records:file", args=[row.pk, row.evidence.get().pk])).getvalue() == content
 
 
 def test_a_reviewer_cannot_confirm_an_election_in_which_they_were_elected():

@@ -257,7 +257,7 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     _refuse_revision(submission, by)
     before = take_snapshot(activity)
     plan = plan_entries([(entry, by)])[0]
-    seal = _find_showing_seal(activity, entry.held_on)
+    seal = find_showing_seal(activity, entry.held_on)
     delete_related_rows(activity)
     update_activity(activity, plan)
     activity.late = is_recorded_late(timezone.localdate(activity.recorded_at), activity.held_on)
@@ -277,7 +277,7 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     return revised
 
 
-def _find_showing_seal(activity: Activity, new_day: date) -> Seal | None:
+def find_showing_seal(activity: Activity, new_day: date) -> Seal | None:
     """Find a lock whose view a revision would alter: the record stood then, and its old or new day is locked."""
     seals = Seal.objects.standing().of(activity.organization_id).filter(at__gte=activity.recorded_at)
     for seal in seals.counting(activity.held_on) | seals.counting(new_day):

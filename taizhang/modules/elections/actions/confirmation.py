@@ -1,8 +1,8 @@
 """Submit the result as the record of a gathering; confirm it, so that the posts change hands; return it, or undo."""
 
 from collections.abc import Collection
+from dataclasses import replace
 from datetime import date
-from functools import partial
 from uuid import UUID
 
 from django.utils.translation import override
@@ -12,6 +12,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.staffing import appoint_with_access
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
@@ -24,11 +25,11 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import DistrictWord, PostKind
 from taizhang.domain.orgs.models import Organization, Person, Post
 from taizhang.domain.orgs.signals import tenures_ended
-from taizhang.domain.records.actions.records import revise_record, submit_record, withdraw_record
+from taizhang.domain.records.actions.records import find_showing_seal, revise_record, submit_record, withdraw_record
 from taizhang.domain.records.actions.reviews import approve_records, send_back_record, undo_approvals
 from taizhang.domain.records.attendance import load_full_roll
 from taizhang.domain.records.entry import Absence, RecordEntry
-from taizhang.domain.records.models import Activity, Presence
+from taizhang.domain.records.models import Activity, Evidence, Presence
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.domain.reviews.rules import check_reason
 from taizhang.kernel.errors import N_, Refused
@@ -60,8 +61,8 @@ def submit_election(
     _require_holders(proceedings, by.on)
     files = election.activity.evidence.exclude(pk__in=dropped).values_list("pk", flat=True) if election.activity else ()
     entry = _build_record(proceedings, {*files, *added})
-    save = partial(revise_record, from_source=True) if election.activity else submit_record
-    election.activity = activity = save(entry=entry, by=by)
+    election.activity = activity = _save_record(election.activity, entry, by)
+    report_late_entries((activity.organization_id, activity.held_on))
     election.save(update_fields=["activity"])
     office = activity.submission.reviewer_id
     reviewers = policy.holders(Permission.RECORDS_REVIEW, on=by.on, organization_id=election.organization_id)
@@ -155,6 +156,27 @@ def _hand_over(organization: Organization, holders: Collection[Holder], on: date
             appoint_with_access(person=people[person], organization=organization, kind=kind, starts_on=on, by=by)
     tenures_ended.send(sender=Post, people=[post.person_id for post in ended], by=by)
     return [holder for post, holder in current.items() if post.holds(on)]
+
+
+def _save_record(earlier: Activity | None, entry: RecordEntry, by: Actor) -> Activity:
+    """Submit or revise the meeting's record. One that a locked period shows cannot be rewritten, so it is replaced."""
+    if earlier is None:
+        return submit_record(entry=entry, by=by)
+    if find_showing_seal(earlier, entry.held_on) is None:
+        return revise_record(entry=entry, from_source=True, by=by)
+    if earlier.submission.state != State.WITHDRAWN:
+        withdraw_record(activity=earlier, by=by)
+    files = Evidence.objects.filter(pk__in=entry.evidence_ids)
+    keys = tuple(_copy_file(file) if file.activity_id else file.pk for file in files)
+    return submit_record(entry=replace(entry, id=uuid7(), evidence_ids=keys), by=by)
+
+
+def _copy_file(file: Evidence) -> UUID:
+    """Store an unattached row for the same content, because the earlier record's hash covers its files."""
+    file.id = uuid7()
+    file.activity = None
+    file.save(force_insert=True)
+    return file.id
 
 
 def _build_record(proceedings: Proceedings, files: Collection[UUID]) -> RecordEntry:
