@@ -364,5 +364,7 @@ def test_a_merge_with_a_record_that_ended_before_the_locked_quarter_marks_its_ba
     end_membership(person=earlier, on=date(2018, 3, 1), ground=Ending.MOVED_OUT, by=town.by)
     later = register("重名", town.first, starts_on=date(2018, 5, 1))
     town.lock("quarterly assessment")
+    with refused("people.confirm-locked"):
+        merge_people(duplicate=earlier, survivor=later, because="重复登记", by=town.officer)
     merge_people(duplicate=earlier, survivor=later, because="重复登记", accepted=["locked"], by=town.officer)
     assert list_marked(town, settings) == [False, True, True]

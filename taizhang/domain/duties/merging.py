@@ -33,8 +33,8 @@ name_no_person({Seal: "source_id", Duty: "source_id", Fulfilment: "source_id", P
 
 @after_merge
 def ask_about_locked_periods(merge: Merge) -> None:
-    """Require consent if a member disappears from days of a locked period."""
-    if seals := _find_seals(merge.lost_days):
+    """Require consent if a member disappears from days of a locked period, or two of its balances become one."""
+    if seals := _find_seals([*merge.lost_days, *_list_joined_days(merge)]):
         text = N_(
             "Also correct the members and rolls of periods that are locked: %(periods)s. Their scores and grades "
             "stay as they were locked."
@@ -66,6 +66,15 @@ def refuse_later_locks(undoing: Undoing) -> None:
                 code="duties.sealed",
                 label=seal.label,
             )
+
+
+def _list_joined_days(merge: Merge) -> list[LostDays]:
+    """List for each branch the days on which both records had a past, from which dues and hours are carried forward."""
+    records = (merge.memberships, merge.kept_memberships)
+    if not all(records):
+        return []
+    since = max(min(row.starts_on for row in rows) for rows in records)
+    return [LostDays(row.organization_id, max(since, row.starts_on), date.max) for rows in records for row in rows]
 
 
 def _find_seals(lost_days: Sequence[LostDays]) -> list[Seal]:
