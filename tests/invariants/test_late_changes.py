@@ -85,6 +85,7 @@ def test_a_withdrawn_payment_stays_in_the_locked_year_and_is_reversed_in_the_nex
     assert [(line.sums.total, line.sums.collected) for [line] in ledgers] == [(520, 560), (0, -40)]
     for address in ("/dues/accounts/B1/", "/dues/accounts/B1/statement.docx"):
         assert "（截至2018年12月31日）的冲销，影响结存-40.00元" in read_text(reader.get(address))
+    assert "扣除退还和冲销后，2019年党费净收入-40.00元" in reader.get("/dues/accounts/B1/").text
     assert "冲销计入2019年1月1日" in reader.get(f"/dues/members/{town.payer.pk}/?year=2018").text
 
 

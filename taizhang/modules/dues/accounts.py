@@ -49,6 +49,17 @@ class Account:
         if day.year == year:
             self.reversals[day] = self.reversals.get(day, NOTHING) + -balance
 
+    def describe_year(self, year: int) -> str:
+        """Say what came in and was passed on; sums that reversals or refunds have reduced are called net."""
+        if self.reversals or min(self.year.taken_in, self.year.passed_on) < 0:
+            sentence = gettext(
+                "After refunds and reversals, {year} has net receipts of {taken} yuan and net remittances of "
+                "{passed} yuan."
+            )
+        else:
+            sentence = gettext("In {year}, {taken} yuan came in and {passed} yuan were passed on.")
+        return sentence.format(year=year, taken=f"{self.year.taken_in:,.2f}", passed=f"{self.year.passed_on:,.2f}")
+
     def describe_reversals(self) -> list[str]:
         """Say by how much the withdrawals from each locked period change the year's balance."""
         sentence = gettext(

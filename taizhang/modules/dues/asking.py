@@ -23,7 +23,6 @@ from taizhang.web.search.registry import (
 )
 from taizhang.web.search.replies import SHOWN_ROWS, Asked, Reply, Result
 from taizhang.web.search.subjects.duties import count_duties
-from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, find_organization
 
 STATES = {"not done": "owing", "late": "owing", "not on_time": "owing", "done": "paid", "unassessed": "unassessed"}
@@ -78,10 +77,8 @@ def _count_members(asked: Asked, place: Placement) -> Reply:
 def _tell_sum(asked: Asked, place: Placement) -> Reply:
     today = asked.request.today
     year = Period.of_year(min(asked.span.last, today).year if asked.span else today.year)
-    sums = load_accounts([place.organization_id], min(year.last, today))[place.organization_id].year
-    sentence = gettext("In {year}, {taken} yuan came in and {passed} yuan were passed on.").format(
-        year=year.year, taken=format_number(sums.taken_in, 2), passed=format_number(sums.passed_on, 2)
-    )
+    account = load_accounts([place.organization_id], min(year.last, today))[place.organization_id]
+    sentence = account.describe_year(year.year)
     note = gettext("These numbers are for the whole year.") if asked.span not in (None, year.span) else ""
     if not asked.is_about_branch:
         own = gettext("This is the organisation's own account. Dues that are still held below it are not included.")
