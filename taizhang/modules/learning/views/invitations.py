@@ -74,7 +74,7 @@ def own_courses(request: PageRequest) -> HttpResponse:
     attended = Exists(SessionAttendance.objects.filter(session=OuterRef("pk"), person=person_id))
     sessions = Prefetch("course__sessions", Session.objects.annotate(attended=attended))
     rows = Invitation.objects.filter(person=person_id).select_related("course__entry").prefetch_related(sessions)
-    invitations = list(rows.annotate(is_lapsed=has_lapsed(request.today)).order_by("-pk")[:MAX_OWN])
+    invitations: list[Any] = list(rows.annotate(is_lapsed=has_lapsed(request.today)).order_by("-pk")[:MAX_OWN])
     coming = [invitation for invitation in invitations if _is_coming(request, invitation) and not invitation.is_lapsed]
     seatings = Seating.load_many([invitation.course for invitation in coming], request.today)
     cards = [_describe(invitation, seatings[invitation.course_id]) for invitation in coming]
