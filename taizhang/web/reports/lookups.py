@@ -45,7 +45,7 @@ def _reach_condition(request: PageRequest, *permissions: Permission) -> Q | None
 
 def find_report(request: PageRequest, key: UUID) -> Report:
     """Find a report that the user may see."""
-    report: Report | None = visible_reports(request).select_related("circular").filter(pk=key).first()
+    report: Report | None = visible_reports(request).select_related("circular", "organization").filter(pk=key).first()
     return report or refuse_unknown_report()
 
 
