@@ -26,11 +26,11 @@ from taizhang.domain.filling.catalogue import Catalogue
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.rows import load_rows
 from taizhang.domain.filling.sources.source import Masked
+from taizhang.domain.indicators.return_form import load_return_form
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.figures import find_sources
-from taizhang.domain.reports.statistics.tables import load_return_form
 from tests.authorization.apps.merges import duplicate
 from tests.authorization.moved_member import EARLIER, TODAY
 from tests.authorization.sweeps import add_query, list_reading_routes, read

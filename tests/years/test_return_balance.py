@@ -7,6 +7,7 @@ from random import Random
 
 import pytest
 
+from taizhang.domain.indicators.return_form import Subject, load_return_form
 from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.actions.placements import merge_organizations, move_organization
@@ -16,7 +17,6 @@ from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.statistics.returns import list_units, load_annual_return
 from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
-from taizhang.domain.reports.statistics.tables import Subject, load_return_form
 from tests.factories import orgs
 
 pytestmark = pytest.mark.slow

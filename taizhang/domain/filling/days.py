@@ -13,9 +13,9 @@ from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.filling.context import Clerk, Context
 from taizhang.domain.filling.dialogue import Dialogue, Question
 from taizhang.domain.filling.words import get_pattern
+from taizhang.domain.indicators.movements import find_roster_start
 from taizhang.domain.orgs.names import not_standing
 from taizhang.domain.orgs.past_places import find_nearest_place
-from taizhang.domain.reports.statistics.movements import find_roster_start
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.filling.structure import FormSheet
 from taizhang.kernel.period_kind import Kind

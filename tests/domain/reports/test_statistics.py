@@ -5,6 +5,8 @@ from datetime import date, timedelta
 import openpyxl
 import pytest
 
+from taizhang.domain.indicators.movements import CountedYear
+from taizhang.domain.indicators.return_form import compare_with_last_year, find_faults, load_return_form
 from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
 from taizhang.domain.orgs.models import Membership, Person
@@ -12,7 +14,6 @@ from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.actions.returns import save_annual_return
 from taizhang.domain.reports.statistics.counts import count_columns
-from taizhang.domain.reports.statistics.movements import CountedYear
 from taizhang.domain.reports.statistics.returns import (
     ReturnLine,
     ReturnSheet,
@@ -20,7 +21,6 @@ from taizhang.domain.reports.statistics.returns import (
     write_return_workbook,
 )
 from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
-from taizhang.domain.reports.statistics.tables import compare_with_last_year, find_faults, load_return_form
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import add_years
 from tests.factories import orgs

@@ -14,11 +14,11 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.filling.sources.people import OUT_OF_SCOPE, People
 from taizhang.domain.filling.sources.source import Missing, Row
 from taizhang.domain.filling.words import list_words
+from taizhang.domain.indicators.return_form import UNKNOWN, ReturnColumn, Subject, load_return_form
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.reports.fields.scope import ReportedDuty
 from taizhang.domain.reports.statistics.counts import FACT_SOURCES, PRESENT_FACTS
-from taizhang.domain.reports.statistics.tables import UNKNOWN, ReturnColumn, Subject, load_return_form
 
 OF_MEMBERS, OF_ORGANIZATIONS, OF_GATHERINGS = "members", "organizations", "gatherings"
 RANGE = re.compile(r"(age|years):([0-9]{1,3})?-([0-9]{1,3})?")

@@ -13,7 +13,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.conditions import Condition, Conditions, has_present_details, meets_all
 from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, divide
-from taizhang.domain.reports.statistics.movements import find_roster_start
+from taizhang.domain.indicators.movements import find_roster_start
 from taizhang.kernel import period_kind
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.filling.fitting import Kind

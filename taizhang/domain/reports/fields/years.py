@@ -8,14 +8,7 @@ from dataclasses import replace
 from datetime import date
 from uuid import UUID
 
-from taizhang.domain.orgs.kind_rules import KIND_RULES
-from taizhang.domain.orgs.kinds import Kind, Level
-from taizhang.domain.orgs.models import Membership, Placement
-from taizhang.domain.orgs.models.person import Ending
-from taizhang.domain.orgs.past_places import find_nearest_place
-from taizhang.domain.reports.fields.offices import all_duties, count_findings, count_gatherings
-from taizhang.domain.reports.fields.scope import CountedNumber, FieldValues, Scope, count_rows
-from taizhang.domain.reports.statistics.movements import (
+from taizhang.domain.indicators.movements import (
     ENDED,
     ENTERED,
     FOUNDED,
@@ -25,6 +18,13 @@ from taizhang.domain.reports.statistics.movements import (
     Change,
     CountedYear,
 )
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind, Level
+from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.reports.fields.offices import all_duties, count_findings, count_gatherings
+from taizhang.domain.reports.fields.scope import CountedNumber, FieldValues, Scope, count_rows
 
 MEMBERSHIP_NOUN, PLACE_NOUN = "membership", "placement"
 LEVELS = {"committees": Level.COMMITTEE, "general": Level.GENERAL_BRANCH, "branches": Level.BRANCH}

@@ -10,13 +10,8 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.editions import SuppliedRule
 from taizhang.domain.access.visibility import PRESENT_DETAILS
-from taizhang.domain.orgs.absences import is_absent
-from taizhang.domain.orgs.code_lists import load_code_list
-from taizhang.domain.orgs.models import Membership
-from taizhang.domain.orgs.models.absence import AbsenceKind
-from taizhang.domain.orgs.models.person import Sex
-from taizhang.domain.reports.statistics.movements import BEFORE, RECRUITED, TOTAL, Change, CountedYear
-from taizhang.domain.reports.statistics.tables import (
+from taizhang.domain.indicators.movements import BEFORE, RECRUITED, TOTAL, Change, CountedYear
+from taizhang.domain.indicators.return_form import (
     ADMITTED_FACTS,
     UNKNOWN,
     FactValue,
@@ -25,6 +20,11 @@ from taizhang.domain.reports.statistics.tables import (
     find_columns,
     load_return_form,
 )
+from taizhang.domain.orgs.absences import is_absent
+from taizhang.domain.orgs.code_lists import load_code_list
+from taizhang.domain.orgs.models import Membership
+from taizhang.domain.orgs.models.absence import AbsenceKind
+from taizhang.domain.orgs.models.person import Sex
 from taizhang.kernel.periods import full_years
 
 HAN_CODE = "01"  # GB/T 3304

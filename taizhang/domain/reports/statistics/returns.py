@@ -20,11 +20,8 @@ from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.duties.corrections import Aspect, describe_correction
 from taizhang.domain.duties.seals import Seal, find_seal
-from taizhang.domain.orgs.models import Placement
-from taizhang.domain.reports.models import AnnualReturn
-from taizhang.domain.reports.statistics.counts import count_columns
-from taizhang.domain.reports.statistics.movements import TOTAL, CountedYear
-from taizhang.domain.reports.statistics.tables import (
+from taizhang.domain.indicators.movements import TOTAL, CountedYear
+from taizhang.domain.indicators.return_form import (
     Numbers,
     ReturnFault,
     ReturnTable,
@@ -33,6 +30,9 @@ from taizhang.domain.reports.statistics.tables import (
     find_faults,
     load_return_form,
 )
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reports.models import AnnualReturn
+from taizhang.domain.reports.statistics.counts import count_columns
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period

@@ -10,13 +10,13 @@ from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
+from taizhang.domain.indicators.movements import BEFORE, RECRUITED, TOTAL, Change, CountedYear
+from taizhang.domain.indicators.return_form import ReturnColumn, Subject
 from taizhang.domain.orgs.absences import is_absent
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.reports.statistics.counts import FACT_SOURCES, find_members
-from taizhang.domain.reports.statistics.movements import BEFORE, RECRUITED, TOTAL, Change, CountedYear
-from taizhang.domain.reports.statistics.tables import ReturnColumn, Subject
 from taizhang.kernel import trees
 from taizhang.kernel.periods import add_years
 

@@ -15,11 +15,12 @@ from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.duties.corrections import Aspect
+from taizhang.domain.indicators.movements import TOTAL, CountedYear
+from taizhang.domain.indicators.return_form import ADMITTED_PREFIX, ReturnColumn, Subject, load_return_form
 from taizhang.domain.orgs.imports.storage import temporary_file
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.actions.returns import save_annual_return
 from taizhang.domain.reports.statistics.counts import PRESENT_FACTS
-from taizhang.domain.reports.statistics.movements import TOTAL, CountedYear
 from taizhang.domain.reports.statistics.returns import (
     ReturnSheet,
     find_holding_seal,
@@ -29,7 +30,6 @@ from taizhang.domain.reports.statistics.returns import (
     write_return_workbook,
 )
 from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
-from taizhang.domain.reports.statistics.tables import ADMITTED_PREFIX, ReturnColumn, Subject, load_return_form
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.orgs.context import has_permission_over

@@ -1,0 +1,1 @@
+"""The catalogue in which every number is defined once, and its calculation."""
