@@ -56,16 +56,19 @@ def find_counted_duties(
     return duties.owed(on).filter(due_or_met(on, among=duties))
 
 
-def counted_to_date(period: Period | Span, on: date, among: DutyQuerySet) -> Q:
-    """Return the condition by which homes, ledgers, the wall and reports count the duties of a period on a day.
+def find_last_counted_day(period: Period | Span, on: date) -> date:
+    """Return the day by which a duty of a period must be due to count on a day, unless it was met early.
 
-    A week or a month counts whole. Of a longer period, what is due by the end of the running month counts, and what
-    was met early.
+    A week or a month counts whole. A longer period counts up to the end of the running month.
     """
-    month_end = Period.containing(on, Kind.MONTH).last
-    if period.last <= month_end or (period.last - period.first).days < LONGEST_MONTH:
-        return Q()
-    return due_or_met(on, month_end, among=among)
+    is_short = (period.last - period.first).days < LONGEST_MONTH
+    return period.last if is_short else min(period.last, Period.containing(on, Kind.MONTH).last)
+
+
+def counted_to_date(period: Period | Span, on: date, among: DutyQuerySet) -> Q:
+    """Return the condition that a duty of a period counts on a day."""
+    last = find_last_counted_day(period, on)
+    return Q() if last == period.last else due_or_met(on, last, among=among)
 
 
 def find_duties_to_date(path: str, period: Period | Span, *, on: date) -> DutyQuerySet:

@@ -121,10 +121,11 @@ def list_seals() -> list[Seal]:
     return list(Seal.objects.standing().select_related("organization").order_by("at", "id"))
 
 
-def find_seal(path: str, days: Period | Span) -> Seal | None:
+def find_seal(path: str, days: Period | Span, among: list[Seal] | None = None) -> Seal | None:
     """Find the seal with which an office at or above a path first locked all of some days."""
     offices = list_office_labels([path])
-    covering = (seal for seal in list_seals() if seal.first_on <= days.first and days.last <= seal.last_on)
+    seals = list_seals() if among is None else among
+    covering = (seal for seal in seals if seal.first_on <= days.first and days.last <= seal.last_on)
     return next((seal for seal in covering if seal.organization.label in offices), None)
 
 

@@ -12,10 +12,11 @@ from django.db.models import Exists, Min, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce, NullIf
 from django.utils.functional import cached_property
 
+from taizhang.core.cache import cached
 from taizhang.core.models import AuditSubject
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import first_day
@@ -34,7 +35,7 @@ class Stay(NamedTuple):
 
     subject_id: UUID
     row_id: UUID
-    unit: str  # the path of the organisation directly below the counted one, or the counted one's own
+    path: str  # as if the counted organisation had always stood where it does
     first: date
     last: date
     arrival: str  # how it counts if no stay leads up to it
@@ -44,6 +45,11 @@ class Stay(NamedTuple):
         """Check whether nothing came between two stays, or only a branch that moved away and back."""
         return self.row_id == later.row_id or (not self.ending and self.last + ONE_DAY == later.first)
 
+    def build_change(self, label: str, movement: str, day: date) -> "Change":
+        """Build its beginning or its end, as a change of one of the organisations on its path."""
+        above, step, _below = self.path.partition(f"/{label}/")
+        return Change(above + step, movement, self.row_id, day, self.path)
+
 
 class Change(NamedTuple):
     """An arrival in the organisation at a path or a departure from it, with its membership or placement."""
@@ -52,6 +58,7 @@ class Change(NamedTuple):
     movement: str
     row_id: UUID
     day: date
+    row_path: str
 
 
 @dataclass(frozen=True)
@@ -123,7 +130,7 @@ class CountedYear:
         arrival = (FOUNDED if is_new else ENTERED) if place.is_first else MOVED_IN
         days = place.starts_on, place.ends_on or date.max
         ending = ENDED if place.is_last else ""
-        return Stay(place.organization_id, place.id, self.find_unit(place.path), *days, arrival, ending)
+        return Stay(place.organization_id, place.id, trees.rebased(place.path, self.path), *days, arrival, ending)
 
     def _read_membership(self, membership: Any, place: Any) -> Stay:
         """Cut a membership to the days of a placement; where the branch came or left, the member moved with it."""
@@ -131,12 +138,13 @@ class CountedYear:
         last = min(membership.ends_on or date.max, place.ends_on or date.max)
         arrival = self._find_arrival(membership, place) if first == membership.starts_on else MOVED_IN
         ending = membership.ending if last == membership.ends_on else ""
-        return Stay(membership.person_id, membership.id, self.find_unit(place.path), first, last, arrival, ending)
+        path = trees.rebased(place.path, self.path)
+        return Stay(membership.person_id, membership.id, path, first, last, arrival, ending)
 
     def _find_arrival(self, membership: Any, place: Any) -> str:
         if membership.previous_ending is not None:
             return {Ending.SUSPENDED: RESTORED, Ending.LEFT_PARTY: RECRUITED}.get(membership.previous_ending, MOVED_IN)
-        if membership.person__joined_on and membership.person__joined_on.year == self.closing.year:
+        if membership.person__joined_on and membership.person__joined_on.year == membership.starts_on.year:
             return RECRUITED
         # A roster that names no day lets people belong from the import, the branch's first day, or the end of a lock.
         begins_with_branch = place.is_first and place.starts_on == membership.starts_on
@@ -144,21 +152,23 @@ class CountedYear:
         return ENTERED if membership.is_imported and is_undated else MOVED_IN
 
     def _list_changes(self, stays: Iterable[Stay]) -> Iterator[Change]:
-        """Yield where the stays of each subject begin and end, for the counted organisation and each directly below."""
+        """Yield where the stays of each subject begin and end, for the counted organisation and each below it."""
+        top = trees.depth(self.path)
         histories = defaultdict[tuple[str, UUID], list[Stay]](list)
         for stay in sorted(stays, key=lambda stay: stay.first):
-            for path in {self.path, stay.unit}:
-                histories[path, stay.subject_id].append(stay)
-        for (path, _subject_id), history in histories.items():
+            for label in stay.path.split("/")[top:-1]:
+                histories[label, stay.subject_id].append(stay)
+        for (label, _subject_id), history in histories.items():
             for earlier, later in pairwise([None, *history, None]):
                 if earlier and later and earlier.leads_to(later):
                     continue
                 if earlier and earlier.last < self.closing:
-                    yield Change(path, earlier.ending or Ending.MOVED_OUT.value, earlier.row_id, earlier.last + ONE_DAY)
+                    yield earlier.build_change(label, earlier.ending or Ending.MOVED_OUT.value, earlier.last + ONE_DAY)
                 if later and later.first > self.opening:
-                    yield Change(path, later.arrival, later.row_id, later.first)
+                    yield later.build_change(label, later.arrival, later.first)
 
 
+@cached(Membership._meta.db_table, *TREE_TABLES)
 def find_roster_start() -> date:
     """Find the first day on which members are known; without any, that of the tree."""
     return Membership.objects.aggregate(day=Min("starts_on"))["day"] or first_day() or date.min

@@ -70,7 +70,8 @@ def count_columns(year: CountedYear) -> Numbers:
         *_count_changes(Subject.ORGANIZATIONS, year.list_organization_changes()),
         *_count_admitted(year, [change for change in changes if change.movement == RECRUITED]),
     ):
-        add(*tally)
+        if tally[0] == year.find_unit(tally[0]):
+            add(*tally)
     return {path: dict(counted) for path, counted in numbers.items()}
 
 

@@ -1,0 +1,104 @@
+"""Decide who may see the numbers of a subject, and who may list the rows behind them."""
+
+from django.db.models import Exists, OuterRef, Q
+from django.utils.functional import cached_property
+
+from taizhang.domain.access.past_scopes import covered_condition
+from taizhang.domain.access.policy import Scope
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.access.visibility import WHOLE_TREE
+from taizhang.domain.indicators.definitions import Subject
+from taizhang.domain.indicators.frames import Frame, Viewer
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.models import Person, Placement
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+# The yearly return breaks these down by each detail, so that one condition tells nothing new.
+RETURNED = ("members", "members.recruited")
+
+
+class Access:
+    """What a viewer may learn about an organisation and all below it."""
+
+    def __init__(self, viewer: Viewer, place: Placement, *, allow_partial: bool = False) -> None:
+        self._viewer = viewer
+        self._place = place
+        self._allow_partial = allow_partial
+        self._limits: dict[tuple[Subject, Permission], Scope | None] = {}
+
+    def may_see(self, term: Term) -> bool:
+        """Check whether the viewer gets a number. Details of people would single them out, so they need the rows."""
+        limit = self.find_limit(term.subject)
+        if limit is not None and not (limit and self._allow_partial):
+            return False
+        if term.divisor and self.find_limit(term.divisor.subject) != limit:
+            return False
+        return not term.is_personal or self.may_list(term.subject)
+
+    def require(self, term: Term) -> None:
+        """Refuse a term that the viewer may not see."""
+        if not self.may_see(term):
+            raise Refused(
+                N_("You do not have access to “{name}” for all of {organization}."),
+                N_("Choose another indicator, or an organisation that you are responsible for."),
+                code="indicators.forbidden",
+                name=term.label,
+                organization=self._place.short_name,
+            )
+
+    def may_list(self, subject: Subject) -> bool:
+        """Check whether a viewer who sees the numbers of a subject may also list all of their rows."""
+        return self.find_limit(subject, subject.row_permission) in (None, self.find_limit(subject))
+
+    def find_limit(self, subject: Subject, permission: Permission | None = None) -> Scope | None:
+        """Return the viewer's scope if it covers only a part of the place, an empty one for none, and None for all."""
+        key = (subject, permission or subject.permission)
+        if key not in self._limits:
+            self._limits[key] = self._compare(find_scope(self._viewer, *key))
+        return self._limits[key]
+
+    def find_mask(self, term: Term, frame: Frame) -> Scope | None:
+        """Return the scope outside which a person's present details must count as missing; None if all may count.
+
+        Otherwise a narrow count of an earlier day would tell today's occupation of somebody who has moved away.
+        """
+        if not term.by_present_details or (term.subject.is_stock and frame.day >= self._viewer.today):
+            return None
+        details = sum(dimension.is_personal for dimension in term.dimensions)
+        scope = self._viewer.find_visibility(Permission.PEOPLE_VIEW).scope
+        is_open = scope == WHOLE_TREE or scope.everything or (details == 1 and term.indicator.code in RETURNED)
+        return None if is_open else scope
+
+    @cached_property
+    def is_reached(self) -> Q:
+        """The condition that the viewer reaches the person of a row today."""
+        people = Person.objects.filter(pk=OuterRef("person"))
+        annotated = self._viewer.find_visibility(Permission.PEOPLE_VIEW).annotate_reach(people, "pk")
+        return Q(Exists(annotated.filter(is_reached=True)))
+
+    @cached_property
+    def _present_path(self) -> str:
+        today = self._viewer.today
+        return (
+            self._place if self._place.holds(today) else find_nearest_place(self._place.organization_id, today)
+        ).path
+
+    def _compare(self, scope: Scope) -> Scope | None:
+        if not scope:
+            return scope
+        if scope == WHOLE_TREE or any(
+            part.reach is not Reach.OWN and part.covers(self._present_path) for part in scope.paths
+        ):
+            return None
+        places = Placement.objects.filter(path__contains=trees.last_step(self._place.path))
+        if scope.covers(self._present_path) and not places.on(self._viewer.today).exclude(scope.condition()).exists():
+            return None
+        return scope if places.filter(covered_condition(scope, "path")).exists() else Scope()
+
+
+def find_scope(viewer: Viewer, subject: Subject, permission: Permission | None = None) -> Scope:
+    """Return where a viewer may see a subject's numbers; it is empty if the subject is not to be offered at all."""
+    scope = viewer.find_visibility(permission or subject.permission).scope
+    return subject.limit_scope(viewer, scope) if subject.limit_scope and viewer.account else scope

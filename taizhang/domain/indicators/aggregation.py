@@ -1,0 +1,143 @@
+"""Add up many selections of one subject in one query.
+
+The database groups the rows by their place and by the tests that they pass, so it evaluates each test once for a row.
+The periods are joined by UNION ALL, because each may have been locked at another moment.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import partial
+from typing import Any, TypeAlias
+
+from django.contrib.postgres.aggregates import ArrayAgg
+from django.db.models import Case, Count, F, Func, QuerySet, Sum, TextField, Value, When
+from django.utils.functional import cached_property
+
+from taizhang.core.cache import cached_as
+from taizhang.domain.indicators.conditions import build_filter
+from taizhang.domain.indicators.definitions import Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.selections import Selection, Source, Test, select_amount
+from taizhang.domain.indicators.unit import Amount
+
+PASSED = "1"
+# The position of the source, a digit for each test, the path, and a value for each tally.
+Group: TypeAlias = tuple[Any, ...]
+FIRST_VALUE = 3
+
+
+class Sums:
+    """The values of a selection by path. Those of a distinct count are lists of what is counted."""
+
+    def __init__(self, by_path: Mapping[str, Any], *, is_distinct: bool) -> None:
+        self._by_path = by_path
+        self._zero: type[Any] = list if is_distinct else int
+
+    def get(self, area: Area) -> Amount:
+        """Return the value of an area."""
+        if len(area.labels) == 1 and not (area.is_own or area.is_rest):
+            [label] = area.labels
+            total = self._by_label.get(label, 0)
+        else:
+            total = self._zero()
+            for path, value in self._by_path.items():
+                if area.contains(path):
+                    total += value
+        return len(set(total) - {None}) if isinstance(total, list) else total
+
+    @cached_property
+    def _by_label(self) -> Mapping[str, Any]:
+        totals = defaultdict[str, Any](self._zero)
+        for path, value in self._by_path.items():
+            for label in path.strip("/").split("/"):
+                totals[label] += value
+        return totals
+
+
+def add_up(selections: Sequence[Selection], *, by_place: bool) -> list[Sums]:
+    """Calculate selections of one subject and place; without `by_place`, only for the place as a whole."""
+    subject, frame, limit = selections[0].source
+    calculate = partial(_calculate, selections, by_place)
+    key = ("indicators", subject.code, limit, by_place, [(part.source.frame, part.key) for part in selections])
+    values = cached_as(key, calculate, (frame.path,) if subject.is_local else ()) if subject.is_cached else calculate()
+    return [
+        Sums(by_path, is_distinct=bool(part.tally.distinct)) for part, by_path in zip(selections, values, strict=True)
+    ]
+
+
+def _calculate(selections: Sequence[Selection], by_place: bool) -> list[dict[str, Any]]:
+    sources = list(dict.fromkeys(selection.source for selection in selections))
+    tests = {test.name: test for selection in selections for test in selection.tests}
+    tallies = {selection.tally.name: selection.tally for selection in selections}
+    fetch = _group_lines if sources[0].subject.load else partial(_group_rows, by_place=by_place)
+    groups = [defaultdict[str, list[Group]](list) for _source in sources]
+    for group in fetch(sources, list(tests.values()), list(tallies.values())):
+        groups[group[0]][group[1]].append(group)
+    positions = {name: position for position, name in enumerate(tests)}
+    values = []
+    for selection in selections:
+        by_results = groups[sources.index(selection.source)]
+        column = FIRST_VALUE + list(tallies).index(selection.tally.name)
+        by_path = defaultdict[str, Any](list if selection.tally.distinct else int)
+        for results in _match(selection, by_results, positions):
+            for group in by_results[results]:
+                if group[column]:
+                    by_path[group[2]] += group[column]
+        values.append(dict(by_path))
+    return values
+
+
+def _match(selection: Selection, candidates: Iterable[str], positions: Mapping[str, int]) -> Iterable[str]:
+    """Keep the results of tests with which a row belongs to a selection."""
+    for test, missing in selection.checks:
+        if test:
+            own = positions[test.name]
+            other = positions[missing.name] if missing and selection.is_unknown else own
+            candidates = [results for results in candidates if PASSED in (results[own], results[other])]
+    if not selection.is_unknown:
+        return candidates
+    gaps = [positions[check.missing.name] for check in selection.checks if check.missing]
+    return [results for results in candidates if any(results[position] == PASSED for position in gaps)]
+
+
+def _group_rows(sources: list[Source], tests: list[Test], tallies: list[Tally], *, by_place: bool) -> Iterable[Group]:
+    queries: list[QuerySet[Any, Any]] = []
+    for position, source in enumerate(sources):
+        keys = {
+            "source_position": Value(position),
+            "test_results": _select_results(tests, source.frame),
+            "group_path": F("org_path") if by_place else Value(source.frame.path),
+        }
+        values = {f"tally_{number}": _aggregate(tally, source.frame) for number, tally in enumerate(tallies)}
+        queries.append(source.select().values(**keys).annotate(**values).values_list(*keys, *values))
+    return queries[0].union(*queries[1:], all=True) if len(queries) > 1 else queries[0]
+
+
+def _group_lines(sources: list[Source], tests: list[Test], tallies: list[Tally]) -> Iterator[Group]:
+    for position, source in enumerate(sources):
+        lines = source.load()
+        results = defaultdict[Any, str](lambda: "0" * len(tests))
+        if tests and lines:
+            rows = source.select().filter(pk__in={line.key for line in lines})
+            results.update(rows.values_list("pk", _select_results(tests, source.frame)))
+        for line in lines:
+            amounts = (line.find_amount(tally.name) for tally in tallies)
+            yield (position, results[line.key], line.only_for or line.path, *amounts)
+
+
+def _select_results(tests: list[Test], frame: Frame) -> Any:
+    """Select a text with one digit for each test."""
+    digits = [Case(When(build_filter(test.where, frame), then=Value(PASSED)), default=Value("0")) for test in tests]
+    return (
+        Func(*digits, template="(%(expressions)s)", arg_joiner=" || ", output_field=TextField())
+        if digits
+        else Value("")
+    )
+
+
+def _aggregate(tally: Tally, frame: Frame) -> Any:
+    condition = None if tally.where is None else build_filter(tally.where, frame) or None
+    if tally.distinct:
+        return ArrayAgg(tally.distinct, distinct=True, filter=condition)
+    return Sum(select_amount(tally, frame), filter=condition) if tally.amount else Count("pk", filter=condition)

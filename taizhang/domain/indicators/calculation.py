@@ -1,0 +1,116 @@
+"""Calculate terms for an organisation. Every page, form, report and endpoint gets its numbers here."""
+
+from collections import defaultdict
+from collections.abc import Hashable, Iterable, Iterator
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from taizhang.domain.duties.seals import find_seal, list_seals
+from taizhang.domain.indicators.access import Access
+from taizhang.domain.indicators.aggregation import Sums, add_up
+from taizhang.domain.indicators.definitions import ROWS_OF, Subject, Tally
+from taizhang.domain.indicators.frames import Days, Frame, Viewer
+from taizhang.domain.indicators.numbers import BASIS, CANDIDATES, PART, UNDECIDED, WHOLE, Column, Number
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.selections import Selection, Source, list_checks
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.models import Placement
+
+
+class Calculation:
+    """The numbers of one organisation for one viewer.
+
+    With `by_place`, they can also be read for any area within it. With `allow_partial`, a viewer who reaches only a
+    part of it gets the numbers of that part, with a note, instead of a refusal.
+    """
+
+    def __init__(
+        self, viewer: Viewer, place: Placement, *, by_place: bool = False, allow_partial: bool = False
+    ) -> None:
+        self.viewer = viewer
+        self.place = place
+        self.area = Area.of(place.path)
+        self.access = Access(viewer, place, allow_partial=allow_partial)
+        self._by_place = by_place
+        self._columns: dict[tuple[str, Days], Column] = {}
+        self._sums: dict[tuple[Source, object], Sums] = {}
+        self._answers: dict[Hashable, Any] = {}
+
+    def load(self, wanted: Iterable[tuple[Term, Days]]) -> None:
+        """Calculate many terms beforehand, with one query for each subject; refuse any that the viewer may not see."""
+        columns = {
+            (term.code, days): self._plan(term, days) for term, days in wanted if (term.code, days) not in self._columns
+        }
+        missing = defaultdict[Subject, dict[tuple[Source, object], Selection]](dict)
+        for column in columns.values():
+            for selection in column.selections.values():
+                if (key := (selection.source, selection.key)) not in self._sums:
+                    missing[selection.source.subject][key] = selection
+        for selections in missing.values():
+            self._sums.update(zip(selections, add_up(list(selections.values()), by_place=self._by_place), strict=True))
+        for column in columns.values():
+            column.sums = {role: self._sums[part.source, part.key] for role, part in column.selections.items()}
+        self._columns |= columns
+
+    def read(self, term: Term, days: Days, area: Area | None = None) -> Number:
+        """Return one number. A stock is that of the last of the days that has come."""
+        return self.read_column(term, days, [area or self.area])[0]
+
+    def read_column(self, term: Term, days: Days, areas: list[Area]) -> list[Number]:
+        """Return the numbers of a term in several areas."""
+        if not self._by_place and areas != [self.area]:
+            raise ValueError("Areas need a calculation by place.")
+        if (term.code, days) not in self._columns:
+            self.load([(term, days)])
+        return list(map(self._columns[term.code, days].read, areas))
+
+    def _plan(self, term: Term, asked: Days) -> Column:
+        self.access.require(term)
+        days = term.find_days(asked, self.viewer.on)
+        part = self._select(term, days)
+        undecided = replace(part, tally=_count_rows(term), is_unknown=True)
+        selections = {PART: undecided} if term.is_unknown else dict(_list_selections(term, part, undecided))
+        if term.divisor:
+            selections[WHOLE] = self._select(term.divisor, days)
+        return Column(term, part.source, part.source.frame.call_once(term.subject.find_start), selections)
+
+    def _select(self, term: Term, days: Days) -> Selection:
+        frame = self._build_frame(term.subject, days)
+        source = Source(term.subject, frame, self.access.find_limit(term.subject))
+        return Selection(source, term.indicator.part, tuple(list_checks(term, frame, self.access)))
+
+    def _build_frame(self, subject: Subject, days: Days) -> Frame:
+        on = self.viewer.on
+        day = date.fromordinal(min(days.last, on).toordinal())  # a plain day, also if `on` is a locked one
+        frame = Frame(self.place.path, days, day, on, self._answers)
+        if days.last < on and (seal := find_seal(self.place.path, days, frame.call_once(list_seals))):
+            frame = replace(frame, on=seal.limit(on))
+        return subject.adjust(frame) if subject.adjust else frame
+
+
+def _list_selections(term: Term, part: Selection, undecided: Selection) -> Iterator[tuple[str, Selection]]:
+    """Yield what must be added up for a term's value and its notes, each with its role."""
+    indicator = term.indicator
+    yield PART, part
+    if indicator.whole:
+        yield WHOLE, replace(part, tally=indicator.whole)
+    if indicator.basis:
+        # A count of a kind that does not occur is zero, as long as the subject has been recorded at all.
+        yield BASIS, replace(part, tally=indicator.basis.tally, checks=part.checks if indicator.whole else ())
+    if any(check.missing for check in part.checks):
+        yield UNDECIDED, undecided
+        yield (
+            CANDIDATES,
+            Selection(part.source, undecided.tally, tuple(check for check in part.checks if not check.missing)),
+        )
+    for remark in indicator.remarks:
+        yield remark.code, replace(part, tally=term.subject.named[remark.code].part)
+
+
+def _count_rows(term: Term) -> Tally:
+    """Return the tally that counts the rows from which a term is calculated."""
+    if term.indicator.needs:
+        return Tally()
+    tally = term.indicator.whole or term.indicator.part
+    return replace(tally, name=ROWS_OF + tally.name, amount="") if tally.amount or term.subject.load else tally

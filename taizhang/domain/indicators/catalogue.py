@@ -1,0 +1,129 @@
+"""Collect the subjects that apps declare, and read the codes of terms."""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import replace
+from datetime import date
+from functools import cache
+from importlib import import_module
+from typing import TypeAlias
+
+from django.utils.functional import cached_property
+from django.utils.module_loading import autodiscover_modules
+
+from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.duties.packs import find_validities, load_rules
+from taizhang.domain.indicators.definitions import Subject
+from taizhang.domain.indicators.terms import (
+    AND,
+    ANY_YEAR,
+    DIVISORS,
+    DURING,
+    PER,
+    SHARE,
+    UNKNOWN,
+    Term,
+    build_misfit_refusal,
+    find_filters,
+)
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import Period
+
+Provider: TypeAlias = Callable[["Catalogue"], Iterable[Subject]]
+OWN_SUBJECTS = ("members", "organizations", "gatherings", "duties")  # files in `subjects`, in the order of pages
+LONGEST_CODE = 300
+_PROVIDERS: list[Provider] = []
+
+
+class Catalogue:
+    """The subjects that exist on a day. Those of an app are built when they are first needed."""
+
+    def __init__(self, on: date) -> None:
+        self.on = on
+        self._built: dict[Provider, list[Subject]] = {}
+
+    def __iter__(self) -> Iterator[Subject]:
+        for provider in _list_providers():
+            if provider not in self._built:
+                self._built[provider] = list(provider(self))
+            yield from self._built[provider]
+
+    @cached_property
+    def packs(self) -> list[PackFile]:
+        """All published rule packs. The one in force comes last, so that its names prevail."""
+        validities = sorted(find_validities(), key=lambda validity: self.on in validity[1])
+        return [load_rules(pack) for pack, _days in validities]
+
+    def list_terms(self) -> list[Term]:
+        """List every indicator without conditions."""
+        return [Term(subject, indicator) for subject in self for indicator in subject.indicators]
+
+    def parse(self, code: str) -> Term:
+        """Read the code of a term; refuse with the part that is unknown or does not fit."""
+        name, *parts = code.split(AND)
+        subject = next((subject for subject in self if name in subject.named), None)
+        if subject is None or len(code) > LONGEST_CODE:
+            raise Refused(
+                N_("There is no indicator “{name}”."),
+                N_("Choose one from the list of indicators."),
+                code="indicators.unknown",
+                name=code[:LONGEST_CODE],
+            )
+        term = Term(subject, subject.named[name])
+        for part in dict.fromkeys(parts):
+            term = self._extend(term, part)
+        _require_divisible(term)
+        return term
+
+    def find(self, code: str) -> Term | None:
+        """Do the same, but return None instead of refusing."""
+        try:
+            return self.parse(code)
+        except Refused:
+            return None
+
+    def _extend(self, term: Term, part: str) -> Term:
+        if part == SHARE:
+            return replace(term, is_share=True)
+        if part == UNKNOWN:
+            return replace(term, is_unknown=True)
+        if part.startswith(PER) and (key := part.removeprefix(PER)) in DIVISORS and not term.per:
+            return replace(term, per=(key, self.parse(DIVISORS[key][0])))
+        if part.startswith(DURING) and part != DURING and not term.during:
+            dated = replace(term, during=part.removeprefix(DURING))
+            dated.find_days(Period.of_year(ANY_YEAR), date.max)  # This refuses a period that does not exist.
+            return dated
+        if not any(find_filters(term.subject, part)):
+            elsewhere = (str(found.condition.label) for subject in self for found in find_filters(subject, part))
+            raise build_misfit_refusal(term, next(elsewhere, part))
+        return term.narrow(part)
+
+
+def register_subjects(provider: Provider) -> Provider:
+    """Register the function that builds an app's subjects. It stands in the app's file `indicators.py`."""
+    _PROVIDERS.append(provider)
+    return provider
+
+
+@cache
+def _list_providers() -> list[Provider]:
+    own = [import_module(f"{__package__}.subjects.{name}").list_subjects for name in OWN_SUBJECTS]
+    autodiscover_modules("indicators")
+    # Registers come last, because there are many and building them needs a query.
+    return own + sorted(_PROVIDERS, key=lambda provider: (".domain." in provider.__module__, provider.__module__))
+
+
+def _require_divisible(term: Term) -> None:
+    divisions = term.is_share + bool(term.per)
+    if divisions and divisions + bool(term.indicator.whole or term.is_unknown) > 1:
+        raise Refused(
+            N_("“{name}” cannot be turned into this share or mean."),
+            code="indicators.ratio",
+            name=term.indicator.label,
+        )
+    if term.divisor and term.divisor.code == Term(term.subject, term.indicator, term.filters).code:
+        raise Refused(
+            N_("It is not clear which part of “{name}” is meant."),
+            N_("Add a condition, as in the share of women."),
+            code="indicators.share",
+            name=term.indicator.label,
+        )

@@ -1,0 +1,84 @@
+"""Conditions, which narrow the rows of a subject, and the dimensions that group them."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from functools import reduce
+from operator import or_
+from typing import TypeAlias
+
+from django.db.models import Q
+from django.utils.functional import cached_property, lazy
+from django.utils.translation import gettext
+from django_stubs_ext import StrOrPromise
+
+from taizhang.core.language import in_words
+from taizhang.domain.indicators.frames import Frame
+
+EITHER = "|"  # between the codes of conditions of which one must hold
+# A filter of a subject's rows. It must not join a table that has several rows for one; use a subquery for that.
+Where: TypeAlias = Q | Callable[[Frame], Q]
+lazy_words = lazy(in_words, str)
+
+
+@dataclass(frozen=True, slots=True)
+class Condition:
+    """A filter with a code that is unique within its subject. Its Chinese label is read as one of its words."""
+
+    code: str
+    label: StrOrPromise
+    where: Where
+    words: tuple[str, ...] = ()  # that come from data, such as a pack; fixed ones stand in a file `words.toml`
+
+
+@dataclass(frozen=True, eq=False)
+class Dimension:
+    """The conditions about one detail of a row, such as age. A number has at most one of them."""
+
+    code: str
+    label: StrOrPromise
+    values: Sequence[Condition]  # the rows of a table that is grouped by it
+    groups: Sequence[Condition] = ()  # further conditions, such as several values together
+    missing: Condition | None = None  # the rows whose detail is not recorded; they meet no other condition
+    default: Condition | None = None  # applies to a number that names no other
+    build: Callable[[str], Condition | None] | None = None  # reads a code with limits, such as age:36-45
+    overlaps: bool = False  # whether a row may have several values, or none
+    is_personal: bool = False  # whether it describes a person, and so can single one out
+    is_present_detail: bool = False  # whether only those who reach the person today may see it
+
+    @cached_property
+    def conditions(self) -> Mapping[str, Condition]:
+        """Those that have a fixed code."""
+        conditions = (*self.values, *self.groups, self.missing, self.default)
+        return {condition.code: condition for condition in conditions if condition}
+
+    def find(self, code: str) -> Condition | None:
+        """Find a condition by its code: female, college|bachelor or age:36-45."""
+        codes = list(dict.fromkeys(code.split(EITHER)))
+        for group in self.groups:
+            if set(group.code.split(EITHER)) == set(codes):
+                return group
+        parts = list(filter(None, map(self._find_single, codes)))
+        if len(parts) < len(codes):
+            return None
+        return parts[0] if len(parts) == 1 else join_conditions(parts)
+
+    def _find_single(self, code: str) -> Condition | None:
+        return self.conditions.get(code) or (self.build(code) if self.build else None)
+
+
+def build_filter(where: Where, frame: Frame) -> Q:
+    """Return the filter of a frame."""
+    return where if isinstance(where, Q) else where(frame)
+
+
+def join_conditions(parts: Sequence[Condition], label: StrOrPromise | None = None) -> Condition:
+    """Build the condition that one of several holds."""
+    return Condition(
+        EITHER.join(part.code for part in parts),
+        lazy(_list_labels, str)(parts) if label is None else label,
+        lambda frame: reduce(or_, (build_filter(part.where, frame) for part in parts)),
+    )
+
+
+def _list_labels(parts: Iterable[Condition]) -> str:
+    return gettext(", ").join(str(part.label) for part in parts)

@@ -1,0 +1,116 @@
+"""What an app declares: its subjects, and the indicators of each."""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from datetime import date
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils.functional import cached_property
+from django_stubs_ext import StrOrPromise
+
+from taizhang.domain.access.policy import Scope
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators.conditions import Dimension, Where
+from taizhang.domain.indicators.frames import Frame, Viewer
+from taizhang.domain.indicators.movements import find_roster_start
+from taizhang.domain.indicators.unit import Amount, Unit
+
+ALL_ROWS = "all"
+ROWS_OF = "rows of "  # begins the name of a tally that counts the rows of a sum
+
+
+@dataclass(frozen=True, slots=True)
+class Tally:
+    """A count of some rows of a subject, or their sum. Its name is unique within the subject.
+
+    Without arguments it counts all rows. In a subject with `load`, the name selects one of the amounts of a line.
+    """
+
+    name: str = ALL_ROWS
+    where: Where | None = None
+    amount: str | Callable[[Frame], Any] = ""  # the column or expression that is added up
+    distinct: str = ""  # the column whose different values are counted, such as the person
+
+
+class Remark(NamedTuple):
+    """A sentence with `{number}` that accompanies a value while another indicator of its subject is not zero."""
+
+    code: str
+    sentence: StrOrPromise
+
+
+class Basis(NamedTuple):
+    """The rows without which an indicator has no value, and the sentence that says so."""
+
+    tally: Tally
+    reason: StrOrPromise
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class Indicator:
+    """A tally or, with a `whole`, the ratio of two. Its Chinese label is read as one of its words."""
+
+    code: str
+    label: StrOrPromise
+    definition: StrOrPromise  # one sentence
+    unit: Unit
+    part: Tally = Tally()
+    whole: Tally | None = None
+    noun: StrOrPromise | None = None  # replaces the label in the name of a share: "members" for "number of members"
+    remarks: tuple[Remark, ...] = ()
+    basis: Basis | None = None
+    needs: str = ""  # the dimension whose detail a row must have to be counted, as age for the mean age
+    words: tuple[str, ...] = ()  # that come from data; fixed ones stand in a file `words.toml`
+
+
+class Line(NamedTuple):
+    """A row that was calculated in Python. It belongs to the tallies that its `amounts` name."""
+
+    key: UUID
+    path: str
+    amounts: Mapping[str, Amount]
+    only_for: str = ""  # the label of the one organisation for which it counts, instead of all on its path
+    day: date | None = None
+
+    def find_amount(self, name: str) -> Amount | None:
+        """Return what it adds to the tally with a name; None if it does not belong to it."""
+        if name in self.amounts:
+            return self.amounts[name]
+        counted = name.removeprefix(ROWS_OF)
+        return 1 if counted == ALL_ROWS or counted in self.amounts else None
+
+
+@dataclass(frozen=True, eq=False, kw_only=True)
+class Subject:
+    """A kind of row with a place in the tree and a date."""
+
+    code: str
+    label: StrOrPromise
+    noun: str  # the model of the rows, as reports name it
+    select: Callable[[Frame], QuerySet[Any]]  # the rows of a frame, with `org_path`
+    title: Any  # the column or expression that names a row in a list
+    day: Any = None  # the same for its date
+    indicators: Sequence[Indicator]
+    dimensions: Sequence[Dimension] = ()
+    permission: Permission
+    row_permission: Permission | None = None  # for listing the rows, if they tell more than the numbers
+    limit_scope: Callable[[Viewer, Scope], Scope] | None = None  # where a permission alone is not enough
+    # Calculates the rows by a rule that SQL cannot express. `select` then only serves conditions and titles.
+    load: Callable[[Frame], Iterable[Line]] | None = None
+    find_start: Callable[[], date] = find_roster_start  # the day since which its data are complete
+    adjust: Callable[[Frame], Frame] | None = None  # changes the days that are asked for, or refuses them
+    is_stock: bool = False  # whether it is counted on a day, rather than over a period
+    adds_up: bool = True  # whether the number of an organisation is the sum of those of its parts
+    is_cached: bool = True  # false if its rows change without an action
+    is_local: bool = False  # whether the records of other organisations never change it
+
+    @cached_property
+    def named(self) -> Mapping[str, Indicator]:
+        """The indicators by their codes."""
+        return {indicator.code: indicator for indicator in self.indicators}
+
+    def find_dimension(self, code: str) -> Dimension | None:
+        """Find a dimension by its code."""
+        return next((dimension for dimension in self.dimensions if dimension.code == code), None)

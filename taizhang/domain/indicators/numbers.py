@@ -1,0 +1,182 @@
+"""A calculated number, which says what it covers."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, field, replace
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from django.utils.formats import date_format
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrOrPromise
+
+from taizhang.core.days import LockedDay
+from taizhang.domain.indicators.aggregation import Sums
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.rows import Row, keep_within, load_rows
+from taizhang.domain.indicators.selections import Selection, Source
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.indicators.unit import Amount
+
+# The roles of a column's selections. That of a remark is the code of its indicator.
+PART = "part"
+WHOLE = "whole"
+UNDECIDED = "undecided"  # the rows that lack a detail
+CANDIDATES = "candidates"  # the same together with those that have it
+BASIS = "basis"
+NO_DATA = _("No data")
+NOT_BEGUN = _("The period has not begun.")
+TOO_EARLY = _("The period lies before the first records.")
+NO_WHOLE = _("There are no records from which to calculate it.")
+NO_DETAILS = _("The details that it needs have not been recorded.")
+
+
+class Note(NamedTuple):
+    """A sentence about what a number covers. `term` counts the rows that it speaks of, if there are such."""
+
+    kind: str  # gap, since, running, locked, partial, unknown, or the code of a remark's indicator
+    text: str
+    term: Term | None = None
+
+
+@dataclass(eq=False)
+class Column:
+    """A term over some days, for any area of its place."""
+
+    term: Term
+    source: Source
+    since: date  # the day since which the data are complete
+    selections: Mapping[str, Selection]
+    sums: dict[str, Sums] = field(default_factory=dict)
+    _rows: dict[str, Mapping[str, list[Row]]] = field(default_factory=dict)
+
+    @cached_property
+    def has_begun(self) -> bool:
+        """Whether the first of its days has come."""
+        return self.source.frame.days.first <= self.source.frame.on
+
+    def read(self, area: Area) -> Number:
+        """Return the number of an area."""
+        part = self.sums[PART].get(area)
+        whole = self.sums[WHOLE].get(area) if WHOLE in self.sums else None
+        return Number(self, area, part, whole, self._find_gap(area, part, whole))
+
+    def list_rows(self, role: str, area: Area) -> list[Row]:
+        """List the rows of one of its selections; those of all areas are loaded by one query."""
+        if role not in self._rows:
+            by_label = defaultdict[str, list[Row]](list)
+            for row in load_rows(self.selections[role]):
+                for label in row.path[:-1].split("/"):  # The empty first step gets all rows.
+                    by_label[label].append(row)
+            self._rows[role] = by_label
+        label = min(area.labels) if len(area.labels) == 1 and not area.is_rest else ""
+        return keep_within(self._rows[role].get(label, ()), area)
+
+    def _find_gap(self, area: Area, part: Amount, whole: Amount | None) -> StrOrPromise | None:
+        if not self.has_begun:
+            return NOT_BEGUN
+        if not part and not whole and self.source.frame.day < self.since:
+            return TOO_EARLY
+        if (basis := self.term.indicator.basis) and BASIS in self.sums and not self.sums[BASIS].get(area):
+            return basis.reason
+        if (
+            not part
+            and UNDECIDED in self.sums
+            and 0 < self.sums[UNDECIDED].get(area) == self.sums[CANDIDATES].get(area)
+        ):
+            return NO_DETAILS
+        return NO_WHOLE if whole == 0 else None
+
+
+class Number(NamedTuple):
+    """A count or a sum in `part`, or its ratio to a `whole`. With a `gap` it has no value, for that reason."""
+
+    column: Column
+    area: Area
+    part: Amount
+    whole: Amount | None
+    gap: StrOrPromise | None
+
+    @property
+    def term(self) -> Term:
+        """What was counted."""
+        return self.column.term
+
+    @property
+    def frame(self) -> Frame:
+        """The days that were counted."""
+        return self.column.source.frame
+
+    @property
+    def value(self) -> Amount | None:
+        """The exact value; a rate is a fraction of one."""
+        if self.gap is not None:
+            return None
+        return self.part if self.whole is None else Decimal(self.part) / self.whole
+
+    @property
+    def rounded(self) -> Amount | None:
+        """The value as it is shown; a rate is in per cent."""
+        value = self.value
+        return None if value is None else self.term.unit.round(value)
+
+    @property
+    def text(self) -> str:
+        """The value as every page and document writes it."""
+        value = self.value
+        return str(NO_DATA) if value is None else self.term.unit.format(value)
+
+    @property
+    def unknown(self) -> int:
+        """The number of rows that could not be counted because a detail is missing."""
+        return int(self.column.sums[UNDECIDED].get(self.area)) if UNDECIDED in self.column.sums else 0
+
+    @property
+    def notes(self) -> list[Note]:
+        """What a reader must be told with it."""
+        gap = [] if self.gap is None else [Note("gap", str(self.gap))]
+        return [*gap, *self._describe_rows(), *self._describe_days()] if self.column.has_begun else gap
+
+    def list_rows(self, role: str = PART) -> list[Row]:
+        """List the rows whose amounts add up to its part or its whole. `Access.may_list` says who may see them."""
+        return self.column.list_rows(role, self.area) if self.column.has_begun else []
+
+    def subtract(self, earlier: Number) -> Amount | None:
+        """Return the change since an earlier number, as the difference of what is shown."""
+        now = self.rounded
+        before = earlier.rounded
+        return None if now is None or before is None else now - before
+
+    def _describe_rows(self) -> Iterator[Note]:
+        plain = replace(self.term, is_share=False, per=None)
+        if self.unknown:
+            details = gettext(", ").join(str(dimension.label) for dimension in plain.dimensions if dimension.missing)
+            term = replace(plain, is_unknown=True)
+            text = gettext("Not counted because a detail is missing ({details}): {number} {unit}.")
+            yield Note("unknown", text.format(number=f"{self.unknown:,}", unit=term.unit.word, details=details), term)
+        for code, sentence in plain.indicator.remarks:
+            if code in self.column.sums and (amount := self.column.sums[code].get(self.area)):
+                term = replace(plain, indicator=plain.subject.named[code])
+                yield Note(code, sentence.format(number=term.unit.format(amount)), term)
+        if self.column.source.limit is not None:
+            yield Note("partial", gettext("Only the organisations to which you have access are counted."))
+
+    def _describe_days(self) -> Iterator[Note]:
+        frame = self.frame
+        if self.term.subject.is_stock:
+            return
+        if frame.days.first < self.column.since:
+            text = gettext("The records begin on {day}; earlier days are not covered in full.")
+            yield Note("since", text.format(day=date_format(self.column.since)))
+        if frame.on < frame.days.last:
+            text = gettext("The period has not ended; it is counted up to {day}.")
+            yield Note("running", text.format(day=date_format(frame.on)))
+        if isinstance(frame.on, LockedDay):
+            text = gettext("The period is locked; it is counted as it was known on {day}.")
+            yield Note("locked", text.format(day=date_format(frame.on)))

@@ -1,0 +1,58 @@
+"""The parts of the tree that the rows of a table stand for."""
+
+from collections.abc import Mapping
+from datetime import date
+from typing import NamedTuple, Self
+
+from django.utils.translation import pgettext_lazy
+from django_stubs_ext import StrOrPromise
+
+from taizhang.domain.indicators.frames import Days
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import Kind, by_tier
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+
+CHILDREN = "children"
+LEVELS: Mapping[str, tuple[StrOrPromise, tuple[Kind, ...]]] = {
+    CHILDREN: (pgettext_lazy("grouping", "Organisations directly below"), ()),
+    "streets": (
+        by_tier(pgettext_lazy("grouping", "Streets and towns"), pgettext_lazy("grouping", "Towns")),
+        (Kind.STREET,),
+    ),
+    "units": (pgettext_lazy("grouping", "Units"), (Kind.UNIT,)),
+    "communities": (pgettext_lazy("grouping", "Villages and communities"), (Kind.COMMUNITY,)),
+    "general_branches": (pgettext_lazy("grouping", "General branches"), (Kind.GENERAL,)),
+    "branches": (pgettext_lazy("grouping", "Branches"), BRANCHES),
+}
+
+
+class Area(NamedTuple):
+    """Some organisations with all below them, by their labels, which stay the same when they move."""
+
+    labels: frozenset[str]
+    is_own: bool = False  # only the organisations themselves
+    is_rest: bool = False  # everything else instead
+
+    @classmethod
+    def of(cls, *paths: str) -> Self:
+        """Return the area at and below some paths."""
+        return cls(frozenset(map(trees.label, paths)))
+
+    def contains(self, path: str) -> bool:
+        """Check whether a row at a path counts. A bare label is of a row that counts only for that organisation."""
+        if not path.startswith(trees.ROOT):
+            return path in self.labels and not (self.is_own or self.is_rest)
+        steps = path.strip("/").split("/")
+        return self.labels.isdisjoint(steps[-1:] if self.is_own else steps) == self.is_rest
+
+
+def list_places(place: Placement, level: str, days: Days, on: date) -> list[Placement]:
+    """List the organisations of a level that were within another on any of some days, in the order of the tree."""
+    rows = Placement.objects.between(min(days.first, on), min(days.last, on))
+    if level == CHILDREN:
+        rows = rows.filter(parent=place.organization_id)
+    else:
+        rows = rows.filter(kind__in=LEVELS[level][1], path__contains=trees.last_step(place.path))
+    last = {row.organization_id: row for row in rows.select_related("organization").order_by("starts_on")}
+    return sorted(last.values(), key=lambda row: trees.rebased(row.path, place.path))

@@ -1,0 +1,117 @@
+"""A query names the terms, the place, the days and the grouping of a table."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+from django_stubs_ext import StrOrPromise
+
+from taizhang.domain.indicators.frames import Days
+from taizhang.domain.indicators.places import LEVELS
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span, add_months
+
+PERIODS = {
+    "week": (pgettext_lazy("grouping", "Week"), Kind.WEEK),
+    "month": (pgettext_lazy("grouping", "Month"), Kind.MONTH),
+    "quarter": (pgettext_lazy("grouping", "Quarter"), Kind.QUARTER),
+    "year": (pgettext_lazy("grouping", "Year"), Kind.YEAR),
+}
+PREVIOUS = "previous"
+LAST_YEAR = "last_year"
+COMPARISONS = {PREVIOUS: _("Compared with the previous period"), LAST_YEAR: _("Compared with a year earlier")}
+UNTIL = ".."  # between the first and the last day of a span
+
+
+@dataclass(frozen=True, slots=True)
+class Query:
+    """What a table shows."""
+
+    terms: tuple[Term, ...]
+    place: Placement
+    days: Days
+    by: str = ""  # a key of LEVELS or PERIODS, or the code of a dimension
+    compare: str = ""  # a key of COMPARISONS
+
+    def list_groupings(self) -> dict[str, StrOrPromise]:
+        """Return the labels of everything by which all of its terms can be grouped, by code."""
+        groupings = {code: label for code, (label, _kinds) in LEVELS.items()}
+        groupings |= {code: label for code, (label, _kind) in PERIODS.items()}
+        for dimension in self.terms[0].subject.dimensions if self.terms else ():
+            if dimension.values and all(term.subject.find_dimension(dimension.code) for term in self.terms):
+                groupings[dimension.code] = dimension.label
+        return groupings
+
+    def list_parameters(self) -> list[tuple[str, str]]:
+        """Return it as the parameters that the page and the API take."""
+        named = {
+            "organization": self.place.organization.code,
+            "period": format_days(self.days),
+            "by": self.by,
+            "compare": self.compare,
+        }
+        return [*(("i", term.code) for term in self.terms), *((name, value) for name, value in named.items() if value)]
+
+
+def format_days(days: Days) -> str:
+    """Write days as 2018-M05, 2018-05-31 or 2018-01-01..2018-05-31."""
+    if isinstance(days, Period):
+        return str(days)
+    return UNTIL.join(dict.fromkeys((days.first.isoformat(), days.last.isoformat())))
+
+
+def parse_days(text: str) -> Days:
+    """Read what `format_days` writes; refuse anything else."""
+    if text.count("-") < 2:
+        return Period.parse(text)
+    first, until, last = text.partition(UNTIL)
+    try:
+        span = Span(date.fromisoformat(first), date.fromisoformat(last if until else first))
+    except ValueError:
+        raise Refused(
+            N_("“{text}” is not a valid period."),
+            N_("Write a day as 2018-05-31, and several days as 2018-01-01..2018-05-31."),
+            code="periods.unreadable",
+            text=text,
+        ) from None
+    Period.of_year(span.last.year)  # This refuses a year outside the calendar, as `name_days` does for the first.
+    return name_days(span)
+
+
+def name_days(span: Span) -> Days:
+    """Return the period that has exactly some days, if there is one."""
+    periods = (Period.containing(span.first, kind) for kind in Kind)
+    return next((period for period in periods if period.span == span), span)
+
+
+def split_days(days: Days, kind: Kind, on: date) -> Iterator[Days]:
+    """Yield the periods of a kind that have begun by a day, each cut to some days."""
+    first = days.first
+    while first <= min(days.last, on):
+        last = min(Period.containing(first, kind).last, days.last)
+        yield name_days(Span(first, last))
+        first = last + ONE_DAY
+
+
+def find_earlier(days: Days, comparison: str, on: date) -> Days:
+    """Return the days with which some are compared. A year earlier, they end with the month that is running now."""
+    if comparison == LAST_YEAR:
+        last = min(days.last, Period.containing(max(on, days.first), Kind.MONTH).last)
+        return _move_back(Span(days.first, last), 12)
+    following = days.last + ONE_DAY
+    if days.first.day == following.day == 1:
+        return _move_back(days, (following.year - days.first.year) * 12 + following.month - days.first.month)
+    return name_days(Span(days.first - (following - days.first), days.first - ONE_DAY))
+
+
+def _move_back(days: Days, months: int) -> Days:
+    first = add_months(days.first, -months)
+    following = days.last + ONE_DAY
+    last = add_months(following, -months) - ONE_DAY if following.day == 1 else add_months(days.last, -months)
+    return name_days(Span(first, last))

@@ -1,0 +1,72 @@
+"""List the rows behind a number, with the same filters that counted them."""
+
+from collections.abc import Iterable, Iterator
+from datetime import date
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.db.models import DateField, Value
+
+from taizhang.domain.indicators.conditions import build_filter
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.selections import Selection, Source, select_amount
+from taizhang.domain.indicators.unit import Amount
+
+
+class Row(NamedTuple):
+    """A row with what it adds to a number: one to a count, or its amount to a sum."""
+
+    key: UUID
+    path: str
+    day: date | None
+    amount: Amount
+    identity: Any = None  # its value in the column of a distinct count
+    only_for: str = ""  # as in a `Line`
+
+
+def load_rows(selection: Selection) -> list[Row]:
+    """Load the rows of a selection in the order of the tree, and then of their days."""
+    rows = _list_lines(selection) if selection.source.subject.load else _list_stored(selection)
+    return sorted(rows, key=lambda row: (row.path, row.day or date.min, row.key.int))
+
+
+def keep_within(rows: Iterable[Row], area: Area) -> list[Row]:
+    """Keep the rows of an area. Of those that a distinct count takes for the same, the first remains."""
+    kept = []
+    seen = set()
+    for row in rows:
+        if area.contains(row.only_for or row.path) and (row.identity is None or row.identity not in seen):
+            seen.add(row.identity)
+            kept.append(row)
+    return kept
+
+
+def find_titles(source: Source, keys: Iterable[UUID]) -> dict[UUID, str]:
+    """Find what some rows are called."""
+    return dict(source.select().filter(pk__in=keys).values_list("pk", source.subject.title))
+
+
+def _list_stored(selection: Selection) -> Iterator[Row]:
+    subject, frame, _limit = selection.source
+    tally = selection.tally
+    rows = selection.source.select().filter(selection.build_filter())
+    if tally.where is not None:
+        rows = rows.filter(build_filter(tally.where, frame))
+    day = Value(None, DateField()) if subject.day is None else subject.day
+    amount = select_amount(tally, frame) if tally.amount else Value(1)
+    identity = [tally.distinct] if tally.distinct else []
+    for values in rows.annotate(row_amount=amount).values_list("pk", "org_path", day, "row_amount", *identity):
+        row = Row(*values)
+        if row.amount is not None and (row.identity is not None or not tally.distinct):
+            yield row
+
+
+def _list_lines(selection: Selection) -> Iterator[Row]:
+    name = selection.tally.name
+    lines = [line for line in selection.source.load() if line.find_amount(name) is not None]
+    keys = {line.key for line in lines}
+    if selection.checks or selection.is_unknown:
+        keys = set(selection.source.select().filter(selection.build_filter(), pk__in=keys).values_list("pk", flat=True))
+    for line in lines:
+        if line.key in keys:
+            yield Row(line.key, line.path, line.day, line.find_amount(name) or 0, only_for=line.only_for)

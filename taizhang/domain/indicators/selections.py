@@ -1,0 +1,117 @@
+"""The rows that one count or sum covers, in the form in which they are both added up and listed."""
+
+from collections.abc import Iterator
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, NamedTuple
+
+from django.db.models import F, Q, QuerySet
+
+from taizhang.domain.access.past_scopes import covered, covered_condition
+from taizhang.domain.access.policy import Scope
+from taizhang.domain.indicators.access import Access
+from taizhang.domain.indicators.conditions import EITHER, Where, build_filter
+from taizhang.domain.indicators.definitions import Line, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.terms import Term
+
+
+class Test(NamedTuple):
+    """A filter with a name that identifies it in the cache."""
+
+    name: str
+    where: Where
+
+
+class Check(NamedTuple):
+    """The test that a row must pass, if any, and the one which says that it lacks the detail for that."""
+
+    test: Test | None
+    missing: Test | None
+
+
+class Source(NamedTuple):
+    """The rows of a subject in a frame, as far as a scope covers them."""
+
+    subject: Subject
+    frame: Frame
+    limit: Scope | None
+
+    def select(self) -> QuerySet[Any]:
+        """Select the stored rows."""
+        rows = self.subject.select(self.frame).order_by()
+        return (
+            rows if self.limit is None or self.subject.load else rows.filter(covered_condition(self.limit, "org_path"))
+        )
+
+    def load(self) -> list[Line]:
+        """Return the calculated rows."""
+        return self.frame.call_once(_load_lines, self)
+
+
+@dataclass(frozen=True, slots=True)
+class Selection:
+    """A tally of the rows that pass some checks or, if it `is_unknown`, of those that fail only for missing details."""
+
+    source: Source
+    tally: Tally
+    checks: tuple[Check, ...] = ()
+    is_unknown: bool = False
+
+    @property
+    def key(self) -> tuple[object, ...]:
+        """What tells it from the other selections of its source."""
+        return (self.tally.name, self.is_unknown, *(test.name for test in self.tests))
+
+    @property
+    def tests(self) -> list[Test]:
+        """The tests that decide about a row."""
+        return [test for check in self.checks for test in (check if self.is_unknown else check[:1]) if test]
+
+    def build_filter(self) -> Q:
+        """Build the filter of its checks."""
+        frame = self.source.frame
+        if not self.is_unknown:
+            return Q(*(build_filter(test.where, frame) for test in self.tests))
+        may_pass = Q()
+        lacks_detail = Q(pk__in=[])
+        for test, missing in self.checks:
+            is_missing = build_filter(missing.where, frame) if missing else Q(pk__in=[])
+            lacks_detail |= is_missing
+            if test:
+                may_pass &= build_filter(test.where, frame) | is_missing
+        return may_pass & lacks_detail
+
+
+def list_checks(term: Term, frame: Frame, access: Access) -> Iterator[Check]:
+    """Yield the checks of a term, including the defaults of its subject."""
+    chosen = {part.dimension: part.condition for part in term.filters}
+    mask = access.find_mask(term, frame)
+    for dimension in term.subject.dimensions:
+        condition = chosen.get(dimension, dimension.default)
+        missing = Test(dimension.missing.code, dimension.missing.where) if dimension.missing else None
+        if condition is None:
+            if dimension.code == term.indicator.needs:
+                yield Check(None, missing)
+            continue
+        test = Test(condition.code, condition.where)
+        wants_missing = missing is not None and missing.name in condition.code.split(EITHER)
+        if mask is not None and missing and dimension.is_present_detail:
+            test = Test(f"{test.name} {mask}", partial(_mask, test, access.is_reached, wants_missing))
+            missing = Test(f"{missing.name} {mask}", partial(_mask, missing, access.is_reached, True))
+        yield Check(test, None if wants_missing else missing)
+
+
+def select_amount(tally: Tally, frame: Frame) -> Any:
+    """Select what a row adds to a sum."""
+    return F(tally.amount) if isinstance(tally.amount, str) else tally.amount(frame)
+
+
+def _mask(test: Test, is_reached: Q, wants_missing: bool, frame: Frame) -> Q:
+    condition = build_filter(test.where, frame)
+    return condition | ~is_reached if wants_missing else condition & is_reached
+
+
+def _load_lines(source: Source) -> list[Line]:
+    lines = source.subject.load(source.frame) if source.subject.load else ()
+    return [line for line in lines if source.limit is None or covered(source.limit, line.path)]

@@ -1,0 +1,121 @@
+"""The duties of requirements that are due in a period. Each that is owed is met, awaits review, or is not recorded."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.db.models import F, Q, QuerySet, Value
+from django.db.models.functions import Least
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.explanations import accounted_for, handed_in
+from taizhang.domain.duties.measures import find_last_counted_day
+from taizhang.domain.duties.models import Duty, met, met_in_time, waived
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects import programme
+
+# The filter of each state, from the known day and the condition that a duty is due by the last day that counts.
+STATES: Mapping[str, Callable[[date, Q], Q]] = {
+    "due": lambda on, is_due: is_due & ~waived(on),
+    "owed": lambda on, is_due: (is_due | met(on)) & ~waived(on),
+    "met": lambda on, _is_due: met(on) & ~waived(on),
+    "on_time": lambda on, _is_due: met_in_time(on) & ~waived(on),
+    "unmet": lambda on, is_due: is_due & ~met(on) & ~waived(on),
+    "waiting": lambda on, is_due: is_due & ~met(on) & ~waived(on) & handed_in(on),
+    "unrecorded": lambda on, is_due: is_due & ~met(on) & ~waived(on) & ~handed_in(on),
+    "overdue": lambda on, _is_due: Q(grace_until__lt=on) & ~met(on) & ~waived(on) & ~accounted_for(on),
+    "later": lambda on, is_due: ~is_due & ~met(on) & ~waived(on),
+    "waived": lambda on, is_due: (is_due | met(on)) & waived(on),
+}
+COUNTS = {
+    "owed": (
+        _("Duties to be met"),
+        _("Duties that are due by the end of the running month or were met early, except waived ones."),
+    ),
+    "met": (_("Duties that are met"), _("Duties of the period that have been met and approved.")),
+    "on_time": (_("Duties met on time"), _("Duties that were met by the end of their days of grace.")),
+    "unmet": (_("Duties not yet met"), _("Duties to be met that await review or are not recorded.")),
+    "waiting": (
+        _("Duties awaiting review"),
+        _("Duties to be met whose records have been submitted, and await review."),
+    ),
+    "unrecorded": (_("Duties not recorded"), _("Duties to be met that are neither met nor await review.")),
+    "overdue": (
+        _("Duties that are overdue"),
+        _("Duties whose days of grace have passed without a record or an explanation."),
+    ),
+    "later": (
+        _("Duties not yet due"),
+        _("Duties of the period that are due after the running month, and are not met."),
+    ),
+    "waived": (_("Duties that were waived"), _("Duties that an office has waived.")),
+}
+RATES = {
+    "rate": ("met", _("Completion rate of duties"), _("The duties that are met, as a share of those to be met.")),
+    "on_time_rate": (
+        "on_time",
+        _("Rate of duties met on time"),
+        _("The duties met on time, as a share of those to be met."),
+    ),
+}
+WAITING = Remark("duties.waiting", _("Duties that await review and do not count as met yet: {number}."))
+LATER = Remark("duties.later", _("Duties that are not yet due and do not count yet: {number}."))
+REMARKS = {"owed": (LATER,), "met": (WAITING,), "on_time": (WAITING,), "unmet": (WAITING, LATER)}
+NOTHING_DUE = _("No duty is due yet, so there is no rate.")
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the duties."""
+    yield Subject(
+        code="duties",
+        label=pgettext_lazy("indicator", "Duties"),
+        noun="duty",
+        select=_select_duties,
+        title="standard__name_zh",
+        day="due_on",
+        indicators=list(_list_indicators()),
+        dimensions=[
+            programme.build_categories(catalogue),
+            programme.build_projects(catalogue, _match_requirements),
+            programme.build_requirements(catalogue, _match_requirements),
+        ],
+        permission=Permission.DUTIES_VIEW,
+        is_local=True,
+    )
+
+
+def _select_duties(frame: Frame) -> QuerySet[Any]:
+    duties = Duty.objects.filter(standard__isnull=False).in_period(frame.days)
+    return duties.placed(Least(F("due_on"), Value(frame.on))).under(frame.path)
+
+
+def _list_indicators() -> Iterator[Indicator]:
+    tallies = {state: Tally(state, partial(_match_state, state)) for state in STATES}
+    for state, texts in COUNTS.items():
+        yield Indicator(f"duties.{state}", *texts, units.DUTIES, tallies[state], remarks=REMARKS.get(state, ()))
+    basis = Basis(tallies["due"], NOTHING_DUE)
+    for code, (state, label, definition) in RATES.items():
+        yield Indicator(
+            f"duties.{code}",
+            label,
+            definition,
+            units.RATE,
+            tallies[state],
+            tallies["owed"],
+            remarks=(WAITING, LATER),
+            basis=basis,
+        )
+
+
+def _match_state(state: str, frame: Frame) -> Q:
+    return STATES[state](frame.on, Q(due_on__lte=find_last_counted_day(frame.days, frame.on)))
+
+
+def _match_requirements(codes: Sequence[str]) -> Q:
+    return Q(institution__in=codes)

@@ -1,0 +1,167 @@
+"""The gatherings of a period that were submitted, and neither returned nor withdrawn."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import F, Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_words
+from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects import programme
+from taizhang.domain.records.models import Activity, Decision
+from taizhang.kernel.workflow import State
+
+NOT_GATHERED = ("dues", "nothing")  # what the records of requirements ask for which nobody comes together
+WAITING = (Remark("gatherings.waiting", _("Gatherings that await review and are included: {number}.")),)
+EXPECTED = Tally("expected", amount="expected")
+PRESENT = Tally("present", amount="present")
+INDICATORS = (
+    Indicator(
+        "gatherings.held",
+        _("Number of gatherings"),
+        _("Submitted and approved gatherings, each counted once, without collections of dues and other paperwork."),
+        units.TIMES,
+        noun=pgettext_lazy("indicator", "Gatherings"),
+        remarks=WAITING,
+    ),
+    Indicator(
+        "gatherings.approved",
+        _("Approved gatherings"),
+        _("Gatherings whose records were approved."),
+        units.TIMES,
+        Tally("approved", Q(known_state=State.APPROVED)),
+    ),
+    Indicator(
+        "gatherings.waiting",
+        _("Gatherings awaiting review"),
+        _("Gatherings whose records await review."),
+        units.TIMES,
+        Tally("waiting", Q(known_state=State.SUBMITTED)),
+    ),
+    Indicator(
+        "gatherings.decided",
+        _("Gatherings that made decisions"),
+        _("Gatherings whose records have at least one decision."),
+        units.TIMES,
+        Tally("decided", Q(pk__in=Decision.objects.values("activity"))),
+    ),
+    Indicator(
+        "gatherings.organizations",
+        _("Organisations that held a gathering"),
+        _("Organisations with at least one submitted or approved gathering."),
+        units.ORGANIZATIONS,
+        Tally("organizations", distinct="organization"),
+        remarks=WAITING,
+    ),
+    Indicator(
+        "gatherings.expected",
+        _("Attendances expected"),
+        _("The sum of those who were expected at each gathering."),
+        units.ATTENDANCES,
+        EXPECTED,
+        remarks=WAITING,
+    ),
+    Indicator(
+        "gatherings.present",
+        _("Attendances of those expected"),
+        _("The sum of those who were expected and came."),
+        units.ATTENDANCES,
+        PRESENT,
+        remarks=WAITING,
+    ),
+    Indicator(
+        "gatherings.attended",
+        _("All attendances"),
+        _("The sum of all who came, expected or not."),
+        units.ATTENDANCES,
+        Tally("attended", amount="attended"),
+        remarks=WAITING,
+    ),
+    Indicator(
+        "gatherings.attendance",
+        _("Attendance rate"),
+        _("Those who were expected and came, as a share of those expected."),
+        units.RATE,
+        PRESENT,
+        EXPECTED,
+        remarks=WAITING,
+    ),
+    Indicator(
+        "gatherings.served",
+        _("Residents served at gatherings"),
+        _("The sum of the residents served that the records state."),
+        units.ATTENDANCES,
+        Tally("served", amount="served"),
+        basis=Basis(
+            Tally("with_served", Q(served__isnull=False)), _("No record states how many residents were served.")
+        ),
+    ),
+)
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the gatherings."""
+    yield Subject(
+        code="gatherings",
+        label=_("Gatherings"),
+        noun="activity",
+        select=select_gatherings,
+        title="title",
+        day="held_on",
+        indicators=INDICATORS,
+        dimensions=list_gathering_dimensions(catalogue),
+        permission=Permission.RECORDS_VIEW,
+        is_local=True,
+    )
+
+
+def select_gatherings(frame: Frame) -> QuerySet[Any]:
+    """Select the records of a frame, each where its organisation stood on its day."""
+    return Activity.objects.standing_on(frame.on).in_period(frame.days).placed(F("held_on")).under(frame.path)
+
+
+def list_gathering_dimensions(catalogue: Catalogue, prefix: str = "") -> list[Dimension]:
+    """List the dimensions of gatherings, or of rows that reach theirs through a relation prefix."""
+
+    def match(codes: Sequence[str]) -> Q:
+        return Q(**{f"{prefix}institutions__overlap": list(codes)})
+
+    return [
+        programme.build_categories(catalogue),
+        programme.build_projects(catalogue, match),
+        _build_themes(catalogue, prefix),
+        _build_requirements(catalogue, match),
+    ]
+
+
+def _build_requirements(catalogue: Catalogue, match: programme.MatchRequirements) -> Dimension:
+    """Build the dimension by which records that are no gatherings count only if they are asked for."""
+    requirements = programme.build_requirements(catalogue, match)
+    gathered = [rule.code for rule in programme.list_requirements(catalogue) if rule.asks not in NOT_GATHERED]
+    paperwork = [value for value in requirements.values if value.code not in gathered]
+    every = Condition("any_record", _("including paperwork"), Q(pk__isnull=False))
+    return replace(
+        requirements,
+        values=[value for value in requirements.values if value.code in gathered],
+        groups=[*requirements.groups, *paperwork, every],
+        default=Condition("gathered", _("without paperwork"), match(gathered)),
+        overlaps=True,
+    )
+
+
+def _build_themes(catalogue: Catalogue, prefix: str) -> Dimension:
+    themes = {theme.code: theme for pack in catalogue.packs for theme in pack.themes}
+    values = [
+        Condition(f"theme:{code}", lazy_words(theme.name), Q(**{f"{prefix}theme": code}))
+        for code, theme in themes.items()
+    ]
+    is_red = Q(**{f"{prefix}theme__in": [code for code, theme in themes.items() if theme.red]})
+    red = Condition("red_theme", _("with a revolutionary theme"), is_red)
+    return Dimension("theme", _("Theme of the gathering"), values, [red], overlaps=True)

@@ -1,0 +1,56 @@
+"""The conditions that come from the rule pack: categories of organisations, requirements and projects."""
+
+from collections.abc import Callable, Sequence
+from typing import TypeAlias
+
+from django.db.models import Q
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import EITHER, Condition, Dimension, lazy_words
+from taizhang.domain.indicators.return_form import load_return_form
+
+MatchRequirements: TypeAlias = Callable[[Sequence[str]], Q]  # builds the filter of the rows of some requirements
+THREE_MEETINGS = ("L01", "L02", "L03", "L04")  # the three meetings and the lecture
+
+
+def build_categories(catalogue: Catalogue) -> Dimension:
+    """Build the dimension of any rows with `org_category`."""
+    names = {entry.code: (entry.name.zh,) for pack in catalogue.packs for entry in pack.categories}
+    values = []
+    for column in load_return_form().columns.values():
+        if column.fact == "category":
+            [category] = column.values
+            values.append(
+                Condition(column.code, lazy_words(column.name), Q(org_category=category), names.get(category, ()))
+            )
+    return Dimension("category", _("Category of organisation"), values)
+
+
+def list_requirements(catalogue: Catalogue) -> list[InstitutionRule]:
+    """List the requirements of all published packs, each in its present form."""
+    return list({rule.code: rule for pack in catalogue.packs for rule in pack.institutions}.values())
+
+
+def build_requirements(catalogue: Catalogue, match: MatchRequirements) -> Dimension:
+    """Build the dimension of rows that belong to requirements."""
+    rules = list_requirements(catalogue)
+    values = [
+        Condition(rule.code, lazy_words(rule.everyday_name), match([rule.code]), (rule.name.zh,)) for rule in rules
+    ]
+    meetings = Condition(EITHER.join(THREE_MEETINGS), _("Three meetings and one lecture"), match(THREE_MEETINGS))
+    has_meetings = {rule.code for rule in rules}.issuperset(THREE_MEETINGS)
+    return Dimension("institution", _("Institution"), values, [meetings] if has_meetings else [])
+
+
+def build_projects(catalogue: Catalogue, match: MatchRequirements) -> Dimension:
+    """Build the dimension of projects. Each has its requirements, in the categories that it addresses."""
+    rules = list_requirements(catalogue)
+    values = []
+    for code, project in {entry.code: entry for pack in catalogue.packs for entry in pack.projects}.items():
+        where = match([rule.code for rule in rules if code in rule.projects])
+        if project.categories:
+            where &= Q(org_category__in=project.categories)
+        values.append(Condition(f"project:{code}", lazy_words(project.name), where))
+    return Dimension("project", _("Project of the programme"), values, overlaps=True)

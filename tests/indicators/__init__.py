@@ -1,0 +1,1 @@
+"""Every indicator is the same wherever it is shown."""
