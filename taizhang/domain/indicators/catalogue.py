@@ -29,7 +29,8 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 
 Provider: TypeAlias = Callable[["Catalogue"], Iterable[Subject]]
-OWN_SUBJECTS = ("members", "organizations", "gatherings", "duties")  # files in `subjects`, in the order of pages
+# The files in `subjects`, in the order of pages.
+OWN_SUBJECTS = ("members", "organizations", "gatherings", "duties", "visits", "findings", "scores")
 LONGEST_CODE = 300
 _PROVIDERS: list[Provider] = []
 

@@ -1,0 +1,133 @@
+"""The findings that were raised in a period and not withdrawn, in the state that they have reached since."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from typing import Any
+
+from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.db.models.functions import TruncDate
+from django.utils.text import format_lazy
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.core.days import LockedDay, end_of_day
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import Condition, Dimension
+from taizhang.domain.indicators.definitions import Indicator, Remark, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects import programme
+from taizhang.domain.indicators.unit import Unit
+from taizhang.domain.inspections.findings.models import CameToLight, Finding, Severity
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.workflow import State
+
+FINDINGS = Unit("findings", pgettext_lazy("unit of an indicator", "findings"))
+WAITING = (
+    Remark("findings.waiting", _("Findings that await acceptance and do not count as corrected yet: {number}.")),
+)
+CLOSED = Tally("closed", Q(is_closed=True))
+INDICATORS = (
+    Indicator(
+        "findings.found",
+        _("Number of findings"),
+        _("Findings that were raised in the period, except withdrawn ones."),
+        FINDINGS,
+        noun=pgettext_lazy("indicator", "Findings raised"),
+    ),
+    Indicator(
+        "findings.closed",
+        _("Findings that are corrected"),
+        _("Findings of the period whose correction has been accepted, then or later."),
+        FINDINGS,
+        CLOSED,
+        remarks=WAITING,
+    ),
+    Indicator(
+        "findings.open",
+        _("Findings not yet corrected"),
+        _("Findings of the period that are being corrected or await acceptance."),
+        FINDINGS,
+        Tally("open", Q(is_closed=False)),
+        remarks=WAITING,
+    ),
+    Indicator(
+        "findings.waiting",
+        _("Findings awaiting acceptance"),
+        _("Findings of the period whose correction has been submitted, and awaits acceptance."),
+        FINDINGS,
+        Tally("waiting", Q(is_waiting=True)),
+    ),
+    Indicator(
+        "findings.overdue",
+        _("Findings that are overdue"),
+        _("Findings of the period whose last day has passed without an accepted correction."),
+        FINDINGS,
+        Tally("overdue", lambda frame: Q(is_closed=False, rectification__due_on__lt=frame.on)),
+    ),
+    Indicator(
+        "findings.organizations",
+        _("Organisations with findings"),
+        _("Organisations with at least one finding in the period."),
+        units.ORGANIZATIONS,
+        Tally("organizations", distinct="organization"),
+    ),
+    Indicator(
+        "findings.rate",
+        _("Rate of rectification"),
+        _("The findings that are corrected, as a share of those raised in the period."),
+        units.RATE,
+        CLOSED,
+        Tally(),
+        remarks=WAITING,
+    ),
+)
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the findings."""
+    yield Subject(
+        code="findings",
+        label=pgettext_lazy("indicator", "Findings and their correction"),
+        noun="finding",
+        select=_select_findings,
+        title="words",
+        day=TruncDate("raised_at"),
+        indicators=INDICATORS,
+        dimensions=list(_list_dimensions(catalogue)),
+        permission=Permission.FINDINGS_VIEW,
+    )
+
+
+def _select_findings(frame: Frame) -> QuerySet[Any]:
+    """Select them with `is_closed` and `is_waiting`, each where its organisation stood when it was raised."""
+    cutoff = end_of_day(frame.on)
+    submissions = Submission.objects.filter(pk=OuterRef("rectification__submission"))
+    accepted = submissions.in_states([State.APPROVED], frame.on)
+    if not isinstance(frame.on, LockedDay):
+        accepted = accepted.filter(decided_at__lt=cutoff)
+    findings = Finding.objects.filter(raised_at__date__range=(frame.days.first, frame.days.last), raised_at__lt=cutoff)
+    placed = findings.exclude(withdrawn_at__lt=cutoff).placed(TruncDate("raised_at")).under(frame.path)
+    return placed.alias(is_closed=Exists(accepted), is_waiting=Exists(submissions.waiting_on(frame.on)))
+
+
+def _list_dimensions(catalogue: Catalogue) -> Iterator[Dimension]:
+    yield programme.build_categories(catalogue)
+    requirements = programme.build_requirements(catalogue, lambda codes: Q(institution__in=codes))
+    other = Condition("no_institution", _("about other items of the checklist"), Q(institution=""))
+    yield replace(requirements, values=[*requirements.values, other])
+    of_severity = _("of severity “{severity}”")
+    severities = [
+        Condition(f"severity:{code}", format_lazy(of_severity, severity=label), Q(severity=code))
+        for code, label in Severity.choices
+    ]
+    yield Dimension("severity", _("Severity of the finding"), severities)
+    came_back = Condition("came_back", pgettext_lazy("condition", "came back"), Q(came_back_of__isnull=False))
+    yield Dimension("came_back", came_back.label, (), [came_back])
+    found_by = _("found by {origin}")
+    origins = [
+        Condition(f"origin:{code}", format_lazy(found_by, origin=label), Q(came_to_light=code))
+        for code, label in CameToLight.choices
+    ]
+    yield Dimension("origin", _("Origin of the finding"), origins)

@@ -1,0 +1,148 @@
+"""The published results of the assessment of exactly one period. Those of its months or quarters are not added up."""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from decimal import Decimal
+from functools import partial
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q, Value
+from django.db.models.functions import Concat, StrIndex
+from django.utils.functional import lazy
+from django.utils.text import format_lazy
+from django.utils.timezone import localdate
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.core.cache import cached
+from taizhang.core.days import LockedDay, end_of_day
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import Assessment, Result, SchemeVersion
+from taizhang.domain.assessments.schemes import load_scheme_file
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_words
+from taizhang.domain.indicators.definitions import Basis, Indicator, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.programme import build_categories
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import POINT
+
+ASSESSMENT_CODE = re.compile(r"assessment:([0-9a-f]{32})")
+IS_SCORED = Q(units__isnull=False)
+PUBLISHED = Basis(
+    Tally(),
+    _("No results have been published for exactly this period. Choose the month, quarter or year that was assessed."),
+)
+INDICATORS = (
+    Indicator(
+        "scores.judged",
+        _("Number of organisations assessed"),
+        _("Organisations with a published grade for the period, under the main scheme unless another is named."),
+        units.ORGANIZATIONS,
+        Tally("judged", ~Q(grade=""), distinct="organization"),
+        noun=pgettext_lazy("indicator", "Assessed organisations"),
+        basis=PUBLISHED,
+    ),
+    Indicator(
+        "scores.mean",
+        _("Mean score in the assessment"),
+        _("The mean of the published scores under one scheme; of two offices that assessed, the higher one counts."),
+        units.POINTS,
+        Tally("points", IS_SCORED, lambda _frame: F("units") * Value(Decimal(1) / POINT)),
+        Tally("scored", IS_SCORED),
+        basis=PUBLISHED,
+    ),
+)
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the results."""
+    versions = _list_versions()
+    yield Subject(
+        code="scores",
+        label=pgettext_lazy("indicator", "Assessment results"),
+        noun="result",
+        select=_select_results,
+        title="assessment__scheme__title_zh",
+        indicators=INDICATORS,
+        dimensions=[_build_schemes(versions), build_categories(catalogue), _build_grades(versions)],
+        permission=Permission.SCORES_VIEW,
+    )
+
+
+@cached(Assessment._meta.db_table)
+def _list_versions() -> list[SchemeVersion]:
+    """List the versions with published results. The first to have any comes first, so that codes stay the same."""
+    published = Assessment.objects.exclude(published_at=None).select_related("scheme").defer("scheme__content")
+    return list(dict.fromkeys(assessment.scheme for assessment in published.order_by("published_at", "pk")))
+
+
+def _select_results(frame: Frame) -> Any:
+    results = _select_published(frame).annotate(org_path=F("path"), org_category=F("category"))
+    return results.under(frame.path)
+
+
+def _select_published(frame: Frame) -> Any:
+    """Select the current results, with `office_position`, which is the smaller the higher their office stands."""
+    periods = (Period.containing(frame.days.first, kind) for kind in Kind)
+    codes = [str(period) for period in periods if (period.first, period.last) == (frame.days.first, frame.days.last)]
+    results = Result.objects.filter(
+        assessment__period=codes[0] if codes else "",
+        assessment__published_at__isnull=False,
+        revision=F("assessment__revision"),
+    )
+    # A lock does not hold results back: those of a street or a quarter may be published after the year was locked.
+    if not isinstance(frame.on, LockedDay) or frame.on < localdate(frame.on.cutoff):
+        results = results.filter(assessment__published_at__lt=end_of_day(frame.on))
+    office = Concat(Value("/"), F("assessment__organization__label"), Value("/"))
+    return results.annotate(office_position=StrIndex("path", office))
+
+
+def _build_schemes(versions: Sequence[SchemeVersion]) -> Dimension:
+    """Build the dimension that keeps schemes apart. A period has one main scheme, and any number of overlays."""
+    is_main = Q(assessment__scheme__overlay=False)
+    main = Condition("main_scheme", _("under the main scheme"), partial(_match_scheme, is_main))
+    overlays = [
+        Condition(
+            f"scheme:{code}",
+            lazy(version.title, str)(),
+            partial(_match_scheme, Q(assessment__scheme__overlay=True, assessment__scheme__code=code)),
+        )
+        for code, version in {version.code: version for version in versions if version.overlay}.items()
+    ]
+    label = pgettext_lazy("indicator", "Assessment scheme")
+    return Dimension("scheme", label, [main, *overlays], default=main, build=_parse_assessment, overlaps=True)
+
+
+def _match_scheme(is_of_scheme: Q, frame: Frame) -> Q:
+    """Match one result of each organisation: that of the highest office which has assessed it under a scheme."""
+    higher = _select_published(frame).filter(
+        is_of_scheme, organization=OuterRef("organization"), office_position__lt=OuterRef("office_position")
+    )
+    return is_of_scheme & ~Q(Exists(higher))
+
+
+def _parse_assessment(code: str) -> Condition | None:
+    """Read the identifier of one assessment, by which an office's circular counts its own results."""
+    match = ASSESSMENT_CODE.fullmatch(code)
+    return Condition(code, _("in one assessment"), Q(assessment=match[1])) if match else None
+
+
+def _build_grades(versions: Sequence[SchemeVersion]) -> Dimension:
+    """Build a condition for each name of a grade, since schemes may use one code for different grades."""
+    filters = defaultdict[str, Q](Q)
+    names: dict[str, Any] = {}
+    for version in versions:
+        for band in load_scheme_file(version).scheme.bands:
+            if band.name.zh not in filters:
+                names[f"{band.code}-{len(names)}" if band.code in names else band.code] = band.name
+            filters[band.name.zh] |= Q(assessment__scheme=version.pk, grade=band.code)
+    graded = _("graded “{grade}”")
+    values = [
+        Condition(f"grade:{code}", format_lazy(graded, grade=lazy_words(name)), filters[name.zh], (name.zh,))
+        for code, name in names.items()
+    ]
+    return Dimension("score_grade", _("Grade in the assessment"), values)

@@ -1,0 +1,74 @@
+"""The visits of a period that were made and concluded. An unannounced visit is no secret by then."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db.models import F, Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.definitions import Indicator, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.programme import build_categories
+from taizhang.domain.inspections.models import RoundKind, Visit
+
+INDICATORS = (
+    Indicator(
+        "visits.made",
+        _("Number of visits"),
+        _("Concluded visits to the organisation and to those below it, by any office."),
+        units.TIMES,
+    ),
+    Indicator(
+        "visits.organizations",
+        _("Organisations reached by visits"),
+        _("Organisations that had at least one concluded visit."),
+        units.ORGANIZATIONS,
+        Tally("organizations", distinct="organization"),
+    ),
+    Indicator(
+        "visits.regular",
+        _("Number of regular inspections"),
+        _("Concluded visits of regular rounds, and those that were arranged singly."),
+        units.TIMES,
+        Tally("regular", Q(round__kind=RoundKind.REGULAR) | Q(round=None)),
+    ),
+    Indicator(
+        "visits.random",
+        _("Number of random checks"),
+        _("Concluded visits to organisations that were drawn at random."),
+        units.TIMES,
+        Tally("random", Q(round__kind=RoundKind.RANDOM)),
+    ),
+    Indicator(
+        "visits.unannounced",
+        _("Number of unannounced visits"),
+        _("Concluded visits that were not announced beforehand."),
+        units.TIMES,
+        Tally("unannounced", Q(round__kind=RoundKind.UNANNOUNCED)),
+    ),
+)
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the visits."""
+    yield Subject(
+        code="visits",
+        label=pgettext_lazy("indicator", "Visits"),
+        noun="visit",
+        select=_select_visits,
+        title="purpose",
+        day="visits_on",
+        indicators=INDICATORS,
+        dimensions=[build_categories(catalogue)],
+        permission=Permission.VISITS_VIEW,
+    )
+
+
+def _select_visits(frame: Frame) -> QuerySet[Any]:
+    visits = Visit.objects.filter(visits_on__lte=frame.day, conclusion__concluded_at__lt=end_of_day(frame.on))
+    return visits.in_period(frame.days).placed(F("visits_on")).under(frame.path)
