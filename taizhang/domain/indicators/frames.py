@@ -28,6 +28,7 @@ class Viewer:
     account: Account | None
     today: date
     on: date
+    ignores_locks: bool = False  # whether a locked period includes what was entered after its lock
 
     def find_visibility(self, permission: Permission) -> Visibility:
         """Return where they hold a permission."""

@@ -33,6 +33,7 @@ class Area(NamedTuple):
     labels: frozenset[str]
     is_own: bool = False  # only the organisations themselves
     is_rest: bool = False  # everything else instead
+    level: tuple[str, Days] | None = None  # if they are all that `list_places` finds for a level and some days
 
     @classmethod
     def of(cls, *paths: str) -> Self:

@@ -24,9 +24,12 @@ class Row(NamedTuple):
     only_for: str = ""  # as in a `Line`
 
 
-def load_rows(selection: Selection) -> list[Row]:
-    """Load the rows of a selection in the order of the tree, and then of their days."""
-    rows = _list_lines(selection) if selection.source.subject.load else _list_stored(selection)
+def load_rows(selection: Selection, area: Area | None = None) -> list[Row]:
+    """Load the rows of a selection in the order of the tree, and then of their days.
+
+    Rows outside an `area` may be left out to save time; `keep_within` still decides.
+    """
+    rows = _list_lines(selection) if selection.source.subject.load else _list_stored(selection, area)
     return sorted(rows, key=lambda row: (row.path, row.day or date.min, row.key.int))
 
 
@@ -46,10 +49,12 @@ def find_titles(source: Source, keys: Iterable[UUID]) -> dict[UUID, str]:
     return dict(source.select().filter(pk__in=keys).values_list("pk", source.subject.title))
 
 
-def _list_stored(selection: Selection) -> Iterator[Row]:
+def _list_stored(selection: Selection, area: Area | None) -> Iterator[Row]:
     subject, frame, _limit = selection.source
     tally = selection.tally
     rows = selection.source.select().filter(selection.build_filter())
+    if area and len(area.labels) == 1 and not area.is_rest:
+        rows = rows.filter(org_path__contains=f"/{min(area.labels)}/")
     if tally.where is not None:
         rows = rows.filter(build_filter(tally.where, frame))
     day = Value(None, DateField()) if subject.day is None else subject.day

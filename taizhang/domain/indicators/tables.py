@@ -146,7 +146,8 @@ def _plan_places(query: Query, calculation: Calculation, whole: TableRow) -> Ite
     places = list_places(query.place, query.by, span, on)
     for limit in filter(None, {calculation.access.find_limit(term.subject) for term in query.terms}):
         places = [place for place in places if covered(limit, place.path) or limit.limit_to(place.path)]
-    listed = Area(frozenset(place.organization.label for place in places))
+    level = (query.by, Span(min(span.first, on), min(span.last, on)))
+    listed = Area(frozenset(place.organization.label for place in places), level=level)
     if not places and query.by != CHILDREN:
         raise Refused(
             N_("{organization} has no organisations of the level “{level}” in this period."),

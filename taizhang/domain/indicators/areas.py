@@ -1,0 +1,60 @@
+"""Write the area of a number as a parameter, and read it again."""
+
+from django.utils.translation import gettext
+
+from taizhang.domain.indicators.places import LEVELS, Area, list_places
+from taizhang.domain.indicators.query import format_days, parse_days
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+OWN = "own."
+REST = "rest."
+BETWEEN_LABELS = "."
+BEFORE_DAYS = "~"
+
+
+def format_area(area: Area) -> str:
+    """Write an area in characters that an address need not encode. All of a level would be too many to list."""
+    prefix = OWN * area.is_own + REST * area.is_rest
+    if area.level:
+        level, days = area.level
+        return prefix + level + BEFORE_DAYS + format_days(days)
+    return prefix + BETWEEN_LABELS.join(sorted(area.labels))
+
+
+def parse_area(text: str, place: Placement) -> Area:
+    """Read what `format_area` writes; refuse an organisation that was never within a place."""
+    is_own = text.startswith(OWN)
+    is_rest = text.removeprefix(OWN).startswith(REST)
+    names = text.removeprefix(OWN).removeprefix(REST)
+    level, _sign, written_days = names.partition(BEFORE_DAYS)
+    if level in LEVELS:
+        days = parse_days(written_days)
+        labels = frozenset(row.organization.label for row in list_places(place, level, days, days.last))
+        return Area(labels, is_own, is_rest, (level, days))
+    area = Area(frozenset(filter(None, names.split(BETWEEN_LABELS))), is_own, is_rest)
+    if _find_names(area, place).keys() != area.labels:
+        raise Refused(
+            N_("This address names a part that {organization} does not have."),
+            N_("Open the number from its table again."),
+            code="indicators.area",
+            organization=place.short_name,
+        )
+    return area
+
+
+def describe_area(area: Area, place: Placement) -> str:
+    """Name an area within a place."""
+    if area.is_rest:
+        return f"{place.short_name} · {gettext('Organisations not listed')}"
+    if area.level:
+        return f"{place.short_name} · {LEVELS[area.level[0]][0]}"
+    is_whole = area.labels == Area.of(place.path).labels
+    name = place.short_name if is_whole else gettext(", ").join(_find_names(area, place).values())
+    return gettext("{organization} itself").format(organization=name) if area.is_own else name
+
+
+def _find_names(area: Area, place: Placement) -> dict[str, str]:
+    rows = Placement.objects.filter(organization__label__in=area.labels, path__contains=trees.last_step(place.path))
+    return dict(rows.order_by("starts_on").values_list("organization__label", "short_name"))

@@ -1,0 +1,51 @@
+"""Build the address of a table, and that of the rows behind a number."""
+
+from dataclasses import replace
+from urllib.parse import urlencode
+
+from taizhang.domain.indicators.areas import format_area
+from taizhang.domain.indicators.numbers import Column, Number
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.query import Query
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.models import Placement
+from taizhang.web.ui import clock
+from taizhang.web.ui.locked_periods import get_lock_day
+
+TABLE_PATH = "/indicators/"
+ROWS_PATH = "/indicators/rows/"
+
+
+class RowAddresses:
+    """The addresses for the numbers of one calculation. It encodes what a column shares only once."""
+
+    def __init__(self, place: Placement, path: str = ROWS_PATH, *, ignores_locks: bool = False) -> None:
+        self._place = place
+        self._whole = Area.of(place.path)
+        self._path = path
+        self._ignores_locks = ignores_locks
+        self._beginnings: dict[tuple[Column, Term | None], str] = {}
+
+    def build(self, number: Number, term: Term | None = None) -> str:
+        """Build the address of a number's rows or, with the term of one of its notes, of the rows of that note."""
+        key = (number.column, term)
+        if key not in self._beginnings:
+            self._beginnings[key] = self._begin(number, term or number.term)
+        return self._beginnings[key] + ("" if number.area == self._whole else f"&area={format_area(number.area)}")
+
+    def _begin(self, number: Number, term: Term) -> str:
+        frame = number.frame
+        parameters = Query((replace(term, during=""),), self._place, frame.days).list_parameters()
+        if self._ignores_locks or (frame.on != clock.today() and not get_lock_day(frame.on)):
+            parameters.append(("on", frame.on.isoformat()))
+        return f"{self._path}?{urlencode(parameters)}"
+
+
+def build_table_url(query: Query) -> str:
+    """Build the address of the page that shows a query."""
+    return f"{TABLE_PATH}?{urlencode(query.list_parameters())}"
+
+
+def build_rows_url(place: Placement, number: Number, term: Term | None = None) -> str:
+    """Build one address as `RowAddresses` does. `place` is that of the calculation, whatever the number's area."""
+    return RowAddresses(place).build(number, term)

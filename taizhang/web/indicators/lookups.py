@@ -1,0 +1,56 @@
+"""Find the place, the table or the number that a request asks for."""
+
+from dataclasses import replace
+
+from taizhang.domain.indicators.areas import parse_area
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.frames import Days, Viewer
+from taizhang.domain.indicators.numbers import Number
+from taizhang.domain.indicators.parameters import Parameters, read_term
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day, get_lock_note, mention_corrections
+from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past
+
+
+class Inquiry:
+    """The parameters of a request, with the days, the place and the viewer that follow from them."""
+
+    def __init__(self, request: PageRequest, default_table: str = "") -> None:
+        parameters = Parameters.read(dict(request.GET.lists()))
+        self.request = request
+        self.parameters = parameters if parameters.i or parameters.table else replace(parameters, table=default_table)
+        self.catalogue = Catalogue(request.on)
+        self.days: Days = self.parameters.read_days(request.on)
+        request.period_end = self.days.last
+        self.place = _find_place(request, parameters.organization)
+        self.locked_on = get_lock_day(find_shown_day(request, self.place, self.days))
+        # At this point a note can only say that the address asks for the entries that came after the lock.
+        self.viewer = Viewer(request.account, request.today, request.on, ignores_locks=bool(get_lock_note(request)))
+        mention_corrections(request, self.place, self.days)
+
+    def calculate_number(self) -> tuple[Calculation, Number]:
+        """Calculate the one number whose rows are asked for."""
+        if len(self.parameters.i) != 1:
+            raise Refused(
+                N_("Rows are listed for exactly one indicator."),
+                N_("Open the number from its table again."),
+                code="indicators.terms",
+            )
+        term = read_term(self.parameters.i[0], self.catalogue)
+        text = self.request.GET.get("area", "")
+        area = parse_area(text, self.place) if text else None
+        calculation = Calculation(self.viewer, self.place, by_place=bool(text), allow_partial=True)
+        return calculation, calculation.read(term, self.days, area)
+
+
+def _find_place(request: PageRequest, code: str) -> Placement:
+    place = find_organization_or_past(request, code) if code else find_highest_organization(request)
+    if place is None:
+        raise Refused(
+            N_("You do not have access to any organisation on this day."),
+            N_("Ask the security administrator to grant you your post."),
+            code="orgs.unknown",
+        )
+    return place

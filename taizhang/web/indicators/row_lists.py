@@ -1,0 +1,153 @@
+"""Choose the rows behind a number that a user may see, and name them for the page and the API."""
+
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
+from datetime import date
+from typing import Any, NamedTuple
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.numbers import PART, WHOLE, Number
+from taizhang.domain.indicators.rows import Row, find_titles, keep_within, load_rows
+from taizhang.domain.indicators.unit import Amount
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.past_places import choose_nearest
+from taizhang.domain.registers.models import Entry
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+from taizhang.web.registers.lookups import find_readable_entries, note_look
+from taizhang.web.ui.pages import PageRequest
+
+# The page of a row by its model, and the column that completes the address. Other rows lead to their person.
+ROW_PAGES = {
+    "assessments.Result": ("/scores/results/{}/", "pk"),
+    "duties.Duty": ("/duties/{}/", "pk"),
+    "elections.Election": ("/elections/{}/", "pk"),
+    "inspections.Finding": ("/findings/{}/", "pk"),
+    "inspections.Visit": ("/visits/{}/", "pk"),
+    "orgs.Placement": ("/organizations/{}/", "organization__code"),
+    "points.PointEntry": ("/points/{}/", "pk"),
+    "records.Activity": ("/records/{}/", "pk"),
+    "records.Attendance": ("/records/{}/", "activity"),
+    "registers.Entry": ("/registers/entries/{}/", "pk"),
+}
+
+
+class NamedRow(NamedTuple):
+    """A row as it is shown. `url` is empty if it has no page that the user may open."""
+
+    key: UUID
+    title: str
+    place: Placement
+    day: date | None
+    amount: Amount
+    url: str
+
+
+class RowList:
+    """The rows whose amounts add up to the part or the whole of a number."""
+
+    def __init__(self, request: PageRequest, calculation: Calculation, number: Number, role: str = PART) -> None:
+        if role not in (PART, WHOLE) or role not in number.column.selections:
+            raise Refused(
+                N_("“{name}” has no rows that are called “{role}”."),
+                N_("Open the number from its table again."),
+                code="indicators.role",
+                name=number.term.label,
+                role=role,
+            )
+        self._request = request
+        self._viewer = calculation.viewer
+        self._number = number
+        self._term = number.term if role == PART else number.term.divisor or number.term
+        self._selection = number.column.selections[role]
+        self._model = self._selection.source.select().model
+        self.subject = self._selection.source.subject
+        self.may_list = calculation.access.may_list(self.subject)
+        self.total = number.part if role == PART else number.whole or 0
+
+    @cached_property
+    def rows(self) -> list[Row]:
+        """Those that the user may see."""
+        visible = self._select_visible() if self._counted else None
+        if visible is None:
+            return self._counted
+        keys = set(visible.filter(pk__in={row.key for row in self._counted}).values_list("pk", flat=True))
+        return [row for row in self._counted if row.key in keys]
+
+    @property
+    def has_amounts(self) -> bool:
+        """Whether the rows are added up, rather than counted."""
+        return bool(self._selection.tally.amount) or any(row.amount != 1 for row in self.rows)
+
+    def describe_withheld(self) -> str:
+        """Say that rows are not listed, if that is so."""
+        if not self.may_list:
+            return gettext("Your post may see this number, but not the rows behind it.")
+        hidden = len(self._counted) - len(self.rows)
+        text = gettext("{hidden} of the {count} records are outside your permissions and are not listed.")
+        return text.format(hidden=f"{hidden:,}", count=f"{len(self._counted):,}") if hidden else ""
+
+    def name(self, rows: Sequence[Row]) -> list[NamedRow]:
+        """Name some of the rows that the user may see, and record the look at sealed ones."""
+        keys = {row.key for row in rows}
+        if self._model is Entry:
+            note_look(self._request, Entry.objects.filter(pk__in=keys))
+        titles = find_titles(self._selection.source, keys)
+        urls = self._find_urls(keys)
+        places = _find_places(rows)
+        return [
+            NamedRow(
+                row.key,
+                str(titles.get(row.key) or self.subject.label),
+                choose_nearest(places[trees.label(row.path)], row.day or self._number.frame.day),
+                row.day,
+                row.amount,
+                urls.get(row.key, ""),
+            )
+            for row in rows
+        ]
+
+    @cached_property
+    def _counted(self) -> list[Row]:
+        area = self._number.area
+        is_listed = self.may_list and self._number.column.has_begun
+        return keep_within(load_rows(self._selection, area), area) if is_listed else []
+
+    def _select_visible(self) -> QuerySet[Any] | None:
+        """Select the rows that follow their organisation or person when these move; None if all may be seen."""
+        if self._model is Entry:
+            return find_readable_entries(self._request)
+        visibility = self._viewer.find_visibility(self.subject.row_permission or self.subject.permission)
+        if visibility.scope.everything or not hasattr(self._model, "person_id"):
+            return None
+        rows = self._model._default_manager.all()
+        by_present_details = self._term.by_present_details
+        if hasattr(self._model, "organization_id"):
+            return visibility.filter_roster(rows, by_present_details=by_present_details)
+        return visibility.annotate_reach(rows).filter(is_reached=True) if by_present_details else None
+
+    def _find_urls(self, keys: set[UUID]) -> Mapping[UUID, str]:
+        rows = self._model._default_manager.filter(pk__in=keys)
+        if self._model._meta.label in ROW_PAGES:
+            pattern, column = ROW_PAGES[self._model._meta.label]
+            return {key: pattern.format(value) for key, value in rows.values_list("pk", column)}
+        if not hasattr(self._model, "person_id"):
+            return {}
+        reached = self._viewer.find_visibility(Permission.PEOPLE_VIEW).annotate_reach(rows).filter(is_reached=True)
+        return {key: f"/people/{person}/" for key, person in reached.values_list("pk", "person")}
+
+
+def _find_places(rows: Sequence[Row]) -> Mapping[str, list[Placement]]:
+    """Find all places of the organisations of some rows, by label and oldest first."""
+    labels = {trees.label(path) for path in {row.path for row in rows}}
+    placements = Placement.objects.filter(organization__label__in=labels).select_related("organization")
+    places = defaultdict[str, list[Placement]](list)
+    for place in placements.order_by("starts_on"):
+        places[place.organization.label].append(place)
+    return places

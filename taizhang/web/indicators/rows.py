@@ -1,0 +1,80 @@
+"""Show the rows behind any number on a page, on paper or as a workbook."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from django.core.paginator import Paginator
+from django.http import HttpResponseBase
+from django.utils.translation import gettext
+from django_stubs_ext import StrOrPromise
+
+from taizhang.domain.indicators.areas import describe_area
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.numbers import PART, WHOLE, Number
+from taizhang.domain.indicators.places import CHILDREN
+from taizhang.domain.indicators.query import Query
+from taizhang.kernel.origins import Origin
+from taizhang.web.indicators.addresses import RowAddresses, build_table_url
+from taizhang.web.indicators.labels import describe_time, format_amount, name_role
+from taizhang.web.indicators.row_lists import RowList
+from taizhang.web.ui.lists.exports import MOST, print_response, workbook_response
+from taizhang.web.ui.lists.layout import Layout
+from taizhang.web.ui.lists.names import find_distinct_names
+from taizhang.web.ui.lists.paging import SIZE
+from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.lists.views import FILE_FORMATS
+from taizhang.web.ui.locked_periods import get_lock_note
+from taizhang.web.ui.pages import PageRequest, render_page
+from taizhang.web.ui.templating import keep_day
+
+
+def render_rows(
+    request: PageRequest, calculation: Calculation, number: Number, trail: Sequence[tuple[StrOrPromise, str]] = ()
+) -> HttpResponseBase:
+    """List the rows of a number as far as the user may see them. The address chooses `role`, `page` and `format`."""
+    role = request.GET.get("role") or PART
+    listed = RowList(request, calculation, number, role)
+    table = _build_table(request, listed, name_role(number, role))
+    scope = f"{describe_area(number.area, calculation.place)} · {describe_time(number)}"
+    if request.GET.get("format") in FILE_FORMATS:
+        return _export(request, listed, table, name_role(number, role), scope)
+    part = Paginator(listed.rows, SIZE).get_page(request.GET.get("page"))
+    query = Query((replace(number.term, during=""),), calculation.place, number.frame.days, CHILDREN)
+    totals = {} if number.whole is None else {PART: number.part, WHOLE: number.whole}
+    context = {
+        "number": number,
+        "scope": scope,
+        "trail": list(trail) or [(gettext("Statistics"), build_table_url(query) + keep_day(request, "&"))],
+        "role": role,
+        "roles": [(key, name_role(number, key), total) for key, total in totals.items()],
+        "listed": listed,
+        "part": part,
+        "lines": Layout(table, listed.name(list(part)), "", is_fixed=True),
+        "addresses": RowAddresses(calculation.place, ignores_locks=calculation.viewer.ignores_locks),
+        "format_amount": format_amount,
+    }
+    return render_page(request, "indicators/rows.html", context)
+
+
+def _build_table(request: PageRequest, listed: RowList, name: str) -> Table:
+    names = find_distinct_names(request)
+    columns = [
+        Column("title", gettext("Record"), width="wide"),
+        Column("organization", gettext("Organisation"), lambda row: names.get(row.place.path, row.place.short_name)),
+    ]
+    if any(row.day for row in listed.rows):
+        columns.append(Column("day", gettext("Day")))
+    phone = tuple(column.key for column in columns[1:])
+    if listed.has_amounts:
+        columns.append(Column("amount", name, align="end"))
+    return Table(tuple(columns), order=(), phone=phone, state="amount")
+
+
+def _export(request: PageRequest, listed: RowList, table: Table, name: str, scope: str) -> HttpResponseBase:
+    withheld = listed.describe_withheld()
+    if request.GET["format"] == "print":
+        return print_response(request, table, listed.name(listed.rows[: MOST + 1]), name, [(scope, "")], withheld)
+    note = " ".join(filter(None, (withheld, get_lock_note(request))))
+    return workbook_response(
+        table, listed.name(listed.rows), f"{name} · {scope}", Origin(name, request.path), note=note
+    )
