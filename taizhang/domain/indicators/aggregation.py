@@ -28,11 +28,12 @@ FIRST_VALUE = 3
 
 
 class Sums:
-    """The values of a selection by path. Those of a distinct count are lists of what is counted."""
+    """The values of a selection by path. Those of a distinct count or an extreme are lists."""
 
-    def __init__(self, by_path: Mapping[str, Any], *, is_distinct: bool) -> None:
+    def __init__(self, by_path: Mapping[str, Any], tally: Tally) -> None:
         self._by_path = by_path
-        self._zero: type[Any] = list if is_distinct else int
+        self._extreme = tally.extreme
+        self._zero = _find_zero(tally)
 
     def get(self, area: Area) -> Amount:
         """Return the value of an area."""
@@ -44,6 +45,8 @@ class Sums:
             for path, value in self._by_path.items():
                 if area.contains(path):
                     total += value
+        if self._extreme and total:
+            total = self._extreme(set(total) - {None}, default=0)
         return len(set(total) - {None}) if isinstance(total, list) else total
 
     @cached_property
@@ -61,9 +64,7 @@ def add_up(selections: Sequence[Selection], *, by_place: bool) -> list[Sums]:
     calculate = partial(_calculate, selections, by_place)
     key = ("indicators", subject.code, limit, by_place, [(part.source.frame, part.key) for part in selections])
     values = cached_as(key, calculate, (frame.path,) if subject.is_local else ()) if subject.is_cached else calculate()
-    return [
-        Sums(by_path, is_distinct=bool(part.tally.distinct)) for part, by_path in zip(selections, values, strict=True)
-    ]
+    return [Sums(by_path, part.tally) for part, by_path in zip(selections, values, strict=True)]
 
 
 def _calculate(selections: Sequence[Selection], by_place: bool) -> list[dict[str, Any]]:
@@ -79,13 +80,17 @@ def _calculate(selections: Sequence[Selection], by_place: bool) -> list[dict[str
     for selection in selections:
         by_results = groups[sources.index(selection.source)]
         column = FIRST_VALUE + list(tallies).index(selection.tally.name)
-        by_path = defaultdict[str, Any](list if selection.tally.distinct else int)
+        by_path = defaultdict[str, Any](_find_zero(selection.tally))
         for results in _match(selection, by_results, positions):
             for group in by_results[results]:
                 if group[column]:
                     by_path[group[2]] += group[column]
         values.append(dict(by_path))
     return values
+
+
+def _find_zero(tally: Tally) -> type[Any]:
+    return list if tally.distinct or tally.extreme else int
 
 
 def _match(selection: Selection, candidates: Iterable[str], positions: Mapping[str, int]) -> Iterable[str]:
@@ -138,6 +143,6 @@ def _select_results(tests: list[Test], frame: Frame) -> Any:
 
 def _aggregate(tally: Tally, frame: Frame) -> Any:
     condition = None if tally.where is None else build_filter(tally.where, frame) or None
-    if tally.distinct:
-        return ArrayAgg(tally.distinct, distinct=True, filter=condition)
+    if tally.distinct or tally.extreme:
+        return ArrayAgg(tally.distinct or select_amount(tally, frame), distinct=True, filter=condition)
     return Sum(select_amount(tally, frame), filter=condition) if tally.amount else Count("pk", filter=condition)

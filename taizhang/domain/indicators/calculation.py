@@ -97,7 +97,8 @@ def _list_selections(term: Term, part: Selection, undecided: Selection) -> Itera
         yield WHOLE, replace(part, tally=indicator.whole)
     if indicator.basis:
         # A count of a kind that does not occur is zero, as long as the subject has been recorded at all.
-        yield BASIS, replace(part, tally=indicator.basis.tally, checks=part.checks if indicator.whole else ())
+        is_narrowed = indicator.whole or indicator.part.extreme
+        yield BASIS, replace(part, tally=indicator.basis.tally, checks=part.checks if is_narrowed else ())
     if any(check.missing for check in part.checks):
         yield UNDECIDED, undecided
         yield (
@@ -113,4 +114,5 @@ def _count_rows(term: Term) -> Tally:
     if term.indicator.needs:
         return Tally()
     tally = term.indicator.whole or term.indicator.part
-    return replace(tally, name=ROWS_OF + tally.name, amount="") if tally.amount or term.subject.load else tally
+    counted = replace(tally, name=ROWS_OF + tally.name, amount="", extreme=None)
+    return counted if tally.amount or term.subject.load else tally

@@ -115,7 +115,7 @@ def _list_providers() -> list[Provider]:
 
 def _require_divisible(term: Term) -> None:
     divisions = term.is_share + bool(term.per)
-    if divisions and divisions + bool(term.indicator.whole or term.is_unknown) > 1:
+    if divisions and divisions + bool(term.indicator.whole or term.indicator.part.extreme or term.is_unknown) > 1:
         raise Refused(
             N_("“{name}” cannot be turned into this share or mean."),
             code="indicators.ratio",

@@ -32,6 +32,7 @@ class Tally:
     where: Where | None = None
     amount: str | Callable[[Frame], Any] = ""  # the column or expression that is added up
     distinct: str = ""  # the column whose different values are counted, such as the person
+    extreme: Callable[..., Any] | None = None  # `min` or `max`, which picks one of the amounts instead of adding them
 
 
 class Remark(NamedTuple):

@@ -76,7 +76,9 @@ class Column:
                     by_label[label].append(row)
             self._rows[role] = by_label
         label = min(area.labels) if len(area.labels) == 1 and not area.is_rest else ""
-        return keep_within(self._rows[role].get(label, ()), area)
+        rows = keep_within(self._rows[role].get(label, ()), area)
+        extreme = self.selections[role].tally.extreme
+        return [extreme(rows, key=lambda row: row.amount)] if extreme and rows else rows
 
     def _find_gap(self, area: Area, part: Amount, whole: Amount | None) -> StrOrPromise | None:
         if not self.has_begun:
