@@ -9,7 +9,7 @@ from decimal import Decimal
 from typing import Any
 
 from django.db import DataError, ProgrammingError, transaction
-from django.db.models import Count, F, Max, Min, QuerySet, Sum
+from django.db.models import Count, F, Max, Min, Q, QuerySet, Sum
 
 from taizhang.core.cache import cached
 from taizhang.domain.registers.calculation import EntryState, calculate_measure, iterate_states, round_places
@@ -149,10 +149,15 @@ def find_counted_entries(code: str, measure: MeasureDefinition, on: date, path: 
 
 def keep(rows: EntryQuerySet, definition: RegisterDefinition, test: Formula, on: date) -> EntryQuerySet:
     """Return the entries for which a formula of their register holds."""
+    return rows.filter(match_formula(rows, definition, test, on))
+
+
+def match_formula(rows: EntryQuerySet, definition: RegisterDefinition, test: Formula, on: date) -> Q:
+    """Return the condition that a formula holds, for a query of some entries."""
     try:
-        return rows.filter(EntryExpressions(definition, on, guarded=True).test(test))
+        return EntryExpressions(definition, on, guarded=True).test(test)
     except OnlyOneByOne:
-        return rows.filter(pk__in=[state.entry.pk for state in iterate_states(rows, on) if test.holds(state)])
+        return Q(pk__in=[state.entry.pk for state in iterate_states(rows, on) if test.holds(state)])
 
 
 def find_figure_sources(on: date) -> Mapping[str, Source]:

@@ -1,0 +1,6 @@
+"""The subjects of every register: its entries on a day, and the rows of its logs in a period."""
+
+from taizhang.domain.indicators.catalogue import register_subjects
+from taizhang.domain.registers.indicators.subjects import list_subjects
+
+register_subjects(list_subjects)

@@ -1,0 +1,166 @@
+"""Select the entries of a register in a frame, and their values by the register's own expressions."""
+
+from collections.abc import Sequence
+from contextlib import suppress
+from datetime import date
+from decimal import Decimal
+from typing import Any
+
+from django.db.models import Exists, F, JSONField, Q, Subquery, Sum, TextField, Value
+from django.db.models.fields.json import KeyTextTransform, KeyTransform
+from django.db.models.functions import Cast
+from django.db.models.lookups import Exact, IsNull
+
+from taizhang.domain.indicators.frames import Days, Frame
+from taizhang.domain.registers.calculation import EntryState, iterate_states
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefinition
+from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
+from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
+from taizhang.domain.registers.measures import find_entries, list_measured_cells, match_formula
+from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.operations import COLUMNS, Built, build_literal, build_sql, is_true
+from taizhang.domain.registers.past import annotate_past
+from taizhang.domain.registers.stored_forms import any_of
+from taizhang.domain.registers.written import is_misfit
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.formulas import FLAG, NUMBER, TEXT, Formula
+from taizhang.kernel.period_words import read_period
+from taizhang.kernel.periods import Span
+
+SQL_TYPES = {NUMBER: "numeric", TEXT: "text", FLAG: "boolean"}
+
+
+class Entries:
+    """The queries of one register. Each takes the frame last, so that a partial call is a filter or an amount."""
+
+    def __init__(self, definition: RegisterDefinition) -> None:
+        self.definition = definition
+
+    def select(self, frame: Frame) -> EntryQuerySet:
+        """Select the entries that the list had on the day, with their names and steps of that day."""
+        return annotate_past(self._find(frame), self.definition, frame.day, date.max)
+
+    def select_all_years(self, frame: Frame) -> EntryQuerySet:
+        """Select them together with those that stayed in an earlier year's list, whose logs a period may cover."""
+        entries = Entry.objects.of(self.definition.code).standing(frame.day).within(frame.path, frame.day)
+        return annotate_past(entries, self.definition, frame.day, date.max)
+
+    def select_value(self, source: FieldDefinition | Formula, frame: Frame) -> Built:
+        """Select the value of a field or a formula. What the database cannot calculate is passed to it by entry."""
+        expressions = self._express(frame)
+        with suppress(OnlyOneByOne):
+            return expressions.number(source) if isinstance(source, Formula) else expressions.value(source.code)
+        values = {}
+        for state in frame.call_once(self._load_states, frame):
+            value = source.value(state) if isinstance(source, Formula) else state.value(source.code)
+            if value is not None:
+                values[str(state.entry.pk)] = str(value)
+        kind = NUMBER if isinstance(source, Formula) else OF_FORMULAS.get(source.type, TEXT)
+        return build_sql(f"({{}} ->> {{}}::text)::{SQL_TYPES[kind]}", kind, Value(values, JSONField()), F("pk"))
+
+    def select_amount(self, source: FieldDefinition | Formula, factor: Decimal, frame: Frame) -> Built:
+        """Select such a number in the unit of its indicator."""
+        return _multiply(self.select_value(source, frame), factor)
+
+    def select_logged(self, name: str, factor: Decimal, frame: Frame) -> Built:
+        """Select the sum of “log.field” over the rows of the days; NULL for an entry without any."""
+        rows = self._express(frame).find_numbers(name).filter(on__gte=frame.days.first)
+        sums = rows.order_by().values("entry").annotate(sum=Sum("number")).values("sum")
+        return _multiply(Subquery(sums, output_field=COLUMNS[NUMBER]), factor)
+
+    def match_logged_text(self, name: str, frame: Frame) -> Q:
+        """Match the entries with a row in the days that has a text in the place of the number “log.field”."""
+        log, _dot, column = name.partition(".")
+        return Q(Exists(self._express(frame).find_rows(log).filter(is_misfit(column), on__gte=frame.days.first)))
+
+    def match_measured(self, measure: MeasureDefinition, frame: Frame) -> Q:
+        """Match the entries on which a measure rests."""
+        if measure.where is None:
+            return Q(pk__isnull=False)
+        return match_formula(self._find(frame), self.definition, measure.where, frame.day)
+
+    def match_valued(self, measure: MeasureDefinition, frame: Frame) -> Q:
+        """Match those of them that have a number."""
+        return self.match_measured(measure, frame) & (~self.match_empty(measure.of, frame) if measure.of else Q())
+
+    def match_skipped(self, measure: MeasureDefinition, frame: Frame) -> Q:
+        """Match the entries in which a measure meets a text in the place of a value."""
+        tested, added = list_measured_cells(self.definition, measure)
+        is_counted = self.match_measured(measure, frame)
+        return (is_counted & self._match_texts(added, frame)) | (~is_counted & self._match_texts(tested, frame))
+
+    def match_empty(self, source: FieldDefinition | Formula, frame: Frame) -> Q:
+        """Match the entries for which a field or a formula has no value."""
+        return Q(IsNull(self.select_value(source, frame), True))
+
+    def match_option(self, field: FieldDefinition, option: str | bool, frame: Frame) -> Q:
+        """Match the entries that have an option of a choice, or a value of a flag."""
+        literal = build_literal(option, FLAG if field.type is FieldType.FLAG else TEXT)
+        if field.type is FieldType.CHOICES:
+            return is_true(build_sql("{} ? {}", FLAG, KeyTransform(field.code, self._express(frame).values), literal))
+        return is_true(build_sql("{} = {}", FLAG, self.select_value(field, frame), literal))
+
+    def match_done(self, step: str, frame: Frame) -> Q:
+        """Match the entries that have taken a step, wherever they stand now."""
+        return Q(Exists(self._express(frame).find_taken(step)))
+
+    def match_latest(self, frame: Frame) -> Q:
+        """Match the latest list within the days, if the register has one for each period; otherwise all entries."""
+        if not self.definition.period:
+            return Q(pk__isnull=False)
+        field = self.definition.fields[self.definition.period]
+        return any_of(self.match_stored(field, text, frame) for text in frame.call_once(self._find_latest, frame))
+
+    def match_stored(self, field: FieldDefinition, text: str, frame: Frame) -> Q:
+        """Match the entries that store a text for a field."""
+        return Q(Exact(self._select_stored(field.code, frame), text))
+
+    def _find_latest(self, frame: Frame) -> list[str]:
+        """Find the spellings of that period. It is the same for all organisations, so that their numbers add up."""
+        field = self.definition.fields[self.definition.period]
+        stored = find_entries(self.definition.code, frame.day).values_list(self._select_stored(field.code, frame))
+        firsts = {}
+        for (text,) in stored.order_by().distinct():
+            days = _read_days(field, text) if text else None
+            if days and days.first <= frame.day and frame.days.first <= days.last:
+                firsts[text] = days.first
+        return sorted(text for text, first in firsts.items() if first == max(firsts.values()))
+
+    def _match_texts(self, names: Sequence[str], frame: Frame) -> Q:
+        """Match the entries with marked text in some cells, or with a stored value that cannot be read."""
+        fields = (self.definition.fields[name] for name in names if name in self.definition.fields)
+        unreadable = (
+            Q(IsNull(self._select_stored(field.code, frame), False)) & self.match_empty(field, frame)
+            for field in fields
+            if OF_FORMULAS.get(field.type) is NUMBER
+        )
+        return any_of((self._express(frame).has_misfits(names), *unreadable))
+
+    def _select_stored(self, code: str, frame: Frame) -> Any:
+        return Cast(KeyTextTransform(code, self._express(frame).values), TextField())
+
+    def _express(self, frame: Frame) -> EntryExpressions:
+        return frame.call_once(self._build_expressions, frame.day)
+
+    def _build_expressions(self, day: date) -> EntryExpressions:
+        return EntryExpressions(self.definition, day, guarded=True)
+
+    def _find(self, frame: Frame) -> EntryQuerySet:
+        return find_entries(self.definition.code, frame.day, frame.path)
+
+    def _load_states(self, frame: Frame) -> list[EntryState]:
+        return list(iterate_states(self.select_all_years(frame), frame.day))
+
+
+def _multiply(number: Built, factor: Decimal) -> Built:
+    return build_sql("trim_scale(round({} * {}, 12))", NUMBER, number, build_literal(factor, NUMBER))
+
+
+def _read_days(field: FieldDefinition, stored: str) -> Days | None:
+    """Read the period of a list; None if it names no days of a known year."""
+    with suppress(Refused, ValueError):
+        if field.type is FieldType.DAY:
+            return Span(date.fromisoformat(stored), date.fromisoformat(stored))
+        return read_period(field.options[stored].zh if stored in field.options else stored)
+    return None

@@ -1,0 +1,265 @@
+"""Build the indicators and dimensions of a register from its definition."""
+
+from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
+from datetime import date
+from functools import partial
+from typing import Any
+
+from django.db.models import F, Q
+from django.db.models.lookups import IsNull
+from django.utils.text import format_lazy
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+from django_stubs_ext import StrOrPromise
+
+from taizhang.core.cache import cached
+from taizhang.domain.access.policy import Reachable, Scope
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import EITHER, Condition, Dimension, Where, lazy_words
+from taizhang.domain.indicators.definitions import Basis, Indicator, Subject, Tally
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.terms import AND
+from taizhang.domain.indicators.unit import Unit
+from taizhang.domain.registers.definitions.field_type import FieldType
+from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, FieldDefinition
+from taizhang.domain.registers.definitions.register import Aggregate, LogDefinition, MeasureDefinition
+from taizhang.domain.registers.drafting.field_revisions import strip_unit
+from taizhang.domain.registers.indicators.entries import Entries
+from taizhang.domain.registers.indicators.scales import find_field_scale, find_measure_scale
+from taizhang.domain.registers.measures import list_measured_cells
+from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.operations import build_sql
+from taizhang.domain.registers.quantities import is_added
+from taizhang.domain.registers.sealing import find_sealed_versions
+from taizhang.kernel.formulas import TEXT
+
+PREFIX = "register."
+NOUN = "entry"
+ENTRIES = Unit("entries", pgettext_lazy("unit of an indicator", "entries"))
+ESCAPES = str.maketrans({sign: f"%{ord(sign):X}" for sign in (AND, EITHER, "%", ",", " ")})  # in the code of an option
+EXTREMES: Mapping[Aggregate, Callable[..., Any]] = {Aggregate.LEAST: min, Aggregate.GREATEST: max}
+RANGE_ENDS = {Aggregate.LEAST: _("{name}, lowest"), Aggregate.GREATEST: _("{name}, highest")}
+TITLED = pgettext_lazy("indicator of a register", "{name} ({title})")
+OF_LATEST = _("{name} in the latest list")
+NO_VALUE = _("No entry of the register has this value.")
+NO_LIST = _("The register has no list that is dated within the period.")
+COUNT_DEFINITION = _("The entries that the register “{title}” has on the day.")
+MEASURE_DEFINITION = _("A measure of the register “{title}”, over all of its entries up to the day.")
+SUM_DEFINITION = _("The sum of “{name}” over the entries of the register “{title}” on the day.")
+LOG_DEFINITION = _("The sum of “{name}” over the rows of “{log}” that are dated within the period.")
+
+
+class SubjectBuilder:
+    """Builds one subject of a register. Each number brings the dimension of the entries that it cannot count."""
+
+    def __init__(self, entries: Entries) -> None:
+        self._entries = entries
+        self._definition = entries.definition
+        self._code = PREFIX + self._definition.code
+        self._title = lazy_words(self._definition.title)
+        self._gaps: list[Dimension] = []
+
+    def build_stock(self, *, is_sealed: bool) -> Subject:
+        """Build the subject of the entries on a day. Sealed ones are listed by their numbers."""
+        definition = self._definition
+        label = format_lazy(_("Entries of “{title}”"), title=self._title)
+        count = Indicator(self._code, label, format_lazy(COUNT_DEFINITION, title=self._title), ENTRIES)
+        indicators = [self._limit_to_latest(replace(count, part=Tally("listed")))]
+        for measure in definition.measures.values():
+            indicators += self._list_measured(measure)
+        indicators += [self._build_sum(field) for field in definition.fields.values() if self._is_summed(field)]
+        number = build_sql("{} || '-' || to_char({}, 'FM9999990000')", TEXT, F("year"), F("serial"))
+        return Subject(
+            code=self._code,
+            label=self._title,
+            noun=NOUN,
+            select=self._entries.select,
+            title=number if is_sealed else "name_then",
+            day="opened_on",
+            indicators=indicators,
+            dimensions=[*_list_dimensions(self._entries), *self._gaps],
+            permission=Permission.REGISTERS_VIEW,
+            limit_scope=_limit_to_revealing if is_sealed else None,
+            find_start=partial(_find_start, definition.code),
+            is_stock=True,
+        )
+
+    def build_flow(self, stock: Subject) -> Subject:
+        """Build the subject of what the logs of these entries record in a period."""
+        logs = self._definition.logs.values()
+        return replace(
+            stock,
+            code=f"{self._code}.logs",
+            select=self._entries.select_all_years,
+            day=None,
+            indicators=[
+                self._build_logged(log, field) for log in logs for field in log.fields.values() if is_added(field)
+            ],
+            dimensions=[*(dimension for dimension in stock.dimensions if dimension.values), *self._gaps],
+            is_stock=False,
+        )
+
+    def _list_measured(self, measure: MeasureDefinition) -> Iterator[Indicator]:
+        """Yield the indicator of a measure, or the two ends of a range."""
+        entries = self._entries
+        scale = find_measure_scale(measure, self._definition)
+        wording = scale.strip_unit(measure.label)
+        name = lazy_words(wording)
+        key = f"measure.{measure.code}"
+        amount = partial(entries.select_amount, measure.of, scale.factor) if measure.of else None
+        tally = Tally(key, partial(entries.match_measured, measure), amount or "")
+        definition = format_lazy(MEASURE_DEFINITION, title=self._title)
+        indicator = Indicator(f"{self._code}.{measure.code}", self._name(name), definition, scale.unit, tally)
+        if any(list_measured_cells(self._definition, measure)):
+            indicator = replace(indicator, needs=self._add_gap(key, name, partial(entries.match_skipped, measure)))
+        if measure.aggregate not in (Aggregate.COUNT, Aggregate.SUM):
+            valued = Tally(f"{key}.valued", partial(entries.match_valued, measure))
+            indicator = replace(indicator, basis=Basis(valued, NO_VALUE))
+        if measure.aggregate is not Aggregate.RANGE:
+            words = (wording.zh, self._definition.title.zh + wording.zh)
+            yield replace(indicator, part=replace(tally, extreme=EXTREMES.get(measure.aggregate)), words=words)
+            return
+        for end, label in RANGE_ENDS.items():
+            yield replace(
+                indicator,
+                code=f"{indicator.code}.{end}",
+                label=self._name(format_lazy(label, name=name)),
+                part=replace(tally, name=f"{key}.{end}", extreme=EXTREMES[end]),
+            )
+
+    def _is_summed(self, field: FieldDefinition) -> bool:
+        """Check whether the sum of a field means something, and no measure has its name."""
+        name = strip_unit(field.label.zh, field.unit)
+        is_taken = any(measure.label.zh.startswith(name) for measure in self._definition.measures.values())
+        return is_added(field) and field.code != self._definition.period and not is_taken
+
+    def _build_sum(self, field: FieldDefinition) -> Indicator:
+        entries = self._entries
+        scale = find_field_scale(field, self._definition)
+        wording = scale.strip_unit(field.label)
+        name = lazy_words(wording)
+        key = f"field.{field.code}"
+        indicator = Indicator(
+            f"{self._code}.{key}",
+            self._name(format_lazy(_("{name}, total"), name=name)),
+            format_lazy(SUM_DEFINITION, name=name, title=self._title),
+            scale.unit,
+            Tally(key, amount=partial(entries.select_amount, field, scale.factor)),
+            needs=self._add_gap(
+                key, name, lambda frame: entries.match_empty(field, frame) & entries.match_latest(frame)
+            ),
+            words=(self._definition.title.zh + wording.zh,),
+        )
+        return self._limit_to_latest(indicator)
+
+    def _build_logged(self, log: LogDefinition, field: FieldDefinition) -> Indicator:
+        scale = find_field_scale(field, self._definition)
+        names = {"name": lazy_words(scale.strip_unit(field.label)), "log": lazy_words(log.label)}
+        column = f"{log.code}.{field.code}"
+        key = f"log.{column}"
+        amount = partial(self._entries.select_logged, column, scale.factor)
+        # A log with one row for each period is a report that is owed, so a missing row does not mean zero.
+        reported = Tally(f"{key}.reported", lambda frame: Q(IsNull(amount(frame), False)))
+        return Indicator(
+            f"{self._code}.{key}",
+            format_lazy(_("{name} ({title}, {log})"), title=self._title, **names),
+            format_lazy(LOG_DEFINITION, **names),
+            scale.unit,
+            Tally(key, amount=amount),
+            basis=Basis(reported, NO_VALUE) if log.every else None,
+            needs=self._add_gap(key, names["name"], partial(self._entries.match_logged_text, column)),
+        )
+
+    def _limit_to_latest(self, indicator: Indicator) -> Indicator:
+        """Count only one list of a register that repeats its entries in each period, as its page does first."""
+        if not self._definition.period:
+            return indicator
+        return replace(
+            indicator,
+            label=format_lazy(OF_LATEST, name=indicator.label),
+            part=replace(indicator.part, where=self._entries.match_latest),
+            basis=Basis(Tally("latest", self._entries.match_latest), NO_LIST),
+        )
+
+    def _add_gap(self, code: str, name: StrOrPromise, where: Where) -> str:
+        self._gaps.append(Dimension(code, name, (), missing=_build_missing(code, name, where)))
+        return code
+
+    def _name(self, name: StrOrPromise) -> StrOrPromise:
+        return format_lazy(TITLED, name=name, title=self._title)
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the subjects of all registers that have begun, each in its latest version."""
+    registers = _list_registers(catalogue.on)
+    sealed = set(find_sealed_versions().values()) if registers else set()
+    for definition in filter(None, (register.readable for register in registers)):
+        entries = Entries(definition)
+        stock = SubjectBuilder(entries).build_stock(is_sealed=definition.code in sealed)
+        yield stock
+        flow = SubjectBuilder(entries).build_flow(stock)
+        if flow.indicators:
+            yield flow
+
+
+@cached(Register._meta.db_table)
+def _list_registers(on: date) -> list[Register]:
+    return list(Register.objects.begun(on))
+
+
+@cached(Register._meta.db_table)
+def _find_start(code: str) -> date:
+    return min(Register.objects.filter(code=code).values_list("starts_on", flat=True))
+
+
+def _list_dimensions(entries: Entries) -> Iterator[Dimension]:
+    if entries.definition.steps:
+        yield _build_steps(entries)
+    for field in entries.definition.fields.values():
+        if field.type in (*CHOICE_TYPES, FieldType.FLAG):
+            code = f"field.{field.code}"
+            name = lazy_words(field.label)
+            missing = _build_missing(code, name, partial(entries.match_empty, field))
+            values = list(_list_options(entries, field))
+            yield Dimension(code, name, values, missing=missing, overlaps=field.type is FieldType.CHOICES)
+
+
+def _list_options(entries: Entries, field: FieldDefinition) -> Iterator[Condition]:
+    match = partial(entries.match_option, field)
+    for option, label in field.options.items():
+        yield Condition(f"field.{field.code}:{option.translate(ESCAPES)}", lazy_words(label), partial(match, option))
+    if field.type is FieldType.FLAG:
+        name = lazy_words(field.label)
+        yield Condition(f"field.{field.code}:yes", format_lazy(_("{name}: yes"), name=name), partial(match, True))
+        yield Condition(f"field.{field.code}:no", format_lazy(_("{name}: no"), name=name), partial(match, False))
+
+
+def _build_steps(entries: Entries) -> Dimension:
+    """Build the dimension of the step at which an entry stands; its groups are those that an entry has taken."""
+    values = [Condition("no_step", _("before the first step"), Q(step_then=""))]
+    groups = []
+    for code, step in entries.definition.steps.items():
+        name = lazy_words(step.label)
+        if step.closes or not step.between:
+            label = format_lazy(_("at the step “{step}”"), step=name)
+            values.append(Condition(f"step:{code}", label, Q(step_then=code)))
+        label = format_lazy(_("having taken the step “{step}”"), step=name)
+        groups.append(Condition(f"done:{code}", label, partial(entries.match_done, code)))
+    return Dimension("step", _("Step"), values, groups)
+
+
+def _build_missing(code: str, name: StrOrPromise, where: Where) -> Condition:
+    return Condition(f"{code}.unknown", format_lazy(_("{name} unknown"), name=name), where)
+
+
+def _limit_to_revealing(viewer: Viewer, scope: Scope) -> Scope:
+    """Return the parts of a scope in which the viewer may also reveal personal details."""
+    revealing = viewer.find_visibility(Permission.PEOPLE_REVEAL).scope
+    parts = dict.fromkeys((*scope.paths, *revealing.paths))
+    return Scope(tuple(part for part in parts if _includes(scope, part) and _includes(revealing, part)))
+
+
+def _includes(scope: Scope, part: Reachable) -> bool:
+    return any(whole == part or (whole.reach is not Reach.OWN and whole.covers(part.path)) for whole in scope.paths)
