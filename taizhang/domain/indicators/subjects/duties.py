@@ -1,7 +1,6 @@
 """The duties of requirements that are due in a period. Each that is owed is met, awaits review, or is not recorded."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from datetime import date
+from collections.abc import Iterator, Sequence
 from functools import partial
 from typing import Any
 
@@ -11,28 +10,15 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.explanations import accounted_for, handed_in
 from taizhang.domain.duties.measures import find_last_counted_day
-from taizhang.domain.duties.models import Duty, met, met_in_time, waived
+from taizhang.domain.duties.models import Duty, met
+from taizhang.domain.duties.states import build_state_filters
 from taizhang.domain.indicators import units
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
 from taizhang.domain.indicators.frames import Frame
 from taizhang.domain.indicators.subjects import programme
 
-# The filter of each state, from the known day and the condition that a duty is due by the last day that counts.
-STATES: Mapping[str, Callable[[date, Q], Q]] = {
-    "due": lambda on, is_due: is_due & ~waived(on),
-    "owed": lambda on, is_due: (is_due | met(on)) & ~waived(on),
-    "met": lambda on, _is_due: met(on) & ~waived(on),
-    "on_time": lambda on, _is_due: met_in_time(on) & ~waived(on),
-    "unmet": lambda on, is_due: is_due & ~met(on) & ~waived(on),
-    "waiting": lambda on, is_due: is_due & ~met(on) & ~waived(on) & handed_in(on),
-    "unrecorded": lambda on, is_due: is_due & ~met(on) & ~waived(on) & ~handed_in(on),
-    "overdue": lambda on, _is_due: Q(grace_until__lt=on) & ~met(on) & ~waived(on) & ~accounted_for(on),
-    "later": lambda on, is_due: ~is_due & ~met(on) & ~waived(on),
-    "waived": lambda on, is_due: (is_due | met(on)) & waived(on),
-}
 COUNTS = {
     "owed": (
         _("Duties to be met"),
@@ -86,6 +72,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
             programme.build_requirements(catalogue, _match_requirements),
         ],
         permission=Permission.DUTIES_VIEW,
+        find_start=programme.find_records_start,
         is_local=True,
     )
 
@@ -96,7 +83,7 @@ def _select_duties(frame: Frame) -> QuerySet[Any]:
 
 
 def _list_indicators() -> Iterator[Indicator]:
-    tallies = {state: Tally(state, partial(_match_state, state)) for state in STATES}
+    tallies = {state: Tally(state, partial(_match_state, state)) for state in (*COUNTS, "due")}
     for state, texts in COUNTS.items():
         yield Indicator(f"duties.{state}", *texts, units.DUTIES, tallies[state], remarks=REMARKS.get(state, ()))
     basis = Basis(tallies["due"], NOTHING_DUE)
@@ -114,7 +101,22 @@ def _list_indicators() -> Iterator[Indicator]:
 
 
 def _match_state(state: str, frame: Frame) -> Q:
-    return STATES[state](frame.on, Q(due_on__lte=find_last_counted_day(frame.days, frame.on)))
+    """Build the filter of a state. In a long period that is running, a later duty counts only once it is met."""
+    filters = build_state_filters(frame.on)
+    last = find_last_counted_day(frame.days, frame.on)
+    if last == frame.days.last:
+        return Q(due_on__gt=last) if state == "later" else filters["owed" if state == "due" else state]
+    is_due = Q(due_on__lte=last)
+    match state:
+        case "due":
+            return is_due & filters["owed"]
+        case "later":
+            return ~is_due & filters["unmet"]
+        case "owed" | "waived":
+            return (is_due | met(frame.on)) & filters[state]
+        case "met" | "on_time":
+            return filters[state]
+    return is_due & filters[state]
 
 
 def _match_requirements(codes: Sequence[str]) -> Q:

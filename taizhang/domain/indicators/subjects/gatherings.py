@@ -118,6 +118,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
         indicators=INDICATORS,
         dimensions=list_gathering_dimensions(catalogue),
         permission=Permission.RECORDS_VIEW,
+        find_start=programme.find_records_start,
         is_local=True,
     )
 

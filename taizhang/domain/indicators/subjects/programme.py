@@ -1,18 +1,34 @@
 """The conditions that come from the rule pack: categories of organisations, requirements and projects."""
 
 from collections.abc import Callable, Sequence
+from datetime import date
 from typing import TypeAlias
 
-from django.db.models import Q
+from django.db.models import Q, Subquery
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.cache import cached
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import EITHER, Condition, Dimension, lazy_words
+from taizhang.domain.indicators.movements import find_roster_start
 from taizhang.domain.indicators.return_form import load_return_form
+from taizhang.domain.orgs.kinds import TREE_TABLES
+from taizhang.domain.orgs.models import Membership
 
 MatchRequirements: TypeAlias = Callable[[Sequence[str]], Q]  # builds the filter of the rows of some requirements
-THREE_MEETINGS = ("L01", "L02", "L03", "L04")  # the three meetings and the lecture
+THREE_MEETINGS = ("L01", "L02", "L03", "L04")
+THREE_MEETINGS_LABEL = _("Three meetings and one lecture")
+
+
+@cached(Duty._meta.db_table, Membership._meta.db_table, *TREE_TABLES)
+def find_records_start() -> date:
+    """Find the day since which records are asked for: the first month with a duty, but not before the roster."""
+    first_member = Membership.objects.order_by("starts_on").values("starts_on")[:1]
+    duties = Duty.objects.filter(standard__isnull=False).order_by("due_on")
+    days = duties.values_list("due_on", Subquery(first_member)).first()
+    return max(days[0].replace(day=1), days[1] or date.min) if days else find_roster_start()
 
 
 def build_categories(catalogue: Catalogue) -> Dimension:
@@ -39,7 +55,7 @@ def build_requirements(catalogue: Catalogue, match: MatchRequirements) -> Dimens
     values = [
         Condition(rule.code, lazy_words(rule.everyday_name), match([rule.code]), (rule.name.zh,)) for rule in rules
     ]
-    meetings = Condition(EITHER.join(THREE_MEETINGS), _("Three meetings and one lecture"), match(THREE_MEETINGS))
+    meetings = Condition(EITHER.join(THREE_MEETINGS), THREE_MEETINGS_LABEL, match(THREE_MEETINGS))
     has_meetings = {rule.code for rule in rules}.issuperset(THREE_MEETINGS)
     return Dimension("institution", _("Institution"), values, [meetings] if has_meetings else [])
 

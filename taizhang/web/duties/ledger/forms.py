@@ -20,11 +20,12 @@ from taizhang.domain.duties.explanations import (
     parse_last_submission,
 )
 from taizhang.domain.duties.models import Duty, DutyQuerySet, met, met_in_time, met_until_revoked, waived
+from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.records.attendance import PRESENCE_LABELS
 from taizhang.domain.records.models import Activity
 from taizhang.web.duties.labels import describe_explanation, describe_submission
-from taizhang.web.duties.ledger.state import State
+from taizhang.web.duties.ledger.state import State, keep_state
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 
 OPEN, AHEAD = _("Still open"), _("Not started")
@@ -34,17 +35,17 @@ GROUPS = {"institution": _("By institution"), "child": _("By organisation"), "mo
 
 
 STATES: dict[str, State] = {
-    "owed": State(_("Owed"), "plain", lambda rows, on: rows.owed(on)),
-    "met": State(_("Met"), "good", lambda rows, on: rows.owed(on).met(on)),
-    "on_time": State(_("Met on time"), "good", lambda rows, on: rows.owed(on).filter(met_in_time(on))),
+    "owed": State(_("Owed"), "plain", keep_state("owed")),
+    "met": State(_("Met"), "good", keep_state("met")),
+    "on_time": State(_("Met on time"), "good", keep_state("on_time")),
     "met_late": State(_("Met late"), "good", lambda rows, on: rows.owed(on).met(on).exclude(met_in_time(on))),
     "not_on_time": State(_("Not met on time"), "warn", lambda rows, on: rows.owed(on).filter(_missed_its_day(on))),
-    "unfinished": State(_("Unfinished"), "plain", lambda rows, on: rows.unfinished(on)),
-    "unrecorded": State(_("No record yet"), "plain", lambda rows, on: rows.unfinished(on).filter(~handed_in(on))),
-    "review": State(_("Under review"), "waiting", lambda rows, on: rows.unfinished(on).filter(handed_in(on))),
+    "unfinished": State(_("Unfinished"), "plain", keep_state("unmet")),
+    "unrecorded": State(_("No record yet"), "plain", keep_state("unrecorded")),
+    "review": State(_("Under review"), "waiting", keep_state("waiting")),
     "explained": State(_("Cannot be met"), "plain", lambda rows, on: rows.unfinished(on).filter(explained(on))),
-    "overdue": State(_("Overdue"), "wrong", lambda rows, on: rows.overdue(on)),
-    "waived": State(_("Waived"), "plain", lambda rows, on: rows.filter(waived(on))),
+    "overdue": State(_("Overdue"), "wrong", keep_state("overdue")),
+    "waived": State(_("Waived"), "plain", keep_state("waived")),
 }
 
 
@@ -135,7 +136,9 @@ def _categories() -> Sequence[tuple[str, Any]]:
 
 
 def _institution(rows: Any, code: str) -> Any:
-    return rows.filter(standard__isnull=code == DECISION) if code in (DECISION, ALL) else rows.filter(institution=code)
+    if code in (DECISION, ALL):
+        return rows.filter(standard__isnull=code == DECISION)
+    return rows.filter(institution__in=code.split(EITHER))
 
 
 @dataclass(frozen=True)

@@ -1,12 +1,12 @@
 """Find the duties of a ledger and add up their totals."""
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from typing import Any, NamedTuple, TypeVar
 from uuid import UUID
 
-from django.db.models import Case, Count, Exists, F, Func, OuterRef, Q, QuerySet, TextField, Value, When
+from django.db.models import Case, Count, Exists, F, Func, Min, OuterRef, Q, QuerySet, TextField, Value, When
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
@@ -15,15 +15,16 @@ from taizhang.core.language import in_words
 from taizhang.core.statements import prepare
 from taizhang.core.statements.arguments import NotPreparable, Parameters, Restorable, find_shape
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.measures import select_child_path
-from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, met, met_in_time, met_until_revoked, waived
+from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, met_until_revoked
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.indicators.conditions import EITHER
+from taizhang.domain.indicators.subjects.programme import THREE_MEETINGS, THREE_MEETINGS_LABEL
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
-from taizhang.domain.orgs.past_places import find_children_during
 from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel import trees
@@ -31,7 +32,6 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.web.duties.ledger.forms import ALL, DECISION, GROUPS, STATES, LedgerFilter, with_state
-from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import (
     PageRequest,
     cached_for_user,
@@ -46,7 +46,8 @@ from taizhang.web.ui.readers import find_own_subtree
 from taizhang.web.ui.templating import organization_options
 
 APART = DECISION  # the key of the decisions among the totals; no rate of completion counts them
-COUNTED = ("owed", "met", "on_time", "overdue", "waived")
+COUNTED = ("owed", "met", "on_time", "review", "unrecorded", "overdue", "waived")
+STORED = ("owed", "met", "on_time", "review", "overdue", "waived", "due")  # the fields of a total
 ISSUED_TABLES = watch_tables(Duty._meta.db_table, *TREE_TABLES)  # who owes what, whether or not it is met
 T = TypeVar("T")
 VIEW = Permission.RECORDS_VIEW
@@ -57,24 +58,39 @@ class Total:
     """One line of totals; `key` opens the rows behind it."""
 
     key: str
-    owed: int
-    met: int
-    on_time: int
-    overdue: int
-    waived: int
+    owed: int = 0
+    met: int = 0
+    on_time: int = 0
+    review: int = 0
+    overdue: int = 0
+    waived: int = 0
+    due: int = 0  # those owed, without the ones that were met early
+
+    @property
+    def unrecorded(self) -> int:
+        """Those owed that are neither met nor await review."""
+        return self.owed - self.met - self.review
 
     @property
     def share(self) -> Measure:
-        """The share of duties met."""
-        return Measure(self.met, self.owed)
+        """The share of duties met; there is none while nothing is due."""
+        return Measure(self.met, self.owed) if self.due else Measure(0, 0)
 
     def __getitem__(self, name: str) -> Any:
         return getattr(self, name)
 
 
+class Owing(NamedTuple):
+    """How many organisations owe an institution in the year, and its duties that are due after the ledger's days."""
+
+    organizations: int
+    later: int
+    next_due_on: date | None
+
+
 def sum_totals(found: Mapping[str, Total]) -> Total:
     """All lines together."""
-    return Total("", *(sum(total[name] for total in found.values()) for name in COUNTED))
+    return Total("", *(sum(total[name] for total in found.values()) for name in STORED))
 
 
 def without_decisions(totals: Mapping[str, Total]) -> dict[str, Total]:
@@ -83,19 +99,13 @@ def without_decisions(totals: Mapping[str, Total]) -> dict[str, Total]:
 
 
 def _total(row: Mapping[str, Any]) -> Total:
-    return Total(str(row["key"]), *(row[f"{name}_count"] for name in COUNTED))
+    return Total(str(row["key"]), *(row[f"{name}_count"] for name in STORED))
 
 
-def _counts(on: date) -> dict[str, Count]:
-    counts, is_met = ~waived(on), met(on)
-    conditions = {
-        "owed": counts,
-        "met": counts & is_met,
-        "on_time": counts & met_in_time(on),
-        "overdue": counts & ~is_met & ~accounted_for(on) & Q(grace_until__lt=on),
-        "waived": waived(on),
-    }
-    return {f"{name}_count": Count("pk", filter=condition) for name, condition in conditions.items()}
+def _counts(on: date, until: date) -> dict[str, Count]:
+    states = build_state_filters(on)
+    filters = {**states, "review": states["waiting"], "due": Q(due_on__lte=until) & states["owed"]}
+    return {f"{name}_count": Count("pk", filter=filters[name]) for name in STORED}
 
 
 def group_keys(path: str) -> dict[str, Any]:
@@ -171,12 +181,12 @@ class Ledger:
         return rows.filter(starts_on__lte=self.tree_on) if self.tree_on < self.on else rows
 
     @cached_property
-    def owing(self) -> dict[str, int]:
-        """The number of organisations to which each institution applies; those that had ended do not count."""
+    def owing(self) -> dict[str, Owing]:
+        """Who owes each institution; organisations that had ended do not count."""
         return self._cached("owing", self._count_owing, ISSUED_TABLES)
 
-    def _count_owing(self) -> dict[str, int]:
-        return dict(prepare(_select_owing, self).fetch_tuples())
+    def _count_owing(self) -> dict[str, Owing]:
+        return {code: Owing(*counts) for code, *counts in prepare(_select_owing, self).fetch_tuples()}
 
     def select_rows(self) -> DutyQuerySet:
         """Select the rows of the table: in the chosen state, with the state of each."""
@@ -281,11 +291,23 @@ def _select_totals(book: Ledger) -> QuerySet[Any, Any]:
     key = group_keys(book.path)[book.by]
     if book.filter.institution != DECISION:
         key = Case(When(standard__isnull=True, then=Value(APART)), default=key, output_field=TextField())
-    return book.everything.order_by().annotate(key=key).values("key").annotate(**_counts(book.on)).order_by("key")
+    return (
+        book.everything.order_by()
+        .annotate(key=key)
+        .values("key")
+        .annotate(**_counts(book.on, book.until))
+        .order_by("key")
+    )
 
 
 def _select_owing(book: Ledger) -> QuerySet[Any, Any]:
-    return book.of_the_year.order_by().values_list("institution").annotate(Count("organization_id", distinct=True))
+    is_later = Q(due_on__gt=book.until)
+    duties = book.of_the_year.order_by().values_list("institution")
+    return duties.annotate(
+        organizations=Count("organization_id", distinct=True),
+        later=Count("pk", filter=is_later),
+        next_due_on=Min("due_on", filter=is_later),
+    )
 
 
 def _select_standing(book: Ledger) -> Any:
@@ -309,82 +331,13 @@ def _words(text: str) -> Q:
     return matches_words(text, "org_place__search") | Q(title__icontains=text) | Q(Exists(recorded))
 
 
-class TotalLine(NamedTuple):
-    """A total with its name and the addresses of the rows behind its numbers."""
-
-    name: str
-    url: str
-    total: Total
-    opens: Mapping[str, str]  # the address behind each number
-    not_applicable: int | None = None
-    not_applicable_url: str = ""
-    institution: str = ""  # whose rule may be asked for
-
-
-def build_total_lines(book: Ledger) -> list[TotalLine]:
-    """Build one line for each group, in the order of the pack, of the tree or of the calendar."""
-    order = {"institution": _institutions, "child": _children, "month": _months}[book.by]
-    return list(order(book))
-
-
-def build_foot_lines(book: Ledger) -> list[TotalLine]:
-    """Build the line of all groups together and, after it, that of the decisions."""
-    counted, lines = without_decisions(book.totals), []
-    if counted:
-        lines.append(_line(book, gettext("Together"), sum_totals(counted)))
-    if APART in book.totals:
-        lines.append(_line(book, gettext("Decisions (counted apart)"), book.totals[APART], institution=DECISION))
-    return lines
-
-
 def filter_options(book: Ledger) -> dict[str, Sequence[tuple[str, str]]]:
     """Return the options of the filter: the organisations around, and the institutions of the pack."""
     rules = book.pack.institutions if book.pack else ()
     institutions = [(rule.code, in_words(rule.short)) for rule in rules]
+    if dict(institutions).keys() >= set(THREE_MEETINGS):
+        institutions.append((EITHER.join(THREE_MEETINGS), str(THREE_MEETINGS_LABEL)))
     return {
         "organization": organization_options(prepare(_select_around, book)),
         "institution": [*institutions, (ALL, gettext("All requirements")), (DECISION, gettext("Decisions"))],
     }
-
-
-def _line(book: Ledger, name: str, total: Total, **narrower: Any) -> TotalLine:
-    if APART in book.totals:
-        narrower.setdefault("institution", ALL)
-    opens = {state: book.filter.query_string(**narrower, state=state, sort=None) + "#rows" for state in COUNTED}
-    return TotalLine(name, book.filter.query_string(**narrower, state=None, sort=None) + "#rows", total, opens)
-
-
-def _institutions(book: Ledger) -> Iterator[TotalLine]:
-    rules = book.pack.institutions if book.pack else ()
-    names = {rule.code: in_words(rule.everyday_name) for rule in rules} | {"": gettext("Decisions")}
-    known = [code for code in names if code in book.totals]
-    for code in [*known, *(code for code in without_decisions(book.totals) if code not in names)]:
-        total = book.totals[code]
-        line = _line(book, names.get(code, code), total, institution=code or DECISION)
-        none = book.organizations - book.owing.get(code, 0) if code else None
-        address = "not-applicable/" + book.filter.query_string(institution=code, state=None, sort=None, by=None)
-        institution = code if code in names else ""
-        yield line._replace(not_applicable=none, not_applicable_url=address, institution=institution)
-
-
-def _children(book: Ledger) -> Iterator[TotalLine]:
-    if book.place is None:
-        return
-    children = find_children_during(book.place, Span(min(book.since, book.tree_on), book.tree_on))
-    for path, place in {book.path: book.place, **children}.items():
-        if path in book.totals:
-            yield _line(book, place.name, book.totals[path], organization=place.organization.code)
-
-
-def _months(book: Ledger) -> Iterator[TotalLine]:
-    for code, total in sorted(without_decisions(book.totals).items()):
-        month = Period.parse(code)
-        ahead = month.first > book.until  # met before its month began: nothing else of it is shown
-        line = _line(
-            book,
-            format_period(code),
-            total,
-            since=max(month.first, book.since),
-            until=month.last if ahead else min(month.last, book.until),
-        )
-        yield line._replace(opens={**line.opens, "owed": line.opens["met"]}, url=line.opens["met"]) if ahead else line

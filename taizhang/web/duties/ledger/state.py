@@ -7,6 +7,7 @@ from datetime import date
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.duties.models import DutyQuerySet
+from taizhang.domain.duties.states import build_state_filters
 
 Narrow = Callable[[DutyQuerySet, date], DutyQuerySet]
 
@@ -18,3 +19,8 @@ class State:
     word: StrPromise
     kind: str  # of kit/badge.html
     narrow: Narrow
+
+
+def keep_state(name: str) -> Narrow:
+    """Return the function that keeps the duties in one of the states by which indicators count."""
+    return lambda rows, on: rows.filter(build_state_filters(on)[name])

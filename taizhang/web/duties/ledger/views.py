@@ -33,11 +33,10 @@ from taizhang.web.duties.ledger.ledger import (
     COUNTED,
     Ledger,
     Total,
-    build_foot_lines,
-    build_total_lines,
     filter_options,
     sum_totals,
 )
+from taizhang.web.duties.ledger.lines import build_foot_lines, build_total_lines
 from taizhang.web.duties.ledger.lists import build_person_table, table
 from taizhang.web.duties.lists import rank_by_urgency
 from taizhang.web.orgs.context import has_permission_over, may_act_on

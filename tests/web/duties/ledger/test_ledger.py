@@ -6,6 +6,7 @@ from io import BytesIO
 
 import openpyxl
 import pytest
+from lxml import html
 
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
@@ -58,7 +59,7 @@ def test_every_number_opens_exactly_its_rows(signed_in, cast, kept):
         by=actor(cast.street_officer),
     )
     found = numbers(client.get("/ledger/").content.decode())
-    assert {"owed", "met", "on_time", "overdue", "waived"} >= set(found)
+    assert {"owed", "met", "on_time", "unrecorded", "overdue", "waived"} >= set(found)
     assert found["met"][0] == 2
     for number, address in found.values():
         assert rows(client.get("/ledger/" + address.partition("#")[0]).content.decode()) == number
@@ -131,10 +132,45 @@ def test_totals_by_organisation_and_month_open_their_rows(signed_in, cast, kept,
         assert rows(shown) == int(number)
 
 
+def read_totals(client):
+    """Return the cells of each line of the totals, by the first word of its name."""
+    lines = html.fromstring(client.get("/ledger/").text).find_class("tz-totals")[0].xpath(".//tbody/tr|.//tfoot/tr")
+    return {next(line[0].itertext()).strip(): line[1:] for line in lines}
+
+
+def test_the_columns_add_up_and_the_three_meetings_have_a_subtotal_that_opens_its_rows(signed_in, cast):
+    gathering(cast, "L02")
+    gathering(cast, "L01")
+    client = signed_in("street_officer")
+    totals = read_totals(client)
+    numbers = {name: [int(cell.text_content()) for cell in cells[:5]] for name, cells in totals.items() if cells[5:]}
+    assert all(owed == met + waiting + unrecorded for owed, met, _in_time, waiting, unrecorded in numbers.values())
+    assert numbers["支委会"][3] == 1
+    parts = [numbers[name] for name in ("党员大会", "支委会", "党小组会", "党课") if name in numbers]
+    assert numbers["三会一课小计"] == [sum(column) for column in zip(*parts, strict=True)]
+    address = totals["三会一课小计"][0].xpath(".//@href")[0].partition("#")[0]
+    assert rows(client.get("/ledger/" + address).text) == numbers["三会一课小计"][0]
+
+
+def test_an_institution_that_is_not_due_has_a_line_without_a_rate(signed_in, cast):
+    approve_records(submission_ids=[gathering(cast, "L01").submission_id], by=actor(cast.street_officer))
+    totals = read_totals(signed_in("secretary"))
+    assert totals["党员大会"][0].text_content() == "未到期：共1项，已完成1项，最早6月30日到期。"
+    assert totals["组织生活会"][0].text_content() == "未到期：10月1日至12月31日开展。"
+    assert "民主生活会" not in totals  # It does not apply to a branch.
+
+
+def test_the_year_of_a_branch_has_the_institutions_of_the_last_quarter(signed_in, cast):
+    page = signed_in("secretary").get("/").text
+    assert "institution=L06" in page
+    assert "institution=L07" in page
+    assert "institution=L10" not in page
+
+
 def test_who_does_not_owe_an_institution_is_told_with_the_reason(signed_in, cast, kept):
     client = signed_in("street_officer")
     page = client.get("/ledger/").content.decode()
-    number, address = re.search(r'(?s)支委会.*?not-applicable/([^"]*)"[^>]*>(\d+)<', page).group(2, 1)
+    number, address = re.search(r'(?s)>支委会</a>.*?not-applicable/([^"]*)"[^>]*>(\d+)<', page).group(2, 1)
     listed = client.get("/ledger/not-applicable/" + address.replace("&amp;", "&")).content.decode()
     assert listed.split("<tbody>")[1].count("<tr>") == int(number)
     assert "汇金社区第二支部" in listed

@@ -1,0 +1,27 @@
+"""The states of a duty on a day. The indicators count by these filters, and the ledger lists by them."""
+
+from collections.abc import Mapping
+from datetime import date
+from functools import lru_cache
+
+from django.db.models import Q
+
+from taizhang.domain.duties.explanations import accounted_for, handed_in
+from taizhang.domain.duties.models import met, met_in_time, waived
+
+
+@lru_cache(maxsize=8)  # Building the subqueries takes longer than running them.
+def build_state_filters(on: date) -> Mapping[str, Q]:
+    """Build the filter of each state. A duty is waived or owed; an owed one is met, waiting or unrecorded."""
+    owed = ~waived(on)
+    unmet = ~met(on) & owed
+    return {
+        "waived": waived(on),
+        "owed": owed,
+        "met": met(on) & owed,
+        "on_time": met_in_time(on) & owed,
+        "unmet": unmet,
+        "waiting": unmet & handed_in(on),
+        "unrecorded": unmet & ~handed_in(on),
+        "overdue": Q(grace_until__lt=on) & unmet & ~accounted_for(on),
+    }
