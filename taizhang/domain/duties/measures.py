@@ -1,16 +1,15 @@
 """Completion: duties met of those owed, by institution, organisation or month; every number links to its rows."""
 
-from collections import defaultdict
 from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from django.db.models import Case, Count, F, Func, Q, QuerySet, TextField, Value, When
+from django.db.models import Count, F, Func, Q, QuerySet, TextField, Value
 from django.db.models.functions import Concat, Least
 
 from taizhang.core.cache import SUBTREE, cached, per_request
-from taizhang.core.statements import Statement, as_statement, prepare
-from taizhang.domain.duties.completion import Completion, Tally, YearTally
+from taizhang.core.statements import Statement, as_statement
+from taizhang.domain.duties.completion import Completion
 from taizhang.domain.duties.explanations import handed_in
 from taizhang.domain.duties.models import (
     Duty,
@@ -77,23 +76,13 @@ def find_duties_to_date(path: str, period: Period | Span, *, on: date) -> DutyQu
     return duties.filter(counted_to_date(period, on, duties))
 
 
-def _select_to_date(path: str, period: Period, on: date) -> DutyQuerySet:
-    return find_duties_to_date(path, period, on=on)
-
-
-@cached(SUBTREE)
-def completions_to_date(path: str, period: Period, *, on: date, by: str = "") -> Counts:
-    """Count these duties, grouped as by `completion`; one query."""
-    return grouped(prepare(_select_to_date, path, period, on), on, by, path)
-
-
 def completion(
     path: str, period: Period | Span, *, on: date, by: str = "", due_so_far: bool = False
 ) -> dict[str, Measure]:
     """Count duties met of those owed, in total (key "") or grouped; one query.
 
     `by` is "institution", "child", "category", "month" or "organization". A child's key is its path (the path itself
-    for the organisation's own duties), a month's "2018-M05"; "institution child" gives both, separated by a space.
+    for the organisation's own duties), a month's "2018-M05".
     """
     return {key: each.met for key, each in completions(path, period, on=on, by=by, due_so_far=due_so_far).items()}
 
@@ -102,18 +91,6 @@ def completion(
 def completions(path: str, period: Period | Span, *, on: date, by: str = "", due_so_far: bool = False) -> Counts:
     """Count as `completion` does, also showing how much was held by the end of the days of grace."""
     return grouped(find_counted_duties(path, period, on=on, due_so_far=due_so_far), on, by, path)
-
-
-@cached(SUBTREE)
-def completions_by_part(path: str, period: Period, on: date) -> tuple[Counts, Counts]:
-    """Count what is due by institution, and by the path of each part right below; one query for both."""
-    institutions: Counts = defaultdict(lambda: NOTHING)
-    children: Counts = defaultdict(lambda: NOTHING)
-    for key, each in grouped(prepare(_select_to_date, path, period, on), on, "institution child", path).items():
-        institution, _space, child = key.partition(" ")
-        institutions[institution] += each
-        children[child] += each
-    return dict(institutions), dict(children)
 
 
 def grouped(duties: DutyQuerySet | Statement, on: date, by: str = "", path: str = "/") -> Counts:
@@ -135,30 +112,6 @@ def trend(path: str, year: int, *, on: date, due_so_far: bool = True) -> dict[Pe
     by_month = completions(path, full_year, on=on, by="month", due_so_far=due_so_far)
     months = [month for month in full_year.split(Kind.MONTH) if month.first <= on]
     return {month: by_month.get(str(month), NOTHING) for month in months}
-
-
-@cached(SUBTREE)
-def tally_year(path: str, on: date) -> YearTally:
-    """Count all duties due from New Year to the end of a day's month, those of that month in detail; one query."""
-    months: dict[Period, Measure] = defaultdict(lambda: NOTHING.met)
-    running: dict[tuple[str, str], Tally] = defaultdict(Tally)
-    for day, cell, owed, done, waiting in prepare(_select_tally, path, on).fetch_tuples():
-        months[Period.containing(day, Kind.MONTH)] += Measure(done, owed)
-        if cell:
-            institution, _space, child = cell.partition(" ")
-            running[institution, child] += Tally(done, waiting, owed - done - waiting)
-    return YearTally(dict(months), dict(running))
-
-
-def _select_tally(path: str, on: date) -> QuerySet[Any, Any]:
-    month = Period.containing(on, Kind.MONTH)
-    is_running = Q(due_on__gte=month.first)
-    duties = find_counted_duties(path, Span(date(on.year, 1, 1), month.last), on=on).order_by()
-    return duties.values_list("due_on", Case(When(is_running, then=_group_key("institution child", path)))).annotate(
-        owed=Count("pk"),
-        done=Count("pk", filter=met(on)),
-        waiting=Count("pk", filter=is_running & ~met(on) & handed_in(on)),
-    )
 
 
 def life_institutions(on: date) -> int:
@@ -243,8 +196,6 @@ def _group_key(by: str, path: str) -> Any:
             return F("organization_id")
         case "child":
             return select_child_path(path)
-        case "institution child":
-            return Concat(F("institution"), Value(" "), select_child_path(path), output_field=_TEXT)
         case "month":
             return _month(path)
     raise KeyError(by)

@@ -4,7 +4,7 @@ The database groups the rows by their place and by the tests that they pass, so 
 The periods are joined by UNION ALL, because each may have been locked at another moment.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import Any, TypeAlias
@@ -20,6 +20,7 @@ from taizhang.domain.indicators.frames import Frame
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.indicators.selections import Selection, Source, Test, select_amount
 from taizhang.domain.indicators.unit import Amount
+from taizhang.kernel import trees
 
 PASSED = "1"
 # The position of the source, a digit for each test, the path, and a value for each tally.
@@ -48,6 +49,15 @@ class Sums:
         if self._extreme and total:
             total = self._extreme(set(total) - {None}, default=0)
         return len(set(total) - {None}) if isinstance(total, list) else total
+
+    def split(self, path: str) -> Counter[str]:
+        """Return a plain count by the path of each organisation directly below another, and by its own path."""
+        step = trees.last_step(path)
+        counts = Counter[str]()
+        for own_path, count in self._by_path.items():
+            label, slash, _below = own_path.partition(step)[2].partition("/")
+            counts[path + label + slash] += count
+        return counts
 
     @cached_property
     def _by_label(self) -> Mapping[str, Any]:

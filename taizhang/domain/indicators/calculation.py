@@ -59,7 +59,7 @@ class Calculation:
 
     def read_column(self, term: Term, days: Days, areas: list[Area]) -> list[Number]:
         """Return the numbers of a term in several areas."""
-        if not self._by_place and areas != [self.area]:
+        if not self._by_place and any(area != self.area for area in areas):
             raise ValueError("Areas need a calculation by place.")
         if (term.code, days) not in self._columns:
             self.load([(term, days)])

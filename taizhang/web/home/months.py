@@ -14,7 +14,9 @@ from taizhang.core.language import in_words
 from taizhang.core.statements import prepare
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import PackRules
-from taizhang.domain.orgs.models import Organization
+from taizhang.domain.duties.upcoming import find_upcoming
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import describe_state
 from taizhang.web.duties.ledger.grid.cells import MEANINGS, SIGNS
@@ -103,10 +105,14 @@ class Year:
         return [(mark, str(SIGNS[mark]), str(MEANINGS[mark])) for mark in Mark if mark in shown]
 
 
-def build_year(request: PageRequest, organization: Organization, rules: PackRules) -> Year:
-    """Lay out the duties that are due in the year; one query."""
-    on, cells = request.on, _read_cells(organization.pk, request.on)
-    query = {"organization": organization.code, "period": str(on.year)}
+def build_year(request: PageRequest, place: Placement, rules: PackRules) -> Year:
+    """Lay out the duties that are due in the year, and those that are still to be issued; one query."""
+    on = request.on
+    cells = _read_cells(place.organization_id, on)
+    for code, days in find_upcoming(rules, place, on).items() if cells and place.kind in BRANCHES else ():
+        last = min(days.last, date(on.year, DECEMBER, 31))
+        cells.setdefault(code, [Cell(days.first.month, last.month, Mark.NOT_YET, days.last)])
+    query = {"organization": place.organization.code, "period": str(on.year)}
     if on != request.today:
         query["on"] = str(on)
     lines = []

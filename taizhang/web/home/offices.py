@@ -13,16 +13,18 @@ from taizhang.core.cache import cached
 from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.access.staffing import count_columns
-from taizhang.domain.duties import measures, queries
-from taizhang.domain.duties.completion import YearTally
+from taizhang.domain.duties import queries
 from taizhang.domain.duties.months import find_unissued_months
 from taizhang.domain.duties.packs import PackRules, find_pack
 from taizhang.domain.duties.queries import LightStatus
+from taizhang.domain.indicators.progress import count_months, count_parts
 from taizhang.domain.orgs import names
 from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel.measures import Light
+from taizhang.kernel import period_kind
+from taizhang.kernel.measures import Light, Measure
+from taizhang.kernel.periods import Period
 from taizhang.web.additions import Act
 from taizhang.web.home.concerns import describe_gaps, describe_queues, find_queues
 from taizhang.web.home.next_steps import has_no_duties, next_steps
@@ -30,6 +32,7 @@ from taizhang.web.home.progress import MonthProgress, Part, build_trend_chart
 from taizhang.web.orgs.acts import list_acts, select_act_columns
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.readers import find_viewer
 
 MOST_ROWS = 30  # of the map; others with something left are folded below it
 MOST_FOLDED = 60
@@ -50,28 +53,31 @@ class StrugglingOrganization:
 
 def build_office_home(request: PageRequest, desk: Desk) -> dict[str, object]:
     """Build everything the page shows, in a fixed number of queries."""
-    place, on, rules = desk.place, request.on, find_pack(request.on)
+    rules = find_pack(request.on)
     if rules is None:
         return {"rules": None}
-    return _build_overview(request, desk, rules, measures.tally_year(place.path, on))
+    return _build_overview(request, desk, rules, count_months(find_viewer(request), desk.place))
 
 
 def build_district_home(request: PageRequest, desk: Desk) -> dict[str, object]:
     """Build everything the page shows, in a fixed number of queries; for a new district the next steps come first."""
     rules, may_issue = find_pack(request.on), desk.may(Permission.DUTIES_ISSUE)
-    year = measures.tally_year(desk.place.path, request.on) if rules else YearTally({}, {})
-    steps = [] if any(met.numerator for met in year.months.values()) else next_steps(request, desk)
+    months = count_months(find_viewer(request), desk.place) if rules else {}
+    steps = [] if any(met.numerator for met in months.values()) else next_steps(request, desk)
     unissued = find_unissued_months(request.today) if may_issue else []
     common = {"steps": steps, "missing": _year_to_enter(request, desk), "unissued": unissued}
     if rules is None or has_no_duties(steps):
         return {"rules": None, "may_publish": desk.may(Permission.PACKS_PUBLISH), **common}
-    return {**_build_overview(request, desk, rules, year), **common}
+    return {**_build_overview(request, desk, rules, months), **common}
 
 
-def _build_overview(request: PageRequest, desk: Desk, rules: PackRules, year: YearTally) -> dict[str, object]:
+def _build_overview(
+    request: PageRequest, desk: Desk, rules: PackRules, months: dict[Period, Measure]
+) -> dict[str, object]:
     """Build what the homes of all offices share; the map lists streets, or else the parts with gaps, never by rank."""
     place, on = desk.place, request.on
-    progress = MonthProgress(year, rules, on, "" if on == request.today else f"&on={on}")
+    running = count_parts(find_viewer(request), place, Period.containing(on, period_kind.Kind.MONTH))
+    progress = MonthProgress(running, rules, on, "" if on == request.today else f"&on={on}")
     parts, _total = _survey(place.organization_id, place.path, on, queries.find_published_day(on))
     behind = [part for part in parts if progress.by_part[part.path].unrecorded]
     shown = ([part for part in parts if part.kind == Kind.STREET] or behind)[:MOST_ROWS]
@@ -86,7 +92,7 @@ def _build_overview(request: PageRequest, desk: Desk, rules: PackRules, year: Ye
         "nothing_late": not any(queue.late for queue in queues),
         "gap_map": progress.build_map(shown),
         "folded": progress.build_map(others[:MOST_FOLDED]),
-        "trend": build_trend_chart(year.months, on),
+        "trend": build_trend_chart(months, on),
         "lights": describe_lights(place, on),
         "helped": _find_struggling(request, place, rules),
         "only_asks": desk.roles == (Role.LEADER,),

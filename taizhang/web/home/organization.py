@@ -62,7 +62,7 @@ def build_organization_home(request: PageRequest, desk: Desk) -> dict[str, objec
         "rules": rules,
         "lamp": LightDetail(line, rules, listed),
         "done": [_done(detail, activities, entries) for detail in listed if detail.finished],
-        "year": build_year(request, desk.place.organization, rules),
+        "year": build_year(request, desk.place, rules),
         "balance": balances.organization_balance(key, on.year, find_balance_day(request)),
         "pending": _pending(activities.values(), packs, on.year) if on == request.today else 0,
         "latest": _latest(entries, activities),

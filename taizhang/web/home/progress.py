@@ -1,4 +1,4 @@
-"""Count an office's year once, and derive from it the sentence, the map and the chart of its home."""
+"""Derive from an office's progress the sentence, the map and the chart of its home."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -10,8 +10,8 @@ from urllib.parse import quote
 from django.utils.translation import gettext
 
 from taizhang.core.language import active_language, in_words
-from taizhang.domain.duties.completion import Tally, YearTally
 from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.indicators.progress import Parts, Progress
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, join_periods
@@ -45,7 +45,7 @@ class MapRow:
     """A part with its month, the address of those duties, and a cell for each column."""
 
     part: Part
-    tally: Tally
+    tally: Progress
     url: str
     cells: list[Cell]
 
@@ -70,17 +70,14 @@ class Chart:
 class MonthProgress:
     """The running month at and below an office: in all, by institution and by part."""
 
-    def __init__(self, year: YearTally, rules: PackRules, on: date, keep: str) -> None:
+    def __init__(self, parts: Parts, rules: PackRules, on: date, keep: str) -> None:
         """`keep` ends each address: the day of the page, if that is not today."""
-        self.month, self.keep, self.cells = Period.containing(on, Kind.MONTH), keep, year.running
+        self.month, self.keep, self.cells = Period.containing(on, Kind.MONTH), keep, parts.cells
         self.name = join_periods([self.month], active_language(), on.year)
         self.days_left = (self.month.last - on).days
-        self.by_institution: dict[str, Tally] = defaultdict(Tally)
-        self.by_part: dict[str, Tally] = defaultdict(Tally)
-        for (institution, path), tally in self.cells.items():
-            self.by_institution[institution] += tally
-            self.by_part[path] += tally
-        self.total = sum(self.by_part.values(), Tally())
+        self.by_institution = defaultdict(Progress, parts.by_institution)
+        self.by_part = defaultdict(Progress, parts.by_child)
+        self.total = parts.total
         self.columns = {
             rule.code: in_words(rule.short) for rule in rules.institutions if self.by_institution[rule.code].unrecorded
         }
@@ -91,7 +88,7 @@ class MonthProgress:
 
     def count_unrecorded(self, part: Part, institution: str) -> int:
         """Count the duties of one cell that have no record."""
-        return self.cells.get((institution, part.path), Tally()).unrecorded
+        return self.cells.get((institution, part.path), Progress()).unrecorded
 
     def build_map(self, parts: Sequence[Part]) -> GapMap:
         """Map some parts, in the order given, against the institutions in which one of them has a gap."""

@@ -1,4 +1,4 @@
-"""Describe the reader of a page to prepared statements and to the cache."""
+"""Describe the reader of a page to prepared statements, the cache and the indicators."""
 
 from dataclasses import dataclass
 from datetime import date
@@ -12,6 +12,7 @@ from taizhang.core.statements.arguments import NotPreparable, Parameters, Restor
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.web.ui.page_request import PageRequest
 
 
@@ -31,6 +32,11 @@ class Reader(Restorable):
         account.held[self.today] = self.grants
         days = {"today": self.today, "on": self.today, "period_end": date.max}
         return SimpleNamespace(account=account, permission=self.permission, **days)
+
+
+def find_viewer(request: PageRequest) -> Viewer:
+    """Return the user of a request as the viewer of indicators."""
+    return Viewer(request.account, request.today, request.on)
 
 
 def register_readers() -> None:

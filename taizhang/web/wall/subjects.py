@@ -10,9 +10,9 @@ from django.db.models import Count, Window
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import active_language, in_words
-from taizhang.domain.duties import measures, queries
-from taizhang.domain.duties.measures import NOTHING
+from taizhang.domain.duties import queries
 from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.indicators.progress import count_months, count_parts
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
@@ -20,6 +20,7 @@ from taizhang.kernel.periods import Period, join_periods
 from taizhang.web.duties.lists import MONTH
 from taizhang.web.records.lists import STANDING, find_records
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.readers import find_viewer
 from taizhang.web.wall import tiles
 
 MOST_BARS = 8  # on one screen
@@ -91,26 +92,26 @@ class Wall:
             yield Subject("lights", gettext("Lights"), facts, pictures)
 
     def _count_month(self) -> Subject:
-        counts = measures.completions_to_date(self.place.path, self.month, on=self.request.on, by="institution")
+        parts = count_parts(find_viewer(self.request), self.place, self.month)
+        counts = parts.by_institution
         url = self._list_duties(self.month)
         bars = [
             Bar(in_words(rule.short), counts[rule.code].met, f"{url}&institution={rule.code}")
             for rule in self.rules.institutions
             if rule.code in counts
         ]
-        facts = {"total": sum(counts.values(), NOTHING), "month": self._name_month(self.month), "url": url}
+        facts = {"total": parts.total, "month": self._name_month(self.month), "url": url}
         return Subject("month", gettext("This month"), facts, tiles.split_evenly(bars, MOST_BARS) or [[]])
 
     def _count_year(self) -> Iterator[Subject]:
         year = Period.of_year(self.request.on.year)
-        counts = measures.completions_to_date(self.place.path, year, on=self.request.on, by="month")
+        viewer = find_viewer(self.request)
         bars = [
-            Bar(self._name_month(month), counts[str(month)].met, self._list_duties(month))
-            for month in year.split(Kind.MONTH)
-            if month.first <= self.request.on and str(month) in counts
+            Bar(self._name_month(month), met, self._list_duties(month))
+            for month, met in count_months(viewer, self.place).items()
         ]
         if len(bars) > 1:
-            total = sum(counts.values(), NOTHING).met
+            total = count_parts(viewer, self.place, year).total.met
             facts = {"met": total, "month": self._name_month(self.month), "url": self._list_duties(year)}
             yield Subject("year", pgettext("wall", "This year"), facts, tiles.split_evenly(bars, MOST_BARS))
 

@@ -87,7 +87,7 @@ def test_by_month_and_the_trend(tree):
 
 def test_the_running_month_counts_whole_from_its_first_day(tree):
     on = date(2018, 5, 1)
-    to_date = measures.completions_to_date("/d/", YEAR, on=on, by="month")
+    to_date = measures.grouped(measures.find_duties_to_date("/d/", YEAR, on=on), on, "month")
     assert to_date[str(MAY)].met == measures.completion("/d/", MAY, on=on)[""]
     assert max(to_date) == str(MAY)
 

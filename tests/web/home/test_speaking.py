@@ -7,9 +7,10 @@ from html import unescape
 
 import pytest
 
-from taizhang.domain.duties.completion import Tally
-from taizhang.domain.duties.measures import completions, tally_year, trend
+from taizhang.domain.duties.measures import completions
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.progress import count_months, count_parts
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
@@ -59,17 +60,19 @@ def test_the_sentence_is_true_for_none_one_and_many(signed_in, cast):
     assert "7月没有到期的任务。" in leader.get("/?on=2018-07-02").text
 
 
-def test_one_count_gives_what_the_separate_counts_give(cast):
+def test_the_progress_of_a_home_is_that_of_the_lists_that_it_opens(cast):
     approve(cast, gathering(cast, "L05"))
     gathering(cast, "L05", of=cast.second, by=cast.other_secretary)
-    path, on = cast.street.placements.get().path, date(2018, 5, 18)
-    year = tally_year(path, on)
-    months = {month: cell.met for month, cell in trend(path, 2018, on=on, due_so_far=False).items()}
-    assert year.months == {month: met for month, met in months.items() if month.first <= on and met.denominator}
-    assert {" ".join(key): tally for key, tally in year.running.items()} == {
-        key: Tally(cell.met.numerator, cell.waiting, cell.unrecorded)
-        for key, cell in completions(path, MAY, on=on, by="institution child").items()
-    }
+    place, on = cast.street.placements.get(), date(2018, 5, 18)
+    viewer = Viewer(cast.street_officer, on, on)
+    parts = count_parts(viewer, place, MAY)
+    assert count_months(viewer, place)[MAY] == parts.total.met
+    assert (parts.total.done, parts.total.waiting) == (1, 1)
+    for by, counted in (("institution", parts.by_institution), ("child", parts.by_child)):
+        listed = completions(place.path, MAY, on=on, by=by)
+        assert {key: (cell.met, cell.waiting) for key, cell in counted.items()} == {
+            key: (cell.met, cell.waiting) for key, cell in listed.items()
+        }
 
 
 def test_a_leader_reads_whom_to_ask_and_each_statement_opens_its_rows(signed_in, cast, settings):

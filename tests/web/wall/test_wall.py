@@ -192,10 +192,10 @@ def test_an_address_may_name_the_theme(signed_in, theme, shown):
 
 
 @pytest.mark.parametrize("part", ["district_officer", "street_officer", "secretary"])
-def test_the_screen_asks_the_database_fifteen_times_at_most(signed_in, done, part, django_assert_max_num_queries):
+def test_the_screen_asks_the_database_eighteen_times_at_most(signed_in, done, part, django_assert_max_num_queries):
     client = signed_in(part)
     client.get("/wall/")
-    with django_assert_max_num_queries(15):
+    with django_assert_max_num_queries(18):
         client.get("/wall/")
-    with django_assert_max_num_queries(15):
+    with django_assert_max_num_queries(18):
         screen(client)

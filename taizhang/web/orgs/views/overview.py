@@ -10,7 +10,6 @@ from urllib.parse import quote
 from django.db.models import Case, Count, Exists, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.http import HttpResponse
 from django.urls import reverse
-from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
@@ -19,10 +18,7 @@ from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission, Reach
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.access.visibility import Visibility
-from taizhang.domain.duties import measures
-from taizhang.domain.duties.completion import Completion
-from taizhang.domain.duties.measures import NOTHING
-from taizhang.domain.duties.packs import PackRules, find_pack
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.queries import (
     Lights,
     LightStatus,
@@ -32,6 +28,7 @@ from taizhang.domain.duties.queries import (
     find_current_duties,
     find_published_day,
 )
+from taizhang.domain.indicators.progress import Parts, Progress, count_parts
 from taizhang.domain.inspections.supervision.queries import find_supervisor
 from taizhang.domain.orgs.facts import get_organization_facts
 from taizhang.domain.orgs.kind_rules import BRANCHES, COMMITTEE_POSTS, KIND_RULES, OFFICE_POSTS
@@ -72,39 +69,10 @@ from taizhang.web.ui.pages import (
     render_page,
     within_then,
 )
+from taizhang.web.ui.readers import find_viewer
 
 VIEW = Permission.ORGS_VIEW
 MOST_STAFF = 60  # of an office, shown unless all are requested
-
-
-@dataclass(frozen=True)
-class YearCompletion:
-    """The year of a day for the organisations at or below a path: what was due so far and what of it is met."""
-
-    path: str
-    on: date
-
-    @cached_property
-    def rules(self) -> PackRules | None:
-        """The rules of the day."""
-        return find_pack(self.on)
-
-    @property
-    def period(self) -> Period:
-        """The whole year."""
-        return Period.of_year(self.on.year)
-
-    def institutions(self) -> list[tuple[str, Completion]]:
-        """Return what is due so far by institution, in the order of their codes."""
-        return sorted(self._counted[0].items(), key=lambda pair: pair[0])
-
-    def by_child(self) -> dict[str, Completion]:
-        """Return what is due so far by direct child."""
-        return self._counted[1]
-
-    @cached_property
-    def _counted(self) -> tuple[dict[str, Completion], dict[str, Completion]]:
-        return measures.completions_by_part(self.path, self.period, self.on)
 
 
 @dataclass(frozen=True, slots=True)
@@ -126,17 +94,17 @@ class ChildrenPage:
     before: str = ""
 
 
-def list_children(place: Placement, on: date, year: YearCompletion, query: Mapping[str, str]) -> ChildrenPage:
+def list_children(place: Placement, on: date, year: Parts, query: Mapping[str, str]) -> ChildrenPage:
     """List the requested page of direct children by name; without any, skip the further queries."""
     children = right_under(place, on)
     count = children.order_by().annotate(all=Value(1)).values("all").annotate(count=Count("pk")).values("count")
     part = slice_rows(children.annotate(siblings=Subquery(count)), BY_NAME, query)
     if not part.rows:
         return ChildrenPage([], 0)
-    completions = year.by_child()
     shown = calculate_lights_of([row.organization_id for row in part.rows], find_published_day(on))
     lines = [
-        ChildOrganization(row, completions.get(row.path, NOTHING).met, shown[row.organization_id]) for row in part.rows
+        ChildOrganization(row, year.by_child.get(row.path, Progress()).met, shown[row.organization_id])
+        for row in part.rows
     ]
     return ChildrenPage(lines, part.rows[0].siblings, part.after, part.before)  # type: ignore[attr-defined]  # annotated
 
@@ -247,21 +215,23 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
 
     `reviews` is what the organisation, an office, has left waiting too long.
     """
-    year = YearCompletion(place.path, request.on)
-    if year.rules is None:
+    rules = find_pack(request.on)
+    if rules is None:
         return {"owed": None}
+    is_branch = place.kind in BRANCHES
+    year = Parts({}, {}, {}) if is_branch else count_parts(find_viewer(request), place, Period.of_year(request.on.year))
     duties = list(find_current_duties(place.organization_id, day))
-    listed = [describe_duty(duty, year.rules, day, place) for duty in duties]
+    listed = [describe_duty(duty, rules, day, place) for duty in duties]
     return {
         "owed": group_backlog((detail for detail in listed if detail.state != "done"), day),
         "settled": [detail for detail in listed if detail.state == "done"],
-        "lamp": LightDetail(calculate_light(duties, day, reviews=reviews), year.rules, listed),
+        "lamp": LightDetail(calculate_light(duties, day, reviews=reviews), rules, listed),
         "light_day": day,
         "delayed": day != request.on,
-        "shorts": {rule.code: in_words(rule.short) for rule in year.rules.institutions},
+        "shorts": {rule.code: in_words(rule.short) for rule in rules.institutions},
         "year": request.on.year,
-        "months": build_year(request, place.organization, year.rules) if place.kind in BRANCHES else None,
-        "institutions": [] if place.kind in BRANCHES else year.institutions(),
+        "months": build_year(request, place, rules) if is_branch else None,
+        "institutions": [(code, progress) for code, progress in year.by_institution.items() if progress.due],
         "children": list_children(place, request.on, year, request.GET),
     }
 

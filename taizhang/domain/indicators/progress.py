@@ -1,0 +1,115 @@
+"""The completion of duties in the shapes that home pages, an organisation's page and the wall screen draw."""
+
+from collections import defaultdict
+from collections.abc import Callable
+from dataclasses import dataclass, replace
+from functools import partial
+from itertools import groupby
+from typing import NamedTuple, TypeVar
+
+from django.db.models import Q
+
+from taizhang.core.cache import cached_as
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import Condition, Dimension
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.numbers import BASIS, PART, WHOLE
+from taizhang.domain.indicators.subjects.duties import WAITING
+from taizhang.domain.indicators.subjects.programme import list_requirements
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.measures import Measure
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
+
+RATE = "duties.rate"
+T = TypeVar("T")
+
+
+@dataclass(frozen=True, slots=True)
+class Progress:
+    """Some duties that are owed. Those that are not `due` were met early."""
+
+    owed: int = 0
+    done: int = 0
+    waiting: int = 0
+    due: int = 0
+
+    def __add__(self, other: "Progress") -> "Progress":
+        return Progress(
+            self.owed + other.owed, self.done + other.done, self.waiting + other.waiting, self.due + other.due
+        )
+
+    @property
+    def unrecorded(self) -> int:
+        """Those that are neither met nor await review."""
+        return self.owed - self.done - self.waiting
+
+    @property
+    def met(self) -> Measure:
+        """Those met of those owed; there is no rate while none is due."""
+        return Measure(self.done, self.owed) if self.due else Measure(0, 0)
+
+
+class Parts(NamedTuple):
+    """The progress by requirement and by the path of a child; an office's own duties have its own path."""
+
+    cells: dict[tuple[str, str], Progress]
+    by_institution: dict[str, Progress]
+    by_child: dict[str, Progress]
+
+    @property
+    def total(self) -> Progress:
+        """All of them together."""
+        return sum(self.by_institution.values(), Progress())
+
+
+def count_months(viewer: Viewer, place: Placement) -> dict[Period, Measure]:
+    """Count the completion of each month of the viewer's year that has begun and has duties."""
+    months = [month for month in Period.of_year(viewer.on.year).split(Kind.MONTH) if month.first <= viewer.on]
+    return _cache(viewer, place, "months", partial(_count_months, viewer, place, months))
+
+
+def count_parts(viewer: Viewer, place: Placement, period: Period) -> Parts:
+    """Count the duties of a period by requirement and by the organisation directly below."""
+    return _cache(viewer, place, str(period), partial(_count_parts, viewer, place, period))
+
+
+def _cache(viewer: Viewer, place: Placement, name: str, count: Callable[[], T]) -> T:
+    """Cache the finished shape, so that the pages which are opened most do not even build the catalogue."""
+    scope = viewer.find_visibility(Permission.DUTIES_VIEW).scope
+    return cached_as(("progress", name, place.path, scope, viewer.on), count, (place.path,))
+
+
+def _count_months(viewer: Viewer, place: Placement, months: list[Period]) -> dict[Period, Measure]:
+    """Count the months as conditions of one span for each lock, which is several times faster than a period each."""
+    rate = Catalogue(viewer.on).parse(RATE)
+    conditions = [Condition(str(month), "", Q(due_on__range=(month.first, month.last))) for month in months]
+    rate = replace(rate, subject=replace(rate.subject, dimensions=[Dimension("month", "", conditions)]))
+    wanted = {}
+    for _known_on, group in groupby(months, lambda month: find_known_day(place.path, month, viewer.on)):
+        alike = list(group)
+        wanted |= {month: (rate.narrow(str(month)), Span(alike[0].first, alike[-1].last)) for month in alike}
+    calculation = Calculation(viewer, place, allow_partial=True)
+    calculation.load(wanted.values())
+    numbers = {month: calculation.read(*wanted[month]) for month in months}
+    return {month: Measure(int(number.part), int(number.whole)) for month, number in numbers.items() if number.whole}
+
+
+def _count_parts(viewer: Viewer, place: Placement, period: Period) -> Parts:
+    catalogue = Catalogue(viewer.on)
+    terms = {rule.code: catalogue.parse(RATE).narrow(rule.code) for rule in list_requirements(catalogue)}
+    calculation = Calculation(viewer, place, by_place=True, allow_partial=True)
+    calculation.load((term, period) for term in terms.values())
+    parts = Parts({}, defaultdict(Progress), defaultdict(Progress))
+    for code, term in terms.items():
+        sums = calculation.read(term, period).column.sums
+        owed, done, waiting, due = (sums[role].split(place.path) for role in (WHOLE, PART, WAITING.code, BASIS))
+        for child in owed:
+            progress = Progress(owed[child], done[child], waiting[child], due[child])
+            parts.cells[code, child] = progress
+            parts.by_institution[code] += progress
+            parts.by_child[child] += progress
+    return Parts(parts.cells, dict(parts.by_institution), dict(parts.by_child))
