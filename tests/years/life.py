@@ -23,7 +23,7 @@ from tests import databases
 from tests.harness.file_readers import run_directly
 from tests.harness.page_cache import REAL_CACHE
 from tests.harness.repeatable import clock_at, seeded_randomness
-from tests.years.checks import balances, locks, storage, visibility, waiting
+from tests.years.checks import balances, indicators, locks, storage, visibility, waiting
 from tests.years.district import District, NoSubject
 from tests.years.events import load_events
 from tests.years.founding import found_district
@@ -37,7 +37,7 @@ IN_TURN = (
     (waiting.check_to_do_list, balances.check_hours),
     (locks.check_some_printouts, balances.check_points),
     (waiting.check_to_do_list, balances.check_namesakes),
-    (visibility.check_visibility,),
+    (visibility.check_visibility, indicators.check_indicators),
 )
 AT_THE_END = (
     locks.check_all_printouts,
@@ -85,10 +85,11 @@ class Outcome:
             self.add_failure(source, f"{type(error).__name__} in {place.name}", details)
 
 
-def live(script: Script, only: Collection[str] = ()) -> Outcome:
+def live(script: Script, only: Collection[str] = (), more_checks: Collection = ()) -> Outcome:
     """Live a script. With `only`, run just the checks of these names, and only on the last day."""
     outcome = Outcome()
     evenings = list(_plan_checks(script))[-1 if only else 0 :]
+    evenings.append((f"{script.last_day} 23:00", more_checks))
     with _new_installation():
         with _at(script.seed, f"{script.first_day} 00:10") as random:
             district = found_district(script.seed, random)

@@ -1,0 +1,106 @@
+"""Gatherings and duties, whose states are read from the steps of their reviews."""
+
+from calendar import monthrange
+from collections import Counter, defaultdict
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.duties.explanations import DutySubmission, Explanation
+from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
+from taizhang.domain.records.models import Activity, Claim, Decision
+from taizhang.domain.reviews.models import Step
+
+PAPERWORK = {"L13", "L14", "L16", "L17"}  # recruitment, dues, openness and transfers in the supplied packs
+GROUPS = {"+L05": {"L05"}, "+L14": {"L14"}, "+L01|L02|L03|L04": {"L01", "L02", "L03", "L04"}}
+STATES = ("owed", "met", "on_time", "unmet", "waiting", "unrecorded", "overdue", "later", "waived")
+
+
+def count(case):
+    end = end_of_day(case.on)
+    reviews = {step.submission_id: step.after for step in Step.objects.order_by("at", "id") if step.at < end}
+    records = [
+        record
+        for record in Activity.objects.all()
+        if case.has(record.held_on)
+        and case.locate(record.organization_id, record.held_on)
+        and reviews.get(record.submission_id) in ("submitted", "approved")
+    ]
+    duties = list(list_duties(case, reviews))
+    counts = count_gatherings([record for record in records if set(record.institutions) - PAPERWORK], reviews)
+    counts |= count_duties([states for _institution, states in duties])
+    for suffix, codes in GROUPS.items():
+        narrowed = count_gatherings([record for record in records if codes & set(record.institutions)], reviews)
+        narrowed |= count_duties([states for institution, states in duties if institution in codes])
+        counts |= {
+            code + suffix: narrowed[code] for code in ("gatherings.held", "gatherings.attendance", "duties.rate")
+        }
+    return counts
+
+
+def count_gatherings(records, reviews):
+    decided = {decision.activity_id for decision in Decision.objects.all()}
+    counts = {
+        name: sum(getattr(record, name) or 0 for record in records)
+        for name in ("expected", "present", "attended", "served")
+    }
+    counts |= {
+        "held": len(records),
+        "approved": sum(reviews[record.submission_id] == "approved" for record in records),
+        "waiting": sum(reviews[record.submission_id] == "submitted" for record in records),
+        "decided": sum(record.pk in decided for record in records),
+        "organizations": len({record.organization_id for record in records}),
+        "attendance": (counts["present"], counts["expected"]),
+    }
+    return {f"gatherings.{name}": number for name, number in counts.items()}
+
+
+def count_duties(duties):
+    counts = Counter(state for states in duties for state in states)
+    rates = {"duties.rate": (counts["met"], counts["owed"]), "duties.on_time_rate": (counts["on_time"], counts["owed"])}
+    return {f"duties.{state}": counts[state] for state in STATES} | rates
+
+
+def list_duties(case, reviews):
+    """Yield the requirement and the states of each duty."""
+    end = end_of_day(case.on)
+    fulfilments = [row for row in Fulfilment.objects.all() if row.learnt_at < end <= (row.undone_at or end)]
+    held = {row.about_id: row.held_on for row in fulfilments if row.held_on <= case.on}
+    waived = {row.about_id for row in Waiver.objects.all() if row.at < end <= (row.undone_at or end)}
+    explained = {
+        row.duty_id
+        for row in Explanation.objects.all()
+        if row.at < end and (row.noted or end <= (row.answered_at or end))
+    }
+    waiting = find_waiting(reviews)
+    month_end = case.on.replace(day=monthrange(case.on.year, case.on.month)[1])
+    for duty in Duty.objects.all():
+        if not (
+            duty.standard_id and case.has(duty.due_on) and case.locate(duty.organization_id, min(duty.due_on, case.on))
+        ):
+            continue
+        if duty.due_on > month_end and duty.pk not in held:
+            states = [] if duty.pk in waived else ["later"]
+        elif duty.pk in waived:
+            states = ["waived"]
+        elif duty.pk in held:
+            states = ["owed", "met", "on_time" if held[duty.pk] <= duty.grace_until else "late"]
+        elif duty.pk in waiting:
+            states = ["owed", "unmet", "waiting"]
+        else:
+            is_overdue = duty.grace_until < case.on and duty.pk not in explained
+            states = ["owed", "unmet", "unrecorded", "overdue" if is_overdue else "open"]
+        yield duty.institution, states
+
+
+def find_waiting(reviews):
+    """Find the duties for which enough was submitted, of which some awaits review."""
+    claims = defaultdict(Counter)
+    for claim in Claim.objects.select_related("duty", "activity"):
+        claims[claim.duty][reviews.get(claim.activity.submission_id)] += 1
+    recorded = {
+        duty.pk
+        for duty, states in claims.items()
+        if states["submitted"] and states["submitted"] + states["approved"] >= duty.needed
+    }
+    return recorded | {
+        row.duty_id for row in DutySubmission.objects.all() if reviews.get(row.submission_id) == "submitted"
+    }

@@ -1,0 +1,35 @@
+"""Enumerate the catalogue in a district that has lived through transfers, mergers and a lock."""
+
+from dataclasses import replace
+
+import pytest
+
+from taizhang.domain.indicators.catalogue import Catalogue
+from tests.indicators.agreement import compare_with_naive
+from tests.years.checks.indicators import find_place, list_periods
+from tests.years.district import LASTING_BRANCH, STREETS, TOP
+from tests.years.life import live
+from tests.years.script import Step, draw_tour
+
+pytestmark = pytest.mark.slow
+
+
+def check_catalogue(district):
+    assert district.locks
+    catalogue = Catalogue(district.today)
+    counted = set()
+    for code in (TOP, STREETS[0], LASTING_BRANCH):
+        for period in list_periods(district)[:2]:
+            numbers = compare_with_naive(find_place(code, period, district), period, district.today)
+            assert [term.code for term in catalogue.list_terms() if term.code not in numbers] == []
+            counted |= {number.term.subject.code for number in numbers.values() if number.part}
+    assert counted >= {"members", "members.changes", "organizations.changes", "gatherings", "duties"}
+    return ()
+
+
+def test_every_indicator_equals_its_naive_count_and_its_rows_everywhere(committing):
+    script = draw_tour(seed=10)
+    steps = [step for step in script.steps if "unlock" not in step.event and not step.event.startswith("assess_year")]
+    script = replace(script, steps=sorted([*steps, Step("2019-01-25 07:30", "lock_year")]))
+    outcome = live(script, only=[check_catalogue.__name__], more_checks=[check_catalogue])
+    assert [str(failure) for failure in outcome.failures] == []
