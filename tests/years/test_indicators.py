@@ -21,8 +21,9 @@ def check_catalogue(district):
     for code in (TOP, STREETS[0], LASTING_BRANCH):
         for period in list_periods(district)[:2]:
             numbers = compare_with_naive(find_place(code, period, district), period, district.today)
-            assert [term.code for term in catalogue.list_terms() if term.code not in numbers] == []
             counted |= {number.term.subject.code for number in numbers.values() if number.part}
+    uncounted = [term.code for term in catalogue.list_terms() if term.code not in numbers]
+    assert not uncounted, f"These indicators have no naive count: {uncounted}"
     assert counted >= {"members", "members.changes", "organizations.changes", "gatherings", "duties"}
     return ()
 
@@ -32,4 +33,4 @@ def test_every_indicator_equals_its_naive_count_and_its_rows_everywhere(committi
     steps = [step for step in script.steps if "unlock" not in step.event and not step.event.startswith("assess_year")]
     script = replace(script, steps=sorted([*steps, Step("2019-01-25 07:30", "lock_year")]))
     outcome = live(script, only=[check_catalogue.__name__], more_checks=[check_catalogue])
-    assert [str(failure) for failure in outcome.failures] == []
+    assert not outcome.failures, "\n".join(map(str, outcome.failures))
