@@ -12,6 +12,10 @@ from taizhang.domain.duties import measures
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.places import Area
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.balances import calculate_balances
@@ -95,6 +99,25 @@ def test_duties_are_those_that_their_own_measures_count(tree, on, live):
     assert (
         counted == sum(fact_table.facts(place).read("duty:*", YEAR).denominator for place in range(len(fact_table))) > 0
     )
+
+
+@pytest.mark.parametrize("period", [Period.parse("2018-Q1"), MAY, Q2])
+@pytest.mark.parametrize("on", [MIDDLE_OF_JUNE, date(2018, 7, 2)])
+def test_duties_agree_with_their_indicators(tree, period, on):
+    fact_table = facts.load("/", 2018, on)
+    catalogue = Catalogue(on)
+    calculation = Calculation(Viewer(None, on, on), tree["D"], by_place=True)
+    terms = {"duty:*": catalogue.parse("duties.rate")}
+    for code in fact_table.duties:
+        terms[f"duty:{code}"] = catalogue.parse(f"duties.rate+{code}")
+        terms[f"duty:{code}:on_time"] = catalogue.parse(f"duties.on_time_rate+{code}")
+    calculation.load((term, period) for term in terms.values())
+    assert calculation.read(terms["duty:*"], period).part
+    for place in tree.values():
+        scored = fact_table.facts(fact_table.places[place.organization_id])
+        for measure, term in terms.items():
+            number = calculation.read(term, period, Area.of(place.path)._replace(is_own=True))
+            assert scored.read(measure, period) == Measure(number.part, number.whole), (place, measure)
 
 
 def test_what_moved_brings_its_months_along(tree):
