@@ -1,4 +1,4 @@
-"""The subjects of every register: its entries on a day, and the rows of its logs in a period."""
+"""The subjects of every register: its entries on a day, and their changes and logs in a period."""
 
 from taizhang.domain.indicators.catalogue import register_subjects
 from taizhang.domain.registers.indicators.subjects import list_subjects

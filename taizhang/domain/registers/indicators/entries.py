@@ -18,7 +18,7 @@ from taizhang.domain.registers.definitions.fields import OF_FORMULAS, FieldDefin
 from taizhang.domain.registers.definitions.register import MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.expressions import EntryExpressions, OnlyOneByOne
 from taizhang.domain.registers.measures import find_entries, list_measured_cells, match_formula
-from taizhang.domain.registers.models import Entry, EntryQuerySet
+from taizhang.domain.registers.models import Entry, EntryQuerySet, is_left_behind
 from taizhang.domain.registers.operations import COLUMNS, Built, build_literal, build_sql, is_true
 from taizhang.domain.registers.past import annotate_past
 from taizhang.domain.registers.stored_forms import any_of
@@ -104,6 +104,13 @@ class Entries:
     def match_done(self, step: str, frame: Frame) -> Q:
         """Match the entries that have taken a step, wherever they stand now."""
         return Q(Exists(self._express(frame).find_taken(step)))
+
+    def match_change(self, change: str, frame: Frame) -> Q:
+        """Match the entries that were `kept` at some time of the days, or those of them that are `new` or `closed`."""
+        closing = [code for code, step in self.definition.steps.items() if step.closes]
+        steps = self._express(frame).find_taken(*closing)
+        is_kept = Q(~is_left_behind(frame.days.first), ~Exists(steps.filter(on__lt=frame.days.first)))
+        return is_kept & {"kept": Q(), "new": Q(opened_on__gte=frame.days.first), "closed": Q(Exists(steps))}[change]
 
     def match_latest(self, frame: Frame) -> Q:
         """Match the latest list within the days, if the register has one for each period; otherwise all entries."""

@@ -49,6 +49,14 @@ COUNT_DEFINITION = _("The entries that the register “{title}” has on the day
 MEASURE_DEFINITION = _("A measure of the register “{title}”, over all of its entries up to the day.")
 SUM_DEFINITION = _("The sum of “{name}” over the entries of the register “{title}” on the day.")
 LOG_DEFINITION = _("The sum of “{name}” over the rows of “{log}” that are dated within the period.")
+CHANGES = {
+    "kept": (
+        _("Entries of “{title}” open in the period"),
+        _("The entries that had not been closed before the period."),
+    ),
+    "new": (_("New entries of “{title}”"), _("The entries that were opened in the period.")),
+    "closed": (_("Closed entries of “{title}”"), _("The entries that took a closing step in the period.")),
+}
 
 
 class SubjectBuilder:
@@ -87,16 +95,14 @@ class SubjectBuilder:
         )
 
     def build_flow(self, stock: Subject) -> Subject:
-        """Build the subject of what the logs of these entries record in a period."""
+        """Build the subject of what became of these entries in a period, and of what their logs record."""
         logs = self._definition.logs.values()
+        sums = [self._build_logged(log, field) for log in logs for field in log.fields.values() if is_added(field)]
         return replace(
             stock,
-            code=f"{self._code}.logs",
+            code=f"{self._code}.period",
             select=self._entries.select_all_years,
-            day=None,
-            indicators=[
-                self._build_logged(log, field) for log in logs for field in log.fields.values() if is_added(field)
-            ],
+            indicators=[*_list_changes(self._entries), *sums],
             dimensions=[*(dimension for dimension in stock.dimensions if dimension.values), *self._gaps],
             is_stock=False,
         )
@@ -199,9 +205,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
         entries = Entries(definition)
         stock = SubjectBuilder(entries).build_stock(is_sealed=definition.code in sealed)
         yield stock
-        flow = SubjectBuilder(entries).build_flow(stock)
-        if flow.indicators:
-            yield flow
+        yield SubjectBuilder(entries).build_flow(stock)
 
 
 @cached(Register._meta.db_table)
@@ -212,6 +216,15 @@ def _list_registers(on: date) -> list[Register]:
 @cached(Register._meta.db_table)
 def _find_start(code: str) -> date:
     return min(Register.objects.filter(code=code).values_list("starts_on", flat=True))
+
+
+def _list_changes(entries: Entries) -> Iterator[Indicator]:
+    definition = entries.definition
+    for code, (label, sentence) in CHANGES.items():
+        if code != "closed" or any(step.closes for step in definition.steps.values()):
+            name = format_lazy(label, title=lazy_words(definition.title))
+            tally = Tally(code, partial(entries.match_change, code))
+            yield Indicator(f"{PREFIX}{definition.code}.entries.{code}", name, sentence, ENTRIES, tally)
 
 
 def _list_dimensions(entries: Entries) -> Iterator[Dimension]:

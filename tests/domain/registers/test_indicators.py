@@ -1,0 +1,95 @@
+"""Any register brings indicators, which agree with its page and tell no more than it."""
+
+from datetime import date
+from decimal import Decimal
+
+import pytest
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.rows import find_titles
+from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.measures import count_skipped, measure_register
+from taizhang.kernel.periods import Period
+from tests.factories import orgs
+from tests.factories.definitions import define
+from tests.factories.orgs import DAY, SEED
+from tests.factories.registers import as_imported, entry, log_row, register, step_taken
+from tests.indicators.agreement import compare_with_naive
+from tests.web.district import district
+
+pytestmark = pytest.mark.django_db
+MAY = Period.parse("2018-M05")
+FIELDS = (
+    "grant: {type: decimal, label: {zh: 补助（万元）}}",
+    "homes: {type: decimal, label: {zh: 覆盖（万户）}}",
+    "tags: {type: choices, label: {zh: 类别}, options: {a: {zh: 甲}, b: {zh: 乙}}}",
+    "size: {type: whole, label: {zh: 党员数}, known: members}",
+    "large: {type: flag, label: {zh: 较大}, formula: size > 5}",
+)
+MEASURES = """
+measures:
+  much: {label: {zh: 大额}, count: true, where: grant > 2}
+  span: {label: {zh: 额度}, range: grant}
+  reached: {label: {zh: 涉及党员}, sum: size, where: size > 0}
+"""
+
+
+def read(place, code, days=MAY):
+    return Calculation(Viewer(None, DAY, DAY), place.placements.get()).read(Catalogue(DAY).parse(code), days)
+
+
+def test_an_own_register_is_counted_with_its_units_and_says_what_it_skips():
+    trial = publish_register(definition=define(*FIELDS, rest=MEASURES), by=SEED)
+    street = orgs.street()
+    orgs.person(orgs.branch(street))
+    entry(trial, street, name="甲", grant="1.5", homes="0.1234", tags=["a"])
+    entry(trial, street, name="乙", grant=3, tags=["a"])
+    entry(trial, street, **as_imported(trial.definition.fields, {"name": "丙", "grant": "待定"}))
+    numbers = compare_with_naive(street.placements.get(), MAY, DAY, ["registers"])
+    expected = {"": 3, ".field.grant": 45_000, ".span.least": 15_000, "+field.tags:a": 2, "+field.large:no": 3}
+    expected |= {f".{code}": measure_register("trial", DAY).values[code] for code in ("much", "reached")}
+    assert {code: numbers[f"register.trial{code}"].value for code in expected} == expected
+    homes = numbers["register.trial.field.homes"]
+    assert (homes.value, homes.term.unit.word, homes.unknown) == (Decimal("0.1234"), "万户", 2)
+    assert numbers["register.trial.much"].unknown == count_skipped("trial", DAY)["much"] == 1
+    assert read(street, "register.trial.span.greatest+field.tags:b").value is None
+
+
+def test_steps_and_logs_count_on_their_own_days():
+    street = orgs.street()
+    project = entry(register(), street, date(2018, 3, 1))
+    step_taken(project, on=date(2018, 4, 2))
+    log_row(project, date(2018, 4, 30))
+    months = [Period.parse(f"2018-M0{month}") for month in (3, 4, 5)]
+    expected = {"+step:signed": [0, 1, 1], ".entries.new": [1, 0, 0], ".log.progress.actual": [None, 80, None]}
+    for code, values in expected.items():
+        assert [read(street, f"register.investment-projects{code}", month).value for month in months] == values
+
+
+def test_the_lists_of_several_months_are_not_added_up():
+    month = "month: {type: month, label: {zh: 月份}}"
+    trial = publish_register(definition=define(FIELDS[0], month, rest="period: month"), by=SEED)
+    street = orgs.street()
+    for number in (3, 4):
+        entry(trial, street, date(2018, number, 1), name="东站", month=f"2018-0{number}", grant=number)
+    periods = map(Period.parse, ("2018-M03", "2018", "2018-M05"))
+    assert [read(street, "register.trial.field.grant", days).value for days in periods] == [30_000, 40_000, None]
+
+
+def test_a_sensitive_register_is_counted_only_for_users_who_may_reveal():
+    town = district()
+    trial = publish_register(definition=define(FIELDS[0], rest="sensitive: true"), by=SEED)
+    made = entry(trial, town.street, name="张某")
+    number = read(town.street, "register.trial")
+    assert find_titles(number.column.source, [made.pk]) == {made.pk: "2018-0001"}
+    place = town.street.placements.get()
+    seen = set()
+    for account in (town.district_officer, town.street_officer, town.leader):
+        viewer = Viewer(account, DAY, DAY)
+        assert viewer.find_visibility(Permission.REGISTERS_VIEW).scope.covers(place.path)
+        may_reveal = viewer.find_visibility(Permission.PEOPLE_REVEAL).scope.covers(place.path)
+        seen.add((may_reveal, Calculation(viewer, place).access.may_see(number.term)))
+    assert seen == {(True, True), (False, False)}

@@ -1,0 +1,90 @@
+"""The entries of every register, calculated one by one in Python, where the catalogue uses SQL."""
+
+from datetime import date
+from decimal import Decimal
+
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.registers.calculation import load_states
+from taizhang.domain.registers.indicators.scales import find_field_scale, find_measure_scale
+from taizhang.domain.registers.models import Entry, Register
+
+COMBINE = {"count": sum, "sum": sum, "least": min, "greatest": max}
+
+
+def count(case):
+    values = {}
+    for register in Register.objects.begun(case.on):
+        definition = register.definition
+        entries = Entry.objects.of(register.code).standing(case.day).select_related("register")
+        states = load_states([entry for entry in entries if case.locate(entry.organization_id, case.day)], case.day)
+        keys = set(entries.listed(case.day).values_list("pk", flat=True))
+        listed = [state for state in states if state.entry.pk in keys]
+        latest = keep_latest(case, definition, listed)
+        for code, value in (
+            *count_measures(definition, listed),
+            *count_fields(definition, latest),
+            *count_period(case, definition, states),
+        ):
+            values[f"register.{register.code}{code}"] = value
+    offered = {term.code for term in Catalogue(case.on).list_terms()}  # Not every field has a sum that means something.
+    return {code: value for code, value in values.items() if code.partition("+")[0] in offered}
+
+
+def keep_latest(case, definition, states):
+    """Keep the last list of the days; the periods of the tests are years and months, which sort as texts."""
+    if not definition.period:
+        return states
+    entries = Entry.objects.of(definition.code).listed(case.day).select_related("register")
+    periods = {str(state.value(definition.period)) for state in load_states(list(entries), case.day)}
+    within = [text for text in periods if str(case.days.first)[: len(text)] <= text <= str(case.day)]
+    return [state for state in states if str(state.value(definition.period)) == max(within, default="")]
+
+
+def convert(numbers, scale):
+    return [round(number * scale.factor, 12) for number in numbers if isinstance(number, Decimal)] or [0]
+
+
+def count_measures(definition, states):
+    for code, measure in definition.measures.items():
+        counted = [state for state in states if not measure.where or measure.where.holds(state)]
+        numbers = [measure.of.value(state) if measure.of else Decimal(1) for state in counted]
+        numbers = convert(numbers, find_measure_scale(measure, definition))
+        if measure.aggregate == "range":
+            yield f".{code}.least", min(numbers)
+            yield f".{code}.greatest", max(numbers)
+        else:
+            yield f".{code}", COMBINE[measure.aggregate](numbers)
+
+
+def count_fields(definition, states):
+    yield "", len(states)
+    for step in definition.order[:2]:
+        yield f"+done:{step}", sum(step in state.taken for state in states)
+    for code, field in definition.fields.items():
+        values = [state.value(code) for state in states]
+        yield f".field.{code}", sum(convert(values, find_field_scale(field, definition)))
+        for option in list(field.options)[:1]:
+            chosen = [value if isinstance(value, list) else [value] for value in values]
+            yield f"+field.{code}:{option}", sum(option in options for options in chosen)
+        if field.type == "flag":
+            yield f"+field.{code}:no", values.count(False)
+
+
+def count_period(case, definition, states):
+    first = case.days.first
+    entries = Entry.objects.of(definition.code)
+    left_behind = set(entries.standing(first)) - set(entries.listed(first))
+    closing = {code for code, step in definition.steps.items() if step.closes}
+    days = [
+        (state.entry.opened_on, min((state.taken[code].on for code in closing & state.taken.keys()), default=date.max))
+        for state in states
+        if state.entry not in left_behind
+    ]
+    yield ".entries.kept", sum(closed >= first for _opened, closed in days)
+    yield ".entries.new", sum(min(opened, closed) >= first for opened, closed in days)
+    yield ".entries.closed", sum(case.has(closed) for _opened, closed in days)
+    for log in definition.logs.values():
+        for field in log.fields.values():
+            name = f"{log.code}.{field.code}"
+            sums = [sum(state.numbers(name, first)) for state in states]
+            yield f".log.{name}", sum(convert(sums, find_field_scale(field, definition)))
