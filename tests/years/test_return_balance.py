@@ -15,8 +15,8 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.past_places import find_nearest_place
-from taizhang.domain.reports.statistics.returns import list_units, load_annual_return
-from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
+from taizhang.domain.reports.statistics.counts import ReturnCount
+from taizhang.domain.reports.statistics.returns import load_annual_return
 from tests.factories import orgs
 
 pytestmark = pytest.mark.slow
@@ -110,15 +110,14 @@ def live(random: Random) -> Life:
 
 def count_rows(place: Placement, year: int, codes: set[str]) -> dict[str, dict[str, int]]:
     """Count the rows of those numbers of a return that are not zero, by organisation and column."""
-    annual_return, counted = load_annual_return(place, year, TODAY), {}
-    days, lines = annual_return.days, {line.code: line.numbers for line in annual_return.sheet.lines}
-    for path, unit in list_units(place, days).items():
-        columns = (load_return_form().columns[code] for code in codes & lines[unit.code].keys())
-        counted[unit.code] = {
-            column.code: find_rows(days, path, column, find_change_days(days, path, column)).count()
-            for column in columns
+    count = ReturnCount(place, year, TODAY)
+    columns = load_return_form().columns
+    return {
+        count.units[path].code: {
+            code: len(count.read(path, columns[code]).list_rows()) for code in codes & numbers.keys()
         }
-    return counted
+        for path, numbers in count.count().items()
+    }
 
 
 @pytest.mark.django_db

@@ -38,7 +38,7 @@ class Sums:
 
     def get(self, area: Area) -> Amount:
         """Return the value of an area."""
-        if len(area.labels) == 1 and not (area.is_own or area.is_rest):
+        if len(area.labels) == 1 and not (area.is_own or area.is_rest or area.parent):
             [label] = area.labels
             total = self._by_label.get(label, 0)
         else:

@@ -15,6 +15,7 @@ from django.utils.functional import cached_property
 from taizhang.core.cache import cached
 from taizhang.core.models import AuditSubject
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.indicators.places import AS_CHILD
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
 from taizhang.domain.orgs.models import Membership, Placement
@@ -47,8 +48,8 @@ class Stay(NamedTuple):
 
     def build_change(self, label: str, movement: str, day: date) -> "Change":
         """Build its beginning or its end, as a change of one of the organisations on its path."""
-        above, step, _below = self.path.partition(f"/{label}/")
-        return Change(above + step, movement, self.row_id, day, self.path)
+        above, step, _below = self.path.partition(f"/{label.removesuffix(AS_CHILD)}/")
+        return Change(above + step, movement, self.row_id, day, self.path, label)
 
 
 class Change(NamedTuple):
@@ -59,6 +60,7 @@ class Change(NamedTuple):
     row_id: UUID
     day: date
     row_path: str
+    label: str  # for which it counts
 
 
 @dataclass(frozen=True)
@@ -80,10 +82,6 @@ class CountedYear:
         closing = min(begins if begins == period.next.first else period.last, on)
         return cls(path, min(max(period.previous.last, begins), closing), closing)
 
-    def find_unit(self, path: str) -> str:
-        """Find the organisation directly below the counted one that contains a path of any day."""
-        return trees.step_below(trees.rebased(path, self.path), self.path) or self.path
-
     @cached_property
     def places(self) -> list[Any]:
         """The placements within the organisation on any of the days, the oldest first."""
@@ -96,6 +94,13 @@ class CountedYear:
         columns = ("id", "organization_id", "path", "kind", "category", "short_name", "starts_on", "ends_on")
         more = ("is_first", "is_last", "organization__code", "organization__founded_on")
         return list(annotated.order_by("starts_on").values_list(*columns, *more, named=True))
+
+    @cached_property
+    def regrouped(self) -> set[str]:
+        """The labels of the organisations that were directly below it on some days, and further down on others."""
+        paths = {trees.rebased(place.path, self.path) for place in self.places}
+        children = {path for path in paths if trees.parent(path) == self.path}
+        return set(map(trees.label, children)) & set(map(trees.label, paths - children))
 
     @property
     def primary_places(self) -> list[Any]:
@@ -156,7 +161,9 @@ class CountedYear:
         top = trees.depth(self.path)
         histories = defaultdict[tuple[str, UUID], list[Stay]](list)
         for stay in sorted(stays, key=lambda stay: stay.first):
-            for label in stay.path.split("/")[top:-1]:
+            labels = stay.path.split("/")[top:-1]
+            labels += [label + AS_CHILD for label in labels[1:2] if label in self.regrouped]
+            for label in labels:
                 histories[label, stay.subject_id].append(stay)
         for (label, _subject_id), history in histories.items():
             for earlier, later in pairwise([None, *history, None]):

@@ -14,6 +14,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 
 CHILDREN = "children"
+AS_CHILD = " as a child"  # follows the label of a row that counts only for an area with a `parent`
 LEVELS: Mapping[str, tuple[StrOrPromise, tuple[Kind, ...]]] = {
     CHILDREN: (pgettext_lazy("grouping", "Organisations directly below"), ()),
     "streets": (
@@ -33,6 +34,7 @@ class Area(NamedTuple):
     labels: frozenset[str]
     is_own: bool = False  # only the organisations themselves
     is_rest: bool = False  # everything else instead
+    parent: str = ""  # a label; they then count only while they were directly below that organisation
     level: tuple[str, Days] | None = None  # if they are all that `list_places` finds for a level and some days
 
     @classmethod
@@ -42,6 +44,8 @@ class Area(NamedTuple):
 
     def contains(self, path: str) -> bool:
         """Check whether a row at a path counts. A bare label is of a row that counts only for that organisation."""
+        if self.parent:
+            return any(path == label + AS_CHILD or f"/{self.parent}/{label}/" in path for label in self.labels)
         if not path.startswith(trees.ROOT):
             return path in self.labels and not (self.is_own or self.is_rest)
         steps = path.strip("/").split("/")

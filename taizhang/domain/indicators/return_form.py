@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
-from functools import cache, lru_cache
+from functools import cache
 from pathlib import Path
 from typing import Any, TypeAlias
 
@@ -122,13 +122,6 @@ class ReturnFault:
 def load_return_form() -> ReturnForm:
     """Load the supplied tables."""
     return read_file(FORM_FILE, _read_form, StatisticsRefused)
-
-
-@lru_cache(maxsize=4096)
-def find_columns(subject: Subject, fact: str, value: FactValue) -> tuple[str, ...]:
-    """Find the codes of the columns that count a value of a fact."""
-    columns = load_return_form().columns.values()
-    return tuple(row.code for row in columns if (row.subject, row.fact) == (subject, fact) and row.holds(value))
 
 
 def find_faults(numbers: Numbers) -> Iterator[ReturnFault]:

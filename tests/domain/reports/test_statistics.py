@@ -5,22 +5,22 @@ from datetime import date, timedelta
 import openpyxl
 import pytest
 
-from taizhang.domain.indicators.movements import CountedYear
 from taizhang.domain.indicators.return_form import compare_with_last_year, find_faults, load_return_form
 from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
-from taizhang.domain.orgs.models import Membership, Person
+from taizhang.domain.orgs.actions.placements import move_organization
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.actions.returns import save_annual_return
-from taizhang.domain.reports.statistics.counts import count_columns
+from taizhang.domain.reports.statistics.counts import ReturnCount
 from taizhang.domain.reports.statistics.returns import (
     ReturnLine,
     ReturnSheet,
     read_return_workbook,
     write_return_workbook,
 )
-from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import add_years
 from tests.factories import orgs
@@ -54,13 +54,13 @@ def movements(numbers: dict[str, int]) -> dict[str, int]:
 
 
 def count_members(path: str, year: int, on: date) -> dict[str, dict[str, int]]:
-    return dict(count_columns(CountedYear.of(path, year, on)))
+    return dict(ReturnCount(Placement.objects.on(on).get(path=path), year, on).count())
 
 
 def list_behind(top: str, unit: str, code: str) -> list:
     """List the rows behind a number of 2018."""
-    year, column = CountedYear.of(top, 2018, DAY), load_return_form().columns[code]
-    return list(find_rows(year, unit, column, find_change_days(year, unit, column)))
+    count = ReturnCount(Placement.objects.on(DAY).get(path=top), 2018, DAY)
+    return count.read(unit, load_return_form().columns[code]).list_rows()
 
 
 def counted(street, year: int = 2018) -> dict[str, dict[str, int]]:
@@ -143,7 +143,7 @@ def test_what_is_not_known_of_somebody_is_named_with_him(street):
     numbers = count_members(path, 2018, DAY)
     assert not list(find_faults(numbers))
     assert [numbers[unit]["schooling_unknown"] for unit in (path, below)] == [1, 1]
-    assert [row.person for row in list_behind(path, below, "schooling_unknown")] == [someone]
+    assert [row.key for row in list_behind(path, below, "schooling_unknown")] == [someone.memberships.get().pk]
     assert not list_behind(path, below, "sex_unknown")
 
 
@@ -185,6 +185,23 @@ def test_an_admission_counts_for_the_branch_that_admitted(street):
     found = counted(street)
     assert movements(found["甲支部"]) == {"recruited": 1, "moved_out": 1}
     assert movements(found["乙支部"]) == {"moved_in": 1, "total": 1}
+
+
+def test_a_branch_that_is_put_under_a_community_leaves_its_own_line(street):
+    branch = orgs.branch(street, name="甲支部")
+    community = orgs.organization(Kind.COMMUNITY, street)
+    member(branch)
+    former = placement(branch, DAY).path
+    move_organization(organization=branch, under=community, on=date(2018, 3, 1), because="调整", by=orgs.SEED)
+    top = placement(street, DAY).path
+    numbers = count_members(top, 2018, DAY)
+    assert {path: movements(counts) for path, counts in numbers.items()} == {
+        top: {"before": 1, "total": 1},
+        former: {"before": 1, "moved_out": 1},
+        placement(community, DAY).path: {"moved_in": 1, "total": 1},
+    }
+    assert not list(find_faults(numbers))
+    assert [len(list_behind(top, former, code)) for code in ("before", "moved_out", "total")] == [1, 1, 0]
 
 
 def test_a_year_begins_with_what_was_reported_of_the_last(street):

@@ -3,22 +3,50 @@
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import cache, partial
 from operator import attrgetter
+from typing import Any
 
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
+from taizhang.domain.access.visibility import PRESENT_DETAILS
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.filling.sources.people import OUT_OF_SCOPE, People
 from taizhang.domain.filling.sources.source import Missing, Row
 from taizhang.domain.filling.words import list_words
-from taizhang.domain.indicators.return_form import UNKNOWN, ReturnColumn, Subject, load_return_form
+from taizhang.domain.indicators.return_form import (
+    UNKNOWN,
+    FactValue,
+    ReturnColumn,
+    Subject,
+    load_return_form,
+)
+from taizhang.domain.orgs.code_lists import load_code_list
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models.person import Sex
 from taizhang.domain.reports.fields.scope import ReportedDuty
-from taizhang.domain.reports.statistics.counts import FACT_SOURCES, PRESENT_FACTS
+from taizhang.kernel.periods import full_years
+
+HAN_CODE = "01"  # GB/T 3304
+SEX_CODES: Mapping[int, str] = {Sex.MALE: "male", Sex.FEMALE: "female"}
+# What the tables ask about members: where it is entered, and what that means on a day.
+FACT_SOURCES: Mapping[str, tuple[str, Callable[[Any, date], FactValue]]] = {
+    "standing": ("standing", lambda standing, _on: standing),
+    "sex": ("person__sex", lambda sex, _on: SEX_CODES.get(sex, UNKNOWN)),
+    "minority": ("person__ethnicity", lambda code, _on: {"": UNKNOWN, HAN_CODE: "han"}.get(code, "minority")),
+    "floating": ("is_floating", lambda is_floating, _on: "floating" if is_floating else "resident"),
+    "age": ("person__born_on", lambda born, on: full_years(born, on) if born else UNKNOWN),
+    "schooling": ("person__education", lambda text, _on: load_code_list("schooling").classify(text) or UNKNOWN),
+    "joined": ("person__joined_on", lambda joined, _on: joined.isoformat() if joined else UNKNOWN),
+    "occupation": ("person__job", lambda text, _on: load_code_list("occupation").classify(text) or UNKNOWN),
+}
+PRESENT_FACTS = frozenset(
+    fact for fact, (source, _convert) in FACT_SOURCES.items() if source.removeprefix("person__") in PRESENT_DETAILS
+)
 
 OF_MEMBERS, OF_ORGANIZATIONS, OF_GATHERINGS = "members", "organizations", "gatherings"
 RANGE = re.compile(r"(age|years):([0-9]{1,3})?-([0-9]{1,3})?")

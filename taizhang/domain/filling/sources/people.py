@@ -26,7 +26,6 @@ from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Sex, Standing
-from taizhang.domain.reports.statistics.counts import find_members
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.periods import full_years
@@ -173,6 +172,11 @@ class People:
     def _find_post_start(self, row: Row) -> date | str:
         posts = self.posts_by_person[row.item.person.id]
         return posts[0].starts_on if posts else ""
+
+
+def find_members(path: str, on: date) -> Any:
+    """Find the memberships at or below a path on a day, with their places."""
+    return Membership.objects.on(on).placed(on).under(path).order_by()
 
 
 def load_members(memberships: QuerySet[Any], on: date) -> list[Row]:

@@ -14,7 +14,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.conditions import OF_MEMBERS, OF_ORGANIZATIONS
 from taizhang.domain.filling.sources.counts import Measure, count_rows
-from taizhang.domain.filling.sources.people import VIEW, People, load_members
+from taizhang.domain.filling.sources.people import VIEW, People, find_members, load_members
 from taizhang.domain.filling.sources.places import list_places
 from taizhang.domain.filling.sources.source import Counted, Row, group_by_place
 from taizhang.domain.indicators.movements import BEFORE, TOTAL
@@ -23,7 +23,6 @@ from taizhang.domain.orgs.kinds import Kind, Level
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.fields.years import LEVELS, MEMBERSHIP_NOUN, ORGANIZATION_PARTS, PLACE_NOUN, find_days
-from taizhang.domain.reports.statistics.counts import find_members
 from taizhang.kernel import trees
 from taizhang.kernel.periods import Period
 

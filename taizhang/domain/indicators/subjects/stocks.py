@@ -7,7 +7,6 @@ from taizhang.domain.indicators.definitions import Line
 from taizhang.domain.indicators.frames import Frame
 from taizhang.domain.indicators.movements import Change, CountedYear, find_roster_start
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.kernel import trees
 
 
 def move_to_roster(frame: Frame) -> Frame:
@@ -33,4 +32,4 @@ def list_change_lines(changes: Iterable[Change], arrivals: Iterable[str]) -> Ite
     for change in changes:
         direction = {"added": 1, "net": 1} if change.movement in arrivals else {"gone": 1, "net": -1}
         amounts = {change.movement: 1, **direction}
-        yield Line(change.row_id, change.row_path, amounts, trees.label(change.path), change.day)
+        yield Line(change.row_id, change.row_path, amounts, change.label, change.day)

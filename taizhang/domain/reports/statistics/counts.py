@@ -1,49 +1,81 @@
-"""Count members and organisations for the columns of the annual return."""
+"""Read the columns of the annual return from the catalogue of indicators."""
 
-from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from datetime import date
-from typing import Any
+from typing import NamedTuple
 
-from django.db.models import Count
+from django.utils.functional import cached_property
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.editions import SuppliedRule
-from taizhang.domain.access.visibility import PRESENT_DETAILS
-from taizhang.domain.indicators.movements import BEFORE, RECRUITED, TOTAL, Change, CountedYear
-from taizhang.domain.indicators.return_form import (
-    ADMITTED_FACTS,
-    UNKNOWN,
-    FactValue,
-    Numbers,
-    Subject,
-    find_columns,
-    load_return_form,
-)
-from taizhang.domain.orgs.absences import is_absent
-from taizhang.domain.orgs.code_lists import load_code_list
-from taizhang.domain.orgs.models import Membership
-from taizhang.domain.orgs.models.absence import AbsenceKind
-from taizhang.domain.orgs.models.person import Sex
-from taizhang.kernel.periods import full_years
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.movements import TOTAL, CountedYear
+from taizhang.domain.indicators.numbers import Number
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.return_form import ADMITTED_PREFIX, Numbers, ReturnColumn, Subject, load_return_form
+from taizhang.domain.indicators.terms import AND
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+from taizhang.kernel.periods import Period
 
-HAN_CODE = "01"  # GB/T 3304
-SEX_CODES: Mapping[int, str] = {Sex.MALE: "male", Sex.FEMALE: "female"}
-# What the tables ask about members: where it is entered, and what that means on a day.
-FACT_SOURCES: Mapping[str, tuple[str, Callable[[Any, date], FactValue]]] = {
-    "standing": ("standing", lambda standing, _on: standing),
-    "sex": ("person__sex", lambda sex, _on: SEX_CODES.get(sex, UNKNOWN)),
-    "minority": ("person__ethnicity", lambda code, _on: {"": UNKNOWN, HAN_CODE: "han"}.get(code, "minority")),
-    "floating": ("is_floating", lambda is_floating, _on: "floating" if is_floating else "resident"),
-    "age": ("person__born_on", lambda born, on: full_years(born, on) if born else UNKNOWN),
-    "schooling": ("person__education", lambda text, _on: load_code_list("schooling").classify(text) or UNKNOWN),
-    "joined": ("person__joined_on", lambda joined, _on: joined.isoformat() if joined else UNKNOWN),
-    "occupation": ("person__job", lambda text, _on: load_code_list("occupation").classify(text) or UNKNOWN),
+COUNTED = {
+    Subject.MEMBERS: "members",
+    Subject.ADMITTED: "members.recruited",
+    Subject.ORGANIZATIONS: "organizations.all",
 }
-PRESENT_FACTS = frozenset(
-    fact for fact, (source, _convert) in FACT_SOURCES.items() if source.removeprefix("person__") in PRESENT_DETAILS
-)
-Tally = tuple[str, Sequence[str], int]  # the path of an organisation, codes of columns, and what each of them gains
+
+
+class Unit(NamedTuple):
+    """An organisation that has a line in a return."""
+
+    code: str
+    name: str
+
+
+class ReturnCount:
+    """The return of an organisation and a year. It is the same for all who may open it."""
+
+    def __init__(self, place: Placement, year: int, on: date) -> None:
+        self.days = CountedYear.of(place.path, year, on)
+        self._place = place
+        self._year = Period.of_year(year)
+        self._catalogue = Catalogue(on)
+        self._calculation = Calculation(Viewer(None, on, on), place, by_place=True)
+
+    @cached_property
+    def units(self) -> Mapping[str, Unit]:
+        """The organisation and those that were directly below it on any day of the year, by path."""
+        top = self._place.path
+        places = {trees.rebased(place.path, top): place for place in self.days.places}
+        below = sorted(path for path in places if trees.parent(path) == top)
+        own = Unit(self._place.organization.code, self._place.short_name)
+        return {top: own} | {path: Unit(places[path].organization__code, places[path].short_name) for path in below}
+
+    def count(self) -> Numbers:
+        """Count every column of every unit; omit empty ones.
+
+        The two stocks and the changes are counted independently, so that their balance is a real check.
+        """
+        terms = {code: self._catalogue.parse(name_term(column)) for code, column in load_return_form().columns.items()}
+        self._calculation.load((term, self._year) for term in terms.values())
+        areas = list(map(self._find_area, self.units))
+        counts: dict[str, dict[str, int]] = {path: {} for path in self.units}
+        for code, term in terms.items():
+            for path, number in zip(self.units, self._calculation.read_column(term, self._year, areas), strict=True):
+                if number.part:
+                    counts[path][code] = int(number.part)
+        return counts
+
+    def read(self, path: str, column: ReturnColumn) -> Number:
+        """Return one number of a unit."""
+        return self._calculation.read(self._catalogue.parse(name_term(column)), self._year, self._find_area(path))
+
+    def _find_area(self, path: str) -> Area:
+        """Find what a line covers. A unit that was put under another one leaves its line, so that the lines add up."""
+        is_regrouped = trees.label(path) in self.days.regrouped
+        return Area.of(path)._replace(parent=trees.label(self._place.path) if is_regrouped else "")
 
 
 def list_supplied_rules() -> Iterator[SuppliedRule]:
@@ -51,76 +83,11 @@ def list_supplied_rules() -> Iterator[SuppliedRule]:
     yield SuppliedRule(_("Tables of the annual return"), load_return_form().editions)
 
 
-def count_columns(year: CountedYear) -> Numbers:
-    """Count every column, for an organisation and each directly below; omit empty ones.
-
-    The two stocks and the changes are counted independently, so that their balance is a real check.
-    """
-    numbers = defaultdict[str, Counter[str]](Counter, {year.path: Counter()})
-
-    def add(path: str, codes: Sequence[str], number: int) -> None:
-        numbers[path].update(dict.fromkeys(codes, number))
-
-    for unit, codes, number in (*_count_members(year), *_count_organizations(year)):
-        for path in {year.path, unit}:
-            add(path, codes, number)
-    changes = list(year.list_member_changes())
-    for tally in (
-        *_count_changes(Subject.MEMBERS, changes),
-        *_count_changes(Subject.ORGANIZATIONS, year.list_organization_changes()),
-        *_count_admitted(year, [change for change in changes if change.movement == RECRUITED]),
-    ):
-        if tally[0] == year.find_unit(tally[0]):
-            add(*tally)
-    return {path: dict(counted) for path, counted in numbers.items()}
-
-
-def find_members(path: str, on: date) -> Any:
-    """Find the memberships at or below a path on a day, with their places."""
-    return Membership.objects.on(on).placed(on).under(path).order_by()
-
-
-def _count_members(year: CountedYear) -> Iterator[Tally]:
-    """Count the opening stock, and the closing stock by each fact."""
-    for path, number in find_members(year.path, year.opening).values_list("org_path").annotate(Count("pk")):
-        yield year.find_unit(path), find_columns(Subject.MEMBERS, "movement", BEFORE), number
-    members = find_members(year.path, year.closing).annotate(is_floating=is_absent(AbsenceKind.FLOATING, year.closing))
-    rows = list(members.values_list("org_path", *(source for source, _convert in FACT_SOURCES.values())))
-    unit_of = {path: year.find_unit(path) for path in {row[0] for row in rows}}
-    units = [unit_of[row[0]] for row in rows]
-    for unit, number in Counter(units).items():
-        yield unit, find_columns(Subject.MEMBERS, "movement", TOTAL), number
-    for position, fact in enumerate(FACT_SOURCES, start=1):
-        yield from _count_fact(Subject.MEMBERS, fact, units, [row[position] for row in rows], year.closing)
-
-
-def _count_admitted(year: CountedYear, admissions: Sequence[Change]) -> Iterator[Tally]:
-    memberships = Membership.objects.filter(pk__in={change.row_id for change in admissions})
-    sources = (FACT_SOURCES[fact][0] for fact in ADMITTED_FACTS)
-    rows = {row[0]: row for row in memberships.values_list("pk", *sources)}
-    paths = [change.path for change in admissions]
-    for position, fact in enumerate(ADMITTED_FACTS, start=1):
-        values = [rows[change.row_id][position] for change in admissions]
-        yield from _count_fact(Subject.ADMITTED, fact, paths, values, year.closing)
-
-
-def _count_fact(subject: Subject, fact: str, paths: Sequence[str], values: Sequence[Any], on: date) -> Iterator[Tally]:
-    """Count people by their paths and stored values, each of which is classified once: there may be 100,000."""
-    _source, convert = FACT_SOURCES[fact]
-    columns = {value: find_columns(subject, fact, convert(value, on)) for value in set(values)}
-    for (path, codes), number in Counter(zip(paths, map(columns.__getitem__, values), strict=True)).items():
-        yield path, codes, number
-
-
-def _count_organizations(year: CountedYear) -> Iterator[Tally]:
-    for place in year.primary_places:
-        facts = [("movement", BEFORE)] if place.starts_on <= year.opening else []
-        if (place.ends_on or date.max) >= year.closing:
-            facts += [("movement", TOTAL), ("kind", place.kind), ("category", place.category)]
-        codes = [code for fact, value in facts for code in find_columns(Subject.ORGANIZATIONS, fact, value)]
-        yield year.find_unit(place.path), codes, 1
-
-
-def _count_changes(subject: Subject, changes: Iterable[Change]) -> Iterator[Tally]:
-    for (path, movement), number in Counter((change.path, change.movement) for change in changes).items():
-        yield path, find_columns(subject, "movement", movement), number
+def name_term(column: ReturnColumn) -> str:
+    """Return the code of the term that a column shows."""
+    counted = COUNTED[column.subject]
+    if column.fact == "movement":
+        return counted if TOTAL in column.values else f"{column.subject}.{column.code.removeprefix('org_')}"
+    if column.fact == "age" and not column.is_unknown:
+        return f"{counted}{AND}age:{column.least or ''}-{column.most or ''}"
+    return counted + AND + column.code.removeprefix(ADMITTED_PREFIX)

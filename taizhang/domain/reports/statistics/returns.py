@@ -15,7 +15,7 @@ from math import ceil
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from taizhang.core.cache import cached
+from taizhang.core.cache import cached_as
 from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.duties.corrections import Aspect, describe_correction
@@ -32,8 +32,7 @@ from taizhang.domain.indicators.return_form import (
 )
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.models import AnnualReturn
-from taizhang.domain.reports.statistics.counts import count_columns
-from taizhang.kernel import trees
+from taizhang.domain.reports.statistics.counts import ReturnCount, Unit
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.tables.cells import CellError, Sheet, cell_text, filled, is_blank
@@ -89,13 +88,6 @@ class ColumnPlaces:
         return min(self.columns.values())
 
 
-class Unit(NamedTuple):
-    """An organisation that has a line in a return."""
-
-    code: str
-    name: str
-
-
 class AnnualReturnView(NamedTuple):
     """A return with its days and its faults, and what was saved of its year."""
 
@@ -147,9 +139,8 @@ def read_return_workbook(path: Path) -> ReturnSheet:
 
 def load_annual_return(place: Placement, year: int, today: date) -> AnnualReturnView:
     """Load the return of a year from the register, compared with the saved one of the year before."""
-    days, below, numbers = _count(place.path, year, today)
-    units = {place.path: Unit(place.organization.code, place.short_name), **below}
-    lines = [ReturnLine(code, name, numbers.get(path, {})) for path, (code, name) in units.items()]
+    days, units, numbers = cached_as(("annual return", place.pk, year, today), lambda: _count(place, year, today))
+    lines = [ReturnLine(code, name, numbers[path]) for path, (code, name) in units.items()]
     by_code = {line.code: line.numbers for line in lines}
     rows = AnnualReturn.objects.filter(organization=place.organization, year__in=(year - 1, year))
     kept_of = {row.year: row for row in rows}
@@ -168,17 +159,6 @@ def find_holding_seal(saved: AnnualReturn | None) -> Seal | None:
     year = Period.of_year(saved.year)
     seals = Seal.objects.standing().of(saved.organization_id)
     return seals.filter(first_on=year.first, last_on=year.last, at__gte=saved.kept_at).first()
-
-
-def list_units(place: Placement, year: CountedYear) -> dict[str, Unit]:
-    """List by path an organisation and those that were directly below it on any day of a year."""
-    return {place.path: Unit(place.organization.code, place.short_name), **_list_lower_units(year)}
-
-
-def _list_lower_units(year: CountedYear) -> dict[str, Unit]:
-    places = ((trees.rebased(place.path, year.path), place) for place in year.places)
-    below = {path: place for path, place in places if trees.parent(path) == year.path}
-    return {path: Unit(below[path].organization__code, below[path].short_name) for path in sorted(below)}
 
 
 def _arrange_tables(subject: Subject) -> list[ReturnTable]:
@@ -322,8 +302,6 @@ def _no_return() -> Refused:
     )
 
 
-@cached
-def _count(path: str, year: int, on: date) -> tuple[CountedYear, Mapping[str, Unit], Numbers]:
-    """Count an organisation and those directly below; return the days, those below and the numbers, by path."""
-    counted = CountedYear.of(path, year, on)
-    return replace(counted), _list_lower_units(counted), count_columns(counted)  # a copy, without the loaded rows
+def _count(place: Placement, year: int, on: date) -> tuple[CountedYear, Mapping[str, Unit], Numbers]:
+    counted = ReturnCount(place, year, on)
+    return replace(counted.days), counted.units, counted.count()  # The days are a copy, without the loaded rows.

@@ -27,7 +27,7 @@ from taizhang.web.ui.lists.views import Listing
 from taizhang.web.ui.pages import PageRequest
 
 TEMPLATE = "reports/statistics/rows.html"
-ChangeDays = Mapping[UUID, date] | None
+ChangeDays = Mapping[UUID, date | None] | None
 
 
 @dataclass(frozen=True)

@@ -2,6 +2,7 @@
 
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Min, Q, QuerySet
 from django.http import HttpResponse, HttpResponseBase
@@ -17,19 +18,18 @@ from taizhang.domain.access.visibility import Visibility
 from taizhang.domain.duties.corrections import Aspect
 from taizhang.domain.indicators.movements import TOTAL, CountedYear
 from taizhang.domain.indicators.return_form import ADMITTED_PREFIX, ReturnColumn, Subject, load_return_form
+from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.imports.storage import temporary_file
-from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.reports.actions.returns import save_annual_return
-from taizhang.domain.reports.statistics.counts import PRESENT_FACTS
+from taizhang.domain.reports.statistics.counts import ReturnCount
 from taizhang.domain.reports.statistics.returns import (
     ReturnSheet,
     find_holding_seal,
-    list_units,
     load_annual_return,
     read_return_workbook,
     write_return_workbook,
 )
-from taizhang.domain.reports.statistics.rows import find_change_days, find_rows
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.orgs.context import has_permission_over
@@ -86,18 +86,20 @@ def statistics(request: PageRequest, code: str) -> HttpResponse:
 def people(request: PageRequest, code: str) -> HttpResponseBase:
     """List the members or the organisations behind a number."""
     place, year, column = find_organization(request, code), requested_year(request), _find_column(request)
-    counted = CountedYear.of(place.path, year, _find_day(request))
-    units = {unit.code: (path, unit.name) for path, unit in list_units(place, counted).items()}
+    counted = ReturnCount(place, year, _find_day(request))
+    units = {unit.code: (path, unit.name) for path, unit in counted.units.items()}
     if column is None or (request.GET.get("unit") or code) not in units:
         raise _unknown_cell(year)
     unit, unit_name = units[request.GET.get("unit") or code]
     mention_corrections(request, place, Period.of_year(year), [Aspect.PARTICULARS, Aspect.HISTORY])
-    days = find_change_days(counted, unit, column)
-    rows, omitted = _keep_visible(request, counted, column, find_rows(counted, unit, column, days))
+    number = counted.read(unit, column)
+    dated = {row.key: row.day for row in number.list_rows()}
+    days = dated if number.term.subject.load else None
+    rows, omitted = _keep_visible(request, counted.days, number.term, list(dated))
     if column.subject is Subject.ORGANIZATIONS:
         listing, asked, rows = lists.build_organization_list(request, column, rows, days)
     else:
-        listing, asked, rows = lists.build_member_list(request, column, rows, days, counted.closing)
+        listing, asked, rows = lists.build_member_list(request, column, rows, days, counted.days.closing)
     context = {"unit_name": unit_name, "place": place, "year": year, "code": code, **omitted}
     return render_list(request, listing, asked, rows, context=context)
 
@@ -140,19 +142,21 @@ def _find_day(request: PageRequest) -> date:
 
 
 def _keep_visible(
-    request: PageRequest, counted: CountedYear, column: ReturnColumn, rows: QuerySet[Any]
+    request: PageRequest, counted: CountedYear, term: Term, keys: list[UUID]
 ) -> tuple[QuerySet[Any], dict[str, int]]:
     """Keep the rows that the user may list, and say how many others the return counts."""
     visibility = Visibility.of(request.account, request.today)
-    if column.subject is Subject.ORGANIZATIONS:  # One that has moved away is still named, unlike its members.
+    visible: QuerySet[Any]
+    if term.subject.noun == "placement":  # One that has moved away is still named, unlike its members.
         inside = {place.organization_id for place in counted.places if covered(visibility.scope, place.path)}
         reached = policy.standing_in(visibility.scope, on=request.today)
-        visible = rows.filter(Q(organization__in=inside) | Q(organization__in=reached))
+        visible = Placement.objects.filter(Q(organization__in=inside) | Q(organization__in=reached), pk__in=keys)
     else:
-        visible = visibility.filter_roster(rows, by_present_details=column.fact in PRESENT_FACTS)
+        members = Membership.objects.filter(pk__in=keys)
+        visible = visibility.filter_roster(members, by_present_details=term.by_present_details)
     if visibility.scope.boundless:
         return visible, {"hidden": 0}
-    count = rows.count()
+    count = len(keys)
     return visible, {"hidden": count - visible.count(), "count": count}
 
 
