@@ -15,7 +15,7 @@ from django.utils.functional import cached_property
 
 from taizhang.core.cache import cached_as
 from taizhang.domain.indicators.conditions import build_filter
-from taizhang.domain.indicators.definitions import Tally
+from taizhang.domain.indicators.definitions import ALL_ROWS, ROWS_OF, Line, Tally
 from taizhang.domain.indicators.frames import Frame
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.indicators.selections import Selection, Source, Test, select_amount
@@ -136,9 +136,20 @@ def _group_lines(sources: list[Source], tests: list[Test], tallies: list[Tally])
         if tests and lines:
             rows = source.select().filter(pk__in={line.key for line in lines})
             results.update(rows.values_list("pk", _select_results(tests, source.frame)))
+        groups = defaultdict[tuple[str, str], list[Line]](list)
         for line in lines:
-            amounts = (line.find_amount(tally.name) for tally in tallies)
-            yield (position, results[line.key], line.only_for or line.path, *amounts)
+            groups[results[line.key] if tests else "", line.only_for or line.path].append(line)
+        for keys, alike in groups.items():
+            yield (position, *keys, *(_add_lines(alike, tally) for tally in tallies))
+
+
+def _add_lines(lines: list[Line], tally: Tally) -> Any:
+    name = tally.name.removeprefix(ROWS_OF)
+    counted = lines if name == ALL_ROWS else [line for line in lines if name in line.amounts]
+    if tally.distinct:
+        return [line.identity for line in counted]
+    amounts = [line.amounts.get(tally.name, 1) for line in counted]
+    return amounts if tally.extreme else sum(amounts)
 
 
 def _select_results(tests: list[Test], frame: Frame) -> Any:

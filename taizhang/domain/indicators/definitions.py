@@ -74,6 +74,7 @@ class Line(NamedTuple):
     amounts: Mapping[str, Amount]
     only_for: str = ""  # the label of the one organisation for which it counts, instead of all on its path
     day: date | None = None
+    identity: UUID | None = None  # what a distinct count counts once
 
     def find_amount(self, name: str) -> Amount | None:
         """Return what it adds to the tally with a name; None if it does not belong to it."""

@@ -74,4 +74,5 @@ def _list_lines(selection: Selection) -> Iterator[Row]:
         keys = set(selection.source.select().filter(selection.build_filter(), pk__in=keys).values_list("pk", flat=True))
     for line in lines:
         if line.key in keys:
-            yield Row(line.key, line.path, line.day, line.find_amount(name) or 0, only_for=line.only_for)
+            identity = line.identity if selection.tally.distinct else None
+            yield Row(line.key, line.path, line.day, line.find_amount(name) or 0, identity, line.only_for)
