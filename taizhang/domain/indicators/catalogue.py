@@ -30,7 +30,17 @@ from taizhang.kernel.periods import Period
 
 Provider: TypeAlias = Callable[["Catalogue"], Iterable[Subject]]
 # The files in `subjects`, in the order of pages.
-OWN_SUBJECTS = ("members", "organizations", "gatherings", "duties", "visits", "findings", "scores")
+OWN_SUBJECTS = (
+    "members",
+    "organizations",
+    "gatherings",
+    "attendance",
+    "duties",
+    "points",
+    "visits",
+    "findings",
+    "scores",
+)
 LONGEST_CODE = 300
 _PROVIDERS: list[Provider] = []
 

@@ -1,11 +1,13 @@
 """Balances: what the ledger's rows come to by the rules of their year, now or as they were known on a day."""
 
+from collections import defaultdict
 from collections.abc import Iterable
 from datetime import date
+from functools import cache
 from typing import Any
 from uuid import UUID
 
-from django.db.models import QuerySet, Sum
+from django.db.models import Q, QuerySet, Sum
 
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import bind_keys, prepare_all
@@ -42,6 +44,21 @@ def person_balances(person_ids: Iterable[UUID], year: int, on: date | None = Non
         prepare_all(PointEntry).filter(person_id__in=bind_keys(ids)).then(_sums, "person_id", year, on).fetch_tuples()
     )
     return _folded(sums, ids, year, load_book(year, Holder.MEMBER, on))
+
+
+def calculate_totals(entries: EntryQuerySet, key: str, book: Book) -> defaultdict[UUID, int]:
+    """Calculate only the totals of a year's standing entries, by the holder in a column; most have the same sums."""
+
+    @cache
+    def fold(*sums: int | None) -> int:
+        posted = zip(book.rules, sums, strict=False)
+        return calculate_balance(
+            (Entry(rule.code, raw, date.min) for rule, raw in posted if raw is not None), book
+        ).total
+
+    by_rule = {f"sum_{number}": Sum("amount", filter=Q(rule=rule.code)) for number, rule in enumerate(book.rules)}
+    rows = entries.order_by().values_list(key).annotate(**by_rule)
+    return defaultdict(fold, {holder: fold(*sums) for holder, *sums in rows})
 
 
 def find_entries(

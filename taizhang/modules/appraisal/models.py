@@ -1,11 +1,13 @@
 """Store appraisals with their grades, sealed notes of talks, and the scores of members."""
 
+from datetime import date
 from typing import Self
 
 from django.db import models
 from django.db.models import Exists, F, OuterRef, Q
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.days import end_of_day
 from taizhang.core.models import AppendOnly, BaseModel
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.ballots.models import Ballot
@@ -13,6 +15,7 @@ from taizhang.domain.orgs.models import Membership, Organization, Person, Placed
 from taizhang.domain.orgs.models.placement import on_day
 from taizhang.domain.orgs.secrets import SecretField
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reviews.models import select_state
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State
 
@@ -85,18 +88,21 @@ class DiscardedSheet(BaseModel):
         return str(self.activity_id)
 
 
-class LineQuerySet(models.QuerySet["AppraisalLine"]):
+class LineQuerySet(PlacedQuerySet["AppraisalLine"]):
     """Sets of lines."""
+
+    organization_field = "appraisal__organization"
 
     def on_roll(self) -> Self:
         """Leave out those who turn out to have left before the gathering, unless the grades are announced."""
         is_announced = Q(appraisal__announced_at__isnull=False)
         return self.filter(is_announced | was_member("person", "appraisal__activity__held_on"))
 
-    def announced(self) -> Self:
-        """Find the lines that their members may read, the latest year first."""
-        lines = self.filter(appraisal__announced_at__isnull=False)
-        lines = lines.exclude(appraisal__activity__submission__state=State.WITHDRAWN)
+    def announced(self, on: date | None = None) -> Self:
+        """Find the lines that their members may read, now or as it was known on a day; the latest year first."""
+        is_announced = Q(appraisal__announced_at__lt=end_of_day(on)) if on else Q(appraisal__announced_at__isnull=False)
+        lines = self.alias(known_state=select_state("appraisal__activity__submission", on))
+        lines = lines.filter(is_announced, ~Q(known_state=State.WITHDRAWN))
         return lines.order_by("-appraisal__year", "-takes_part", "-appraisal__announced_at")
 
 

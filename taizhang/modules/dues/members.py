@@ -215,11 +215,8 @@ def select_entries(
     memberships = Membership.objects.exclude(person__registration__in=NOT_PAYING)
     temporary = Placement.objects.filter(kind=Kind.TEMPORARY_BRANCH)
     reliefs = Relief.objects.standing_on(on).filter(state=State.ACCEPTED)
-    assessments = Assessment.objects.standing_on(on)
     if isinstance(on, LockedDay):
         reliefs = reliefs.exclude(Exists(select_approvals(OuterRef("pk")).filter(at__gte=on.cutoff)))
-    elif on != date.max:
-        assessments = assessments.exclude(Exists(select_seals("recorded_at").filter(last_on__gte=on)))
     booked = Payment.objects.booked("paid_on", on) if payments is None else payments
     assessed = ("amount", "band", "organization_id", "paid_through", "known_from")
     return people.annotate(
@@ -228,12 +225,20 @@ def select_entries(
         temporary=select_rows(
             temporary.alias(person=F("organization__memberships__person")), "organization_id", **DAYS
         ),
-        assessed=select_rows(assessments, *assessed, first="starts_on"),
+        assessed=select_rows(find_assessments(on), *assessed, first="starts_on"),
         reductions=select_rows(
             reliefs, "amount", "organization_id", first="first_month", last="last_month", approved_on="decided_on"
         ),
         receipts=select_rows(booked.exclude(month=None), *Receipt._fields),
     )
+
+
+def find_assessments(on: date) -> QuerySet[Assessment]:
+    """Find the assessments that stand on a day, without those that were entered while the day was locked."""
+    assessments = Assessment.objects.standing_on(on)
+    if isinstance(on, LockedDay) or on == date.max:
+        return assessments
+    return assessments.exclude(Exists(select_seals("recorded_at").filter(last_on__gte=on)))
 
 
 def select_approvals(relief: UUID | OuterRef) -> QuerySet[AuditEntry]:

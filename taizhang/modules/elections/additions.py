@@ -22,7 +22,7 @@ from taizhang.modules.elections.choices import Contest, ElectionStage
 from taizhang.modules.elections.grounds import list_grounds
 from taizhang.modules.elections.lookups import REVIEW, VIEW, WRITE, find_own_elections, may
 from taizhang.modules.elections.models import Candidate, Election, Exclusion
-from taizhang.modules.elections.terms import is_due, with_terms
+from taizhang.modules.elections.terms import is_due, is_overdue, with_terms
 from taizhang.web.additions import Addition, Lookup, OfficeYear, ToDo
 from taizhang.web.me.cards import Line, Sheet
 from taizhang.web.ui.desk import Desk, View
@@ -88,7 +88,7 @@ def add_to_year_end(request: PageRequest, closing: OfficeYear) -> Iterator[Addit
     """Tell an office how many elections the next year brings."""
     last_on = closing.period.next.last
     places = with_terms(within(request, Placement.objects.all(), VIEW)).filter(term_ends_on__lte=last_on)
-    counts = {"count": Count("pk"), "ended": Count("pk", filter=Q(term_ends_on__lt=request.today))}
+    counts = {"count": Count("pk"), "ended": Count("pk", filter=is_overdue(request.today))}
     yield Lookup(
         places.order_by().values(all=Value(1)).annotate(**counts), EndingTerms, partial(_describe_terms, last_on)
     )

@@ -12,7 +12,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.search import matches_words
 from taizhang.modules.elections.choices import ElectionStage
-from taizhang.modules.elections.terms import is_due
+from taizhang.modules.elections.terms import is_due, is_overdue
 from taizhang.web.ui import clock
 from taizhang.web.ui.lists.chips import Chip
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
@@ -83,7 +83,7 @@ class TermFilter(Filter):
             "": Q(),
             "due": is_due(on),
             "unprepared": is_due(on) & Q(election_id=None),
-            "overdue": Q(term_ends_on__lt=on),
+            "overdue": is_overdue(on),
             "under_way": Q(election_id__isnull=False),
             "submitted": Q(election_stage=ElectionStage.SUBMITTED),
             "unknown": Q(elected_on=None),

@@ -4,6 +4,7 @@ from datetime import date
 from typing import Any
 
 from django.db.models import DateField, F, Func, OuterRef, Q, QuerySet, Subquery, Value
+from django.db.models.expressions import Combinable
 from django.db.models.functions import Coalesce
 
 from taizhang.domain.orgs.kinds import Kind
@@ -12,6 +13,7 @@ from taizhang.domain.orgs.terms import build_term_years
 from taizhang.kernel.elections import NOTICE_MONTHS
 from taizhang.modules.elections.models import Election
 
+LAST_ELECTION = F("organization__elected_on")
 UNKNOWN_DAY = date(9000, 1, 1)  # sorts an unknown term last
 
 
@@ -23,10 +25,10 @@ class AddMonths(Func):
     output_field = DateField()
 
 
-def with_term_ends(places: QuerySet[Placement]) -> QuerySet[Any]:
+def with_term_ends(places: QuerySet[Placement], elected_on: Combinable = LAST_ELECTION) -> QuerySet[Any]:
     """Annotate organisations that elect with the end of their term, and with the day of its reminder."""
     return places.exclude(kind=Kind.TEMPORARY_BRANCH).annotate(
-        elected_on=F("organization__elected_on"),
+        elected_on=elected_on,
         term_ends_on=AddMonths("elected_on", build_term_years() * 12),
         reminder_on=AddMonths("term_ends_on", Value(-NOTICE_MONTHS)),
     )
@@ -48,3 +50,8 @@ def with_terms(places: QuerySet[Placement]) -> QuerySet[Any]:
 def is_due(on: date) -> Q:
     """Build the condition that a term ends within six months of a day, or has ended."""
     return Q(reminder_on__lte=on)
+
+
+def is_overdue(on: date) -> Q:
+    """Build the condition that a term ended before a day."""
+    return Q(term_ends_on__lt=on)

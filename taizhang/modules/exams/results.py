@@ -8,11 +8,10 @@ from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
 from functools import cache, partial, reduce
 from operator import or_
-from statistics import fmean
-from typing import NamedTuple, cast
+from typing import Any, NamedTuple, cast
 
 from django.core.cache import caches
-from django.db.models import Count, Q
+from django.db.models import Func, IntegerField, OuterRef, Q, QuerySet, Subquery
 
 from taizhang.core.models import AuditEntry
 from taizhang.kernel.exams.answer_sheets import FULL_CREDIT
@@ -85,12 +84,17 @@ class Result:
 
 @dataclass(frozen=True, slots=True)
 class Totals:
-    """What whole groups of people have earned; mean and passes are None while one of their answers waits."""
+    """What whole groups of people have earned; marks and passes are None while one of their answers waits."""
 
     people: int
-    mean: float | None
+    marks: Decimal | None
     passed: int | None
     qualities: Mapping[int, Quality]  # by the number of the question
+
+    @property
+    def mean(self) -> float | None:
+        """The marks of one of them."""
+        return None if self.marks is None else float(self.marks / self.people)
 
 
 class Graded(NamedTuple):
@@ -111,9 +115,9 @@ def describe_passing(exam: Exam) -> dict[str, Decimal | int | None]:
     return {"pass_mark": pass_mark, "needed": count_needed_answers(exam.paper.parts, pass_mark)}
 
 
-def find_corrections(exam: Exam) -> dict[int, KeyCorrection]:
-    """Find the last correction of each question, by its number."""
-    return {correction.number: correction for correction in exam.corrections.all()}
+def find_corrections(exam: Exam, until: datetime | None = None) -> dict[int, KeyCorrection]:
+    """Find the last correction of each question, by its number; with `until`, of those made by that moment."""
+    return {row.number: row for row in exam.corrections.all() if until is None or row.corrected_at <= until}
 
 
 def find_key(question: Question, correction: KeyCorrection | None) -> Key:
@@ -150,29 +154,47 @@ def calculate_totals(exam: Exam, now: datetime) -> Totals:
 
     Paper sheets make groups of their own: who typed nine of them would otherwise learn the marks of the tenth.
     """
+    [(_exam, totals)] = list_totals(Exam.objects.filter(pk=exam.pk), now)
+    return totals
+
+
+def list_totals(exams: QuerySet[Any], now: datetime, until: datetime | None = None) -> Iterator[tuple[Any, Totals]]:
+    """Yield exams, annotated with the number who have `finished`, with their totals by the keys that held `until`."""
+    finished = (
+        Sitting.objects.finished(now)
+        .filter(exam=OuterRef("pk"))
+        .values(number=Func("pk", function="count", output_field=IntegerField()))
+    )
+    answered = finished.exclude(numbers=[])
+    # Besides a new group, only an action on an exam changes its totals.
+    actions = AuditEntry.objects.filter(subject_id=OuterRef("pk")).reverse()
+    for exam in exams.select_related("paper").annotate(
+        finished=Subquery(finished),
+        on_paper=Subquery(answered.filter(ON_PAPER)),
+        on_phones=Subquery(answered.exclude(ON_PAPER)),
+        last_action=Subquery(actions.values("hash")[:1]),
+    ):
+        groups = f"{exam.on_paper // GROUP}-{exam.on_phones // GROUP}"
+        name = f"exam-sums-{exam.last_action}-{groups}-{exam.pk}-{until and until.timestamp()}"
+        yield exam, cast(Totals, caches["counts"].get_or_set(name, partial(_total, exam, now, until)))
+
+
+def _total(exam: Exam, now: datetime, until: datetime | None) -> Totals:
     sittings = Sitting.objects.finished(now).filter(exam=exam).exclude(numbers=[])
-    counts = sittings.aggregate(paper=Count("pk", filter=ON_PAPER), phone=Count("pk", filter=~ON_PAPER))
-    # Besides a new group, only an action on this exam changes them.
-    last_action = AuditEntry.objects.about(exam.pk).values_list("hash", flat=True).last()
-    name = f"exam-totals-{last_action}-{counts['paper'] // GROUP}-{counts['phone'] // GROUP}-{exam.pk}"
-    return cast(Totals, caches["counts"].get_or_set(name, partial(_total, exam, sittings)))
-
-
-def _total(exam: Exam, sittings: SittingQuerySet) -> Totals:
     sittings = sittings.only("numbers", "responses", "credits", "ignores_signs")
     orders = sittings.filter(ON_PAPER).order_by("id"), sittings.exclude(ON_PAPER).order_by("ends_at", "id")
-    series = [list(_grade_all(exam, take_whole_groups(list(order)))) for order in orders]
+    series = [list(_grade_all(exam, take_whole_groups(list(order)), until)) for order in orders]
     counted = [graded for part in series for graded in part]
     sums = [add_marks(graded.marks.values()) for graded in counted]
     if not counted or any(None in graded.shares.values() for graded in counted):
         return Totals(len(counted), None, None, _measure(series))
     pass_mark = calculate_pass_mark(exam)
-    return Totals(len(counted), fmean(sums), sum(marks >= pass_mark for marks in sums), _measure(series))
+    return Totals(len(counted), sum(sums, Decimal(0)), sum(marks >= pass_mark for marks in sums), _measure(series))
 
 
-def _grade_all(exam: Exam, sittings: Sequence[Sitting]) -> Iterator[Graded]:
+def _grade_all(exam: Exam, sittings: Sequence[Sitting], until: datetime | None) -> Iterator[Graded]:
     """Mark many sittings without drawing their papers again; equal answers are marked once."""
-    corrections = find_corrections(exam)
+    corrections = find_corrections(exam, until)
     questions = {pooled.number: pooled.question for pooled in load_pool(exam.paper_id)}
     worth = [part.marks for part in exam.paper.parts for _question in range(part.count)]
 

@@ -98,10 +98,12 @@ def load_spans(people: People | None, newcomers: People) -> defaultdict[UUID, Hi
     return _read_histories(_select_spans(people, newcomers))
 
 
-def select_lessons(people: People | None, rule: HoursRule, on: date, known_on: date | None) -> QuerySet[Any]:
-    """Select person, start and end of each lesson in the year up to a day; of everybody for None."""
+def select_lessons(
+    people: People | None, rule: HoursRule, on: date, known_on: date | None, since: date
+) -> QuerySet[Any]:
+    """Select person, start and end of each lesson between two days of a year; of everybody for None."""
     first, *others = (
-        rows.filter(**{f"{prefix}held_on__year": on.year}).order_by().values_list("person", *_get_times(prefix))
+        rows.filter(**{f"{prefix}held_on__gte": since}).order_by().values_list("person", *_get_times(prefix))
         for _name, rows, prefix in _find_lessons(people, rule.codes, on, known_on)
     )
     return first.union(*others, all=True)

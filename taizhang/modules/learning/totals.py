@@ -4,7 +4,7 @@ What they owe is kept until the roster changes, and the database sums up their l
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal
@@ -16,6 +16,7 @@ from django.db.models.functions import Cast
 
 from taizhang.core.cache import cached, cached_as, watch_tables
 from taizhang.core.models import AuditEntry
+from taizhang.domain.indicators import units
 from taizhang.domain.orgs.models import Membership, Organization
 from taizhang.domain.records.attendance import ROSTER_TABLES
 from taizhang.domain.registers.models import Entry
@@ -38,7 +39,9 @@ from taizhang.modules.learning.hours import (
 )
 from taizhang.modules.learning.models import HomeLesson, Session, SessionAttendance
 
-Owed = dict[str, int]  # hundredths of an hour by person, 0 where the rule does not apply; plain types load fastest
+# Plain types load fastest. A member owes hundredths of an hour, and 0 where the rule does not apply.
+Owed = list[tuple[str, str, int]]  # the membership, the person, and what they owe
+Standing = tuple[str, Outcome, int]  # the membership, its outcome, and the minutes of study
 TABLES = watch_tables(
     *ROSTER_TABLES, *(model._meta.db_table for model in (Entry, Session, SessionAttendance, HomeLesson))
 )
@@ -85,7 +88,10 @@ class Totals:
     @property
     def average(self) -> Decimal | None:
         """The hours of such a member."""
-        return Decimal(round(10 * self.exact_hours / self.expected)).scaleb(-1) if self.expected else None
+        if not self.expected:
+            return None
+        mean = self.exact_hours / self.expected
+        return Decimal(units.HOURS.round(Decimal(mean.numerator) / mean.denominator))
 
 
 def count_by_branch(path: str, on: date, known_on: date | None = None) -> dict[str, Totals]:
@@ -97,17 +103,33 @@ def count_by_branch(path: str, on: date, known_on: date | None = None) -> dict[s
     return cached_as(key, partial(_count_by_branch, path, rule, on, known_on), TABLES, find_records_version())
 
 
-def check_hours(path: str, on: date, known_on: date | None = None) -> dict[str, bool]:
-    """Check for each member at or below a path who owes hours whether they have reached them."""
-    rule = find_hours_rule(on)
-    if rule is None:
-        return {}
-    minutes = _sum_minutes(path, rule, on, known_on)
+def list_standings(
+    path: str, rule: HoursRule, on: date, known_on: date | None, since: date
+) -> dict[str, list[Standing]]:
+    """List the members of a day with their minutes since another day of its year, by the path of their branch."""
+    lessons = select_lessons(_select_people(path, on), rule, on, known_on, since)
+    by_person = Subquery(lessons, output_field=JSONField(), template=MINUTES)
+    minutes = Counter[str](Organization.objects.values_list(by_person, flat=True).first())
     return {
-        key: _has_reached(minutes.get(key, 0), required, rule.norm)
-        for owed in _load_owed(path, rule.norm, on).values()
-        for key, required in owed.items()
-        if required
+        branch: [(key, _judge(minutes[person], required, rule.norm), minutes[person]) for key, person, required in owed]
+        for branch, owed in _load_targets(path, rule.norm, on).items()
+    }
+
+
+def check_hours(path: str, on: date, known_on: date | None = None) -> dict[str, bool]:
+    """Check for each membership at or below a path that owes hours whether they are reached."""
+    rule = find_hours_rule(on)
+    branches = list_standings(path, rule, on, known_on, date(on.year, 1, 1)) if rule else {}
+    people = (
+        {key: person for owed in _load_targets(path, rule.norm, on).values() for key, person, _owed in owed}
+        if rule
+        else {}
+    )
+    return {
+        people[key]: outcome is Outcome.MET
+        for standings in branches.values()
+        for key, outcome, _minutes in standings
+        if outcome is not Outcome.NOT_APPLICABLE
     }
 
 
@@ -118,19 +140,21 @@ def find_records_version() -> str:
 
 
 def _count_by_branch(path: str, rule: HoursRule, on: date, known_on: date | None) -> dict[str, Totals]:
-    minutes = _sum_minutes(path, rule, on, known_on)
-    return {branch: _add_up(owed, minutes, rule.norm) for branch, owed in _load_owed(path, rule.norm, on).items()}
+    branches = list_standings(path, rule, on, known_on, date(on.year, 1, 1))
+    return {branch: _add_up(standings, rule.norm) for branch, standings in branches.items()}
 
 
-def _add_up(owed: Owed, minutes: Mapping[str, int], norm: Norm) -> Totals:
-    pairs = [(minutes.get(key, 0), required) for key, required in owed.items() if required]
-    met = sum(_has_reached(reached, required, norm) for reached, required in pairs)
-    hours = Fraction(sum(reached for reached, _required in pairs), norm.hour_minutes)
-    return Totals(met, len(pairs) - met, len(owed) - len(pairs), hours)
+def _add_up(standings: Sequence[Standing], norm: Norm) -> Totals:
+    counts = Counter(outcome for _key, outcome, _minutes in standings)
+    total = sum(minutes for _key, outcome, minutes in standings if outcome is not Outcome.NOT_APPLICABLE)
+    hours = Fraction(total, norm.hour_minutes)
+    return Totals(counts[Outcome.MET], counts[Outcome.OPEN], counts[Outcome.NOT_APPLICABLE], hours)
 
 
-def _has_reached(minutes: int, required: int, norm: Norm) -> bool:
-    return 100 * minutes >= required * norm.hour_minutes
+def _judge(minutes: int, required: int, norm: Norm) -> Outcome:
+    if not required:
+        return Outcome.NOT_APPLICABLE
+    return Outcome.MET if 100 * minutes >= required * norm.hour_minutes else Outcome.OPEN
 
 
 def _select_people(path: str, on: date) -> People | None:
@@ -138,14 +162,8 @@ def _select_people(path: str, on: date) -> People | None:
     return Membership.objects.on(on).placed(on).under(path).values("person") if above(path) else None
 
 
-def _sum_minutes(path: str, rule: HoursRule, on: date, known_on: date | None) -> dict[str, int]:
-    lessons = select_lessons(_select_people(path, on), rule, on, known_on)
-    by_person = Subquery(lessons, output_field=JSONField(), template=MINUTES)
-    return Organization.objects.values_list(by_person, flat=True).first() or {}
-
-
 @cached(*ROSTER_TABLES)
-def _load_owed(path: str, norm: Norm, on: date) -> dict[str, Owed]:
+def _load_targets(path: str, norm: Norm, on: date) -> dict[str, Owed]:
     """Load what the members of each branch owe; most have had nothing but one membership all year."""
     memberships, first = Membership.objects.on(on).placed(on).under(path), date(on.year, 1, 1)
     histories = load_spans(_select_people(path, on), memberships.filter(starts_on__gt=first).values("person"))
@@ -155,9 +173,11 @@ def _load_owed(path: str, norm: Norm, on: date) -> dict[str, Owed]:
         str(key): count_required(history.memberships or all_year, history.team_posts, history.exemptions)
         for key, history in histories.items()
     }
-    branches: defaultdict[str, Owed] = defaultdict(dict)
-    for key, branch in memberships.values_list(Cast("person", TextField()), "org_path"):
-        branches[branch][key] = required.get(key, norm.member_hours * 100)
+    branches: defaultdict[str, Owed] = defaultdict(list)
+    for key, person, branch in memberships.values_list(
+        Cast("pk", TextField()), Cast("person", TextField()), "org_path"
+    ):
+        branches[branch].append((key, person, required.get(person, norm.member_hours * 100)))
     return dict(branches)
 
 

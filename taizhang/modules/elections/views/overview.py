@@ -5,7 +5,7 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Count, OuterRef, Q, Subquery
+from django.db.models import Count, OuterRef, Subquery
 from django.http import HttpResponse, HttpResponseBase
 
 from taizhang.domain.orgs.models import Placement
@@ -27,7 +27,7 @@ from taizhang.modules.elections.models import Election
 from taizhang.modules.elections.phones import find_phone_vote, find_supervisors
 from taizhang.modules.elections.proceedings import Proceedings, load_proceedings
 from taizhang.modules.elections.progress import Task, find_progress, list_departures, list_omissions, list_warnings
-from taizhang.modules.elections.terms import is_due, with_terms
+from taizhang.modules.elections.terms import is_due, is_overdue, with_terms
 from taizhang.web.ui import clock
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.lists.views import render_list
@@ -42,7 +42,7 @@ def term_list(request: PageRequest) -> HttpResponseBase:
     rows = places.annotate(last_election_id=Subquery(last.values("pk")[:1]))
     context = {
         "numbers": places.aggregate(
-            due=Count("pk", filter=is_due(request.on)), overdue=Count("pk", filter=Q(term_ends_on__lt=request.on))
+            due=Count("pk", filter=is_due(request.on)), overdue=Count("pk", filter=is_overdue(request.on))
         ),
         "may_open": lambda place: may(request, WRITE, place.path),
         "opening_url": build_opening_url,

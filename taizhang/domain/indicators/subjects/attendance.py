@@ -1,0 +1,92 @@
+"""The lines on the rolls of a period's gatherings: who came, and who was expected and did not."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from functools import partial
+from typing import Any
+
+from django.db.models import F, Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.definitions import Indicator, Remark, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.gatherings import list_gathering_dimensions
+from taizhang.domain.indicators.subjects.people import list_person_dimensions
+from taizhang.domain.indicators.subjects.programme import find_records_start
+from taizhang.domain.orgs.models import PlacedQuerySet
+from taizhang.domain.records.models import Activity, Attendance, Presence
+
+CAME = Q(presence=Presence.PRESENT)
+PEOPLE = Tally("people", distinct="person")
+ABSENCES = (
+    Indicator(
+        "attendance.absences",
+        _("Absences from gatherings"),
+        _("The sum of those who were expected at each gathering and did not come, with or without leave."),
+        units.ATTENDANCES,
+        remarks=(Remark("attendance.leave", _("Absences with leave, which are included: {number}.")),),
+    ),
+    Indicator(
+        "attendance.leave",
+        _("Absences with leave"),
+        _("The absences of those who were expected and had taken leave."),
+        units.ATTENDANCES,
+        Tally("leave", Q(presence=Presence.LEAVE)),
+    ),
+    Indicator(
+        "attendance.unexcused",
+        _("Absences without leave"),
+        _("The absences of those who were expected and had not taken leave."),
+        units.ATTENDANCES,
+        Tally("unexcused", Q(presence=Presence.ABSENT)),
+    ),
+    Indicator(
+        "attendance.absentees",
+        _("Members who missed a gathering"),
+        _("Members who were absent at least once, with or without leave, each counted once."),
+        units.PEOPLE,
+        PEOPLE,
+    ),
+)
+PARTICIPANTS = Indicator(
+    "attendance.participants",
+    _("Members who came to a gathering"),
+    _("Members who came to at least one submitted or approved gathering, each counted once."),
+    units.PEOPLE,
+    PEOPLE,
+)
+
+
+class RollQuerySet(PlacedQuerySet[Attendance]):
+    """Lines of rolls, each at the organisation that held the gathering."""
+
+    organization_field = "activity__organization"
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the absences and the attendances. They are separate subjects because few of the lines are absences."""
+    absences = Subject(
+        code="attendance",
+        label=pgettext_lazy("indicator", "Attendance and absence"),
+        noun="attendance",
+        select=partial(_select_lines, Q(counts=True) & ~CAME),
+        title="person__name",
+        day="activity__held_on",
+        indicators=ABSENCES,
+        dimensions=[*list_gathering_dimensions(catalogue, "activity__"), *list_person_dimensions()],
+        permission=Permission.RECORDS_VIEW,
+        find_start=find_records_start,
+        is_local=True,
+    )
+    yield absences
+    yield replace(absences, code="attendance.present", select=partial(_select_lines, CAME), indicators=[PARTICIPANTS])
+
+
+def _select_lines(condition: Q, frame: Frame) -> QuerySet[Any]:
+    gatherings = Activity.objects.standing_on(frame.on).in_period(frame.days)
+    lines = RollQuerySet(Attendance).filter(condition, activity__in=gatherings.values("pk"))
+    return lines.placed(F("activity__held_on")).under(frame.path)

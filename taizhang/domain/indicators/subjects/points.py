@@ -1,0 +1,146 @@
+"""The points that organisations and members have on a day. Caps apply to a year, so a balance is a stock."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.packs import find_pack, find_validities
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.definitions import Basis, Indicator, Line, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.people import list_member_dimensions
+from taizhang.domain.indicators.subjects.programme import build_categories, find_records_start
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.models import Exemption, Membership, Placement
+from taizhang.domain.points.balances import calculate_totals
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.points.rules import Holder, load_book
+from taizhang.kernel import trees
+from taizhang.kernel.periods import Period
+from taizhang.kernel.points import Book
+
+POINTS = Tally("points")
+WITH_HOLDERS = Basis(Tally(), _("Nobody here holds points in this year."))
+OF_ORGANIZATIONS = (
+    Indicator(
+        "points.organizations",
+        _("Total points of organisations"),
+        _("The sum of the points since New Year of the organisation and of all below it, each within its caps."),
+        units.POINTS,
+        POINTS,
+        basis=WITH_HOLDERS,
+    ),
+    Indicator(
+        "points.branch_mean",
+        _("Mean points of branches"),
+        _("The mean of the points that the branches have earned since New Year."),
+        units.POINTS,
+        Tally("branch_points"),
+        Tally("branches"),
+        basis=WITH_HOLDERS,
+    ),
+)
+OF_MEMBERS = (
+    Indicator(
+        "points.members",
+        _("Total activity points of members"),
+        _("The sum of the members' activity points since New Year, each within its caps, wherever they were earned."),
+        units.POINTS,
+        POINTS,
+        basis=WITH_HOLDERS,
+    ),
+    Indicator(
+        "points.member_mean",
+        _("Mean activity points of members"),
+        _("The mean of the members' activity points, without those who have none because they are exempt."),
+        units.POINTS,
+        POINTS,
+        Tally(),
+        basis=WITH_HOLDERS,
+    ),
+)
+
+
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the balances of organisations, and those of members."""
+    categories = build_categories(catalogue)
+    yield Subject(
+        code="points",
+        label=_("Points"),
+        noun="placement",
+        select=_select_organizations,
+        load=_load_organizations,
+        title="name",
+        indicators=OF_ORGANIZATIONS,
+        dimensions=[categories],
+        permission=Permission.POINTS_VIEW,
+        find_start=find_records_start,
+        is_stock=True,
+    )
+    yield Subject(
+        code="points.members",
+        label=_("Points"),
+        noun="membership",
+        select=_select_members,
+        load=_load_members,
+        title="person__name",
+        indicators=OF_MEMBERS,
+        dimensions=[categories, *list_member_dimensions()],
+        permission=Permission.POINTS_VIEW,
+        find_start=find_records_start,
+        is_stock=True,
+    )
+
+
+def _select_organizations(frame: Frame) -> QuerySet[Any]:
+    places = Placement.objects.on(frame.day).filter(path__contains=trees.last_step(frame.path))
+    return places.annotate(org_path=F("path"), org_category=F("category"))
+
+
+def _select_members(frame: Frame) -> QuerySet[Any]:
+    return Membership.objects.on(frame.day).placed(frame.day).under(frame.path)
+
+
+def _load_organizations(frame: Frame) -> Iterator[Line]:
+    book = _find_book(frame, Holder.ORGANIZATION)
+    if book is None:
+        return
+    places = _select_organizations(frame)
+    entries = _select_entries(frame).of_organizations().filter(organization__in=places.values("organization"))
+    totals = calculate_totals(entries, "organization", book)
+    for key, path, kind, organization in places.values_list("pk", "path", "kind", "organization"):
+        points = totals[organization]
+        of_branch = {"branches": 1, "branch_points": points} if kind in BRANCHES else {}
+        yield Line(key, path, {"points": points, **of_branch})
+
+
+def _load_members(frame: Frame) -> Iterator[Line]:
+    book = _find_book(frame, Holder.MEMBER)
+    if book is None:
+        return
+    members = _select_members(frame).order_by()
+    is_held = Q(person__in=members.values("person")) if trees.above(frame.path) else Q(person__isnull=False)
+    totals = calculate_totals(_select_entries(frame).filter(is_held), "person", book)
+    pack = find_pack(frame.day)
+    exemptions = Exemption.objects.on(frame.day).filter(ground__in=pack.member_scheme.not_counted if pack else ())
+    is_exempt = Exists(exemptions.filter(person=OuterRef("person")))
+    for key, path, person, exempt in members.values_list("pk", "org_path", "person", is_exempt):
+        if not exempt or person in totals:
+            yield Line(key, path, {"points": totals[person]})
+
+
+def _select_entries(frame: Frame) -> Any:
+    return PointEntry.objects.in_year(frame.day.year).standing(frame.on).filter(happened_on__lte=frame.day)
+
+
+def _find_book(frame: Frame, holder: Holder) -> Book | None:
+    """Find the rules of a frame's year; None if it has no rule pack, or one that gives such holders no points."""
+    year = Period.of_year(frame.day.year)
+    if not any(days.overlaps(year.span) for _pack, days in frame.call_once(find_validities)):
+        return None
+    book = frame.call_once(load_book, frame.day.year, holder, frame.on)
+    return book if book.rules else None

@@ -1,0 +1,106 @@
+"""The indicators of announced appraisals, by the year appraised. Only a branch may list who has which grade."""
+
+from collections.abc import Iterator
+from datetime import date
+from typing import Any
+
+from django.db.models import F, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue, register_subjects
+from taizhang.domain.indicators.conditions import Condition, Dimension
+from taizhang.domain.indicators.definitions import Basis, Indicator, Subject, Tally
+from taizhang.domain.indicators.frames import Frame, describe_days
+from taizhang.domain.indicators.subjects.people import list_person_dimensions
+from taizhang.domain.indicators.subjects.programme import build_categories
+from taizhang.kernel.errors import N_, Refused
+from taizhang.modules.appraisal.lookups import KEEP, VIEW
+from taizhang.modules.appraisal.models import AppraisalLine, Grade, GradeCorrection
+
+HELD_ON = "appraisal__activity__held_on"
+IS_GRADED = Q(known_grade__in=Grade.values)
+GRADED = Tally("graded", IS_GRADED)
+ANNOUNCED = Basis(Tally(), _("No grades are announced for this year. Appraisals count for the year appraised."))
+INDICATORS = (
+    Indicator(
+        "appraisal.participants",
+        _("Members who took part in the appraisal"),
+        _("Formal and probationary members who took part in an announced appraisal of the year."),
+        units.PEOPLE,
+        basis=ANNOUNCED,
+    ),
+    Indicator(
+        "appraisal.graded",
+        _("Members with a grade"),
+        _("Members with an announced grade for the year; probationary members get none."),
+        units.PEOPLE,
+        GRADED,
+        basis=ANNOUNCED,
+    ),
+    Indicator(
+        "appraisal.rate",
+        _("Rate of excellent grades"),
+        _("The members graded excellent, as a share of those with a grade."),
+        units.RATE,
+        Tally("excellent", Q(known_grade=Grade.EXCELLENT)),
+        GRADED,
+        basis=ANNOUNCED,
+    ),
+    Indicator(
+        "appraisal.branches",
+        _("Branches that announced grades"),
+        _("Branches that have announced the grades of their members for the year."),
+        units.ORGANIZATIONS,
+        Tally("branches", distinct="appraisal__organization"),
+    ),
+)
+
+
+@register_subjects
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the members who took part in appraisals."""
+    grades = [Condition(grade.value, grade.label, Q(known_grade=grade)) for grade in Grade]
+    yield Subject(
+        code="appraisal",
+        label=_("Appraisal of members"),
+        noun="appraisalline",
+        select=_select_lines,
+        title="name",
+        day=HELD_ON,
+        indicators=INDICATORS,
+        dimensions=[
+            build_categories(catalogue),
+            *list_person_dimensions(),
+            Dimension("grade", _("The meeting's grade"), grades, overlaps=True),
+        ],
+        permission=VIEW,
+        row_permission=KEEP,
+        find_start=lambda: date.min,  # The first appraisal may be of the year before the first records.
+        adjust=_require_years,
+    )
+
+
+def _select_lines(frame: Frame) -> QuerySet[Any]:
+    later = GradeCorrection.objects.filter(line=OuterRef("pk"), at__gte=end_of_day(frame.on))
+    lines = AppraisalLine.objects.announced(frame.on).alias(
+        known_grade=Coalesce(Subquery(later.values("before")[:1]), "grade")
+    )
+    took_part = IS_GRADED | Q(is_probationary=True, takes_part=True)
+    years = (frame.days.first.year, frame.days.last.year)
+    return lines.filter(took_part, appraisal__year__range=years).placed(F(HELD_ON)).under(frame.path)
+
+
+def _require_years(frame: Frame) -> Frame:
+    """Refuse a part of a year, except that of the running year which has passed."""
+    days = frame.days
+    if days.first != date(days.first.year, 1, 1) or days.last < min(frame.on, date(days.last.year, 12, 31)):
+        raise Refused(
+            N_("Members are appraised for a whole year, so their grades cannot be counted for {days}."),
+            N_("Choose the year that was appraised."),
+            code="indicators.days",
+            days=describe_days(days),
+        )
+    return frame

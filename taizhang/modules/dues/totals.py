@@ -1,0 +1,185 @@
+"""Add up the dues of some months for each branch and each member.
+
+A branch's month is counted from its members' accounts. If the branch has entered no payment for it, but the record of
+its collection states the sums, these count instead. A month with neither is unrecorded, which is not zero.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+from uuid import UUID
+
+from django.db.models import Exists, Max, OuterRef, Q, Sum
+from django.db.models.functions import Coalesce, TruncMonth
+
+from taizhang.core.days import LockedDay
+from taizhang.domain.indicators.definitions import Line
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.movements import find_roster_start
+from taizhang.domain.indicators.unit import Amount
+from taizhang.domain.orgs.models import Membership, Placement
+from taizhang.domain.orgs.past_places import choose_nearest
+from taizhang.domain.records.models import Activity
+from taizhang.kernel import trees
+from taizhang.kernel.dues.amounts import ZERO
+from taizhang.kernel.dues.months import list_months, month_of
+from taizhang.modules.dues.charges import Charge, Payer, load_payers, select_organizations
+from taizhang.modules.dues.members import NOT_PAYING, find_assessments
+from taizhang.modules.dues.models import Collection, Payment
+from taizhang.modules.dues.year_ledger import COLLECTING
+
+
+class Declared(NamedTuple):
+    """The sums that the records of a month state."""
+
+    due: Decimal | None
+    paid: Decimal
+
+
+@dataclass(slots=True)
+class Branch:
+    """The places of a branch, oldest first, and its entries of some years."""
+
+    places: list[Placement]
+    payers: list[Payer]
+    declared: dict[date, Declared]  # by the months for which no payment is entered
+    received: defaultdict[date, Decimal]  # by month
+
+
+def load_branch_lines(frame: Frame) -> Iterator[Line]:
+    """Yield a line for each place that a branch had in the months of a frame."""
+    start = frame.call_once(find_roster_start)
+    for branch, place, months in _list_places(frame):
+        amounts = defaultdict[str, Amount](int)
+        declared = {month: branch.declared[month] for month in months & branch.declared.keys()}
+        kept = _add_accounts(amounts, branch, months - declared.keys(), frame)
+        _add_declared(amounts, declared)
+        received = [branch.received[month] for month in months & branch.received.keys()]
+        if kept or received:
+            amounts.update(received=sum(received), booked=1)
+        missing = months - kept - declared.keys()
+        if place.kind in COLLECTING and any(start <= month and place.holds(month) for month in missing):
+            amounts["unrecorded"] = 1
+        if shown := {name: amount for name, amount in amounts.items() if amount}:
+            yield Line(place.pk, place.path, shown, identity=place.organization_id)
+
+
+def load_member_lines(frame: Frame) -> Iterator[Line]:
+    """Yield a line for each member who has dues to pay for the months of a frame, or is not assessed at its end."""
+    for branch, place, months in _list_places(frame):
+        kept = months - branch.declared.keys()
+        for payer in branch.payers:
+            if owed := [due - paid for _month, due, paid in _list_charges(payer, kept, frame) if due]:
+                amounts = {"payers": 1, "owing": 1} if any(owed) else {"payers": 1}
+                yield Line(payer.membership_id, place.path, amounts, identity=payer.person_id)
+    assessments = find_assessments(frame.on).filter(starts_on__lte=frame.day).exclude(known_from__gt=frame.on)
+    members = Membership.objects.on(frame.day).placed(frame.day).under(frame.path).order_by()
+    unassessed = members.filter(~Exists(assessments.filter(person=OuterRef("person"))), Q(org_kind__in=COLLECTING))
+    for key, path in unassessed.exclude(person__registration__in=NOT_PAYING).values_list("pk", "org_path"):
+        yield Line(key, path, {"unassessed": 1})
+
+
+def _list_places(frame: Frame) -> Iterator[tuple[Branch, Placement, set[date]]]:
+    """Yield the places of branches within a frame, each with the months on whose first day the branch was there."""
+    months = list(list_months(frame.days.first, frame.day))
+    step = trees.last_step(frame.path)
+    # Whole years are loaded, so that the months of a table share their queries.
+    years = (date(frame.days.first.year, 1, 1), min(date(frame.day.year, 12, 1), month_of(frame.on)))
+    for branch in frame.call_once(_load_branches, frame.path, *years, frame.on) if months else ():
+        by_place = defaultdict[Placement, set[date]](set)
+        for month in months:
+            by_place[choose_nearest(branch.places, month)].add(month)
+        yield from ((branch, place, own) for place, own in by_place.items() if step in place.path)
+
+
+def _list_charges(payer: Payer, months: set[date], frame: Frame) -> list[Charge]:
+    """List some months. Nothing more is asked of a member who has died, but a later death changes no locked period."""
+    charges = [charge for charge in payer.charges if charge.month in months]
+    if payer.died_on and payer.died_on <= (frame.day if isinstance(frame.on, LockedDay) else frame.on):
+        return [charge._replace(due=charge.paid) if charge.due else charge for charge in charges]
+    return charges
+
+
+def _add_accounts(amounts: defaultdict[str, Amount], branch: Branch, months: set[date], frame: Frame) -> set[date]:
+    """Add some months of the members' accounts, and return those for which anybody is assessed or has paid."""
+    charges = [charge for payer in branch.payers for charge in _list_charges(payer, months, frame)]
+    assessed = [(month, due, paid) for month, due, paid in charges if due is not None]
+    kept = {month for month, due, paid in charges if due is not None or paid}
+    running = month_of(frame.on)
+    amounts.update(
+        due=sum(due for _month, due, _paid in assessed),
+        settled=sum(paid for _month, _due, paid in assessed),
+        paid=sum(charge.paid for charge in charges),
+        running=sum(due - paid for month, due, paid in assessed if month == running),
+        incomplete=int(any(due is None and month in kept for month, due, _paid in charges)),
+        with_due=int(bool(assessed)),
+        with_paid=int(bool(kept)),
+    )
+    amounts["arrears"] = amounts["due"] - amounts["settled"]
+    return kept
+
+
+def _add_declared(amounts: defaultdict[str, Amount], declared: Mapping[date, Declared]) -> None:
+    """Add the sums of records. What is paid beyond the dues of one month makes up for another."""
+    due = paid = ZERO
+    for sums in declared.values():
+        amounts["paid"] += sums.paid
+        amounts["declared"] += sums.paid
+        amounts["with_paid"] = 1
+        if sums.due is None:
+            amounts["incomplete"] = 1
+        else:
+            amounts["with_due"] = 1
+            due += sums.due
+            paid += sums.paid
+    amounts["due"] += due
+    amounts["settled"] += min(paid, due)
+    amounts["arrears"] += max(due - paid, ZERO)
+
+
+def _load_branches(path: str, first: date, last: date, on: date) -> list[Branch]:
+    branches = defaultdict[UUID, Branch](lambda: Branch([], [], {}, defaultdict(Decimal)))
+    places = Placement.objects.filter(organization__in=select_organizations(path)).order_by("starts_on")
+    for place in places.only("organization", "path", "kind", "starts_on", "ends_on"):
+        branches[place.organization_id].places.append(place)
+    for payer in load_payers(path, first, last, on):
+        branches[payer.organization_id].payers.append(payer)
+    for key, month, sums in _list_declared(path, first, on):
+        branches[key].declared[month] = sums
+    payments = Payment.objects.in_books(Coalesce("booked_on", "paid_on")).filter(
+        Q(counts_on__gte=first) | Q(withdrawn_at__isnull=False),
+        organization__in=select_organizations(path),
+        counts_on__lte=on,
+    )
+    booked = payments.values_list("organization", "counts_on", "reversed_on").annotate(Sum("amount"))
+    for key, day, reversed_on, amount in booked:
+        branches[key].received[month_of(day)] += amount
+        if reversed_on and reversed_on <= on:
+            branches[key].received[month_of(reversed_on)] -= amount
+    return list(branches.values())
+
+
+def _list_declared(path: str, first: date, on: date) -> Iterator[tuple[UUID, date, Declared]]:
+    """Yield the sums of records whose money is not also entered as payments.
+
+    A second record of a month repeats what is due, or states the rest of it, so the largest such sum counts.
+    """
+    is_within = Q(organization__in=select_organizations(path))
+    records = Activity.objects.standing_on(on).filter(
+        is_within,
+        ~Exists(Collection.objects.filter(pk=OuterRef("pk"))),  # A roll submits its record under its own identifier.
+        ~Exists(Collection.objects.standing_on(on).filter(activity=OuterRef("pk"))),
+        dues_paid__isnull=False,
+        held_on__gte=first,
+    )
+    sums = records.values_list("organization", TruncMonth("held_on")).annotate(Max("dues_owed"), Sum("dues_paid"))
+    payments = Payment.objects.booked("paid_on", on).filter(
+        is_within, month__gte=first, amount__gt=0, counts_on__lte=on
+    )
+    entered = set(payments.values_list("organization", "month").distinct()) if sums else set()
+    for key, month, due, paid in sums:
+        if (key, month) not in entered:
+            yield key, month, Declared(due, paid)

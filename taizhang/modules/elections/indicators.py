@@ -1,0 +1,118 @@
+"""The indicators of terms and elections. They read no ballot."""
+
+from collections.abc import Iterator
+from typing import Any
+
+from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.core.days import end_of_day
+from taizhang.core.models import AuditEntry
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue, register_subjects
+from taizhang.domain.indicators.conditions import Condition, Dimension
+from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.programme import build_categories
+from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+from taizhang.modules.elections.lookups import VIEW
+from taizhang.modules.elections.models import Election
+from taizhang.modules.elections.terms import is_due, is_overdue, with_term_ends
+
+HELD = Tally("held", lambda frame: Q(elected_on__gte=frame.days.first))
+DUE = Tally("due", lambda frame: Q(elected_on__gte=frame.days.first) | Q(term_ends_on__lte=frame.days.last))
+COUNTS = (
+    (
+        HELD,
+        _("Organisations that held their election"),
+        _("Organisations whose last confirmed or entered election lies in the period."),
+    ),
+    (
+        DUE,
+        _("Organisations due for an election"),
+        _("Organisations that held their election in the period, or whose term ends by its last day."),
+    ),
+    (
+        Tally("pending", lambda frame: Q(term_ends_on__lte=frame.days.last)),
+        _("Organisations still to hold their election"),
+        _("Organisations whose term ends by the last day of the period, or has ended before."),
+    ),
+    (
+        Tally("overdue", lambda frame: is_overdue(frame.day)),
+        _("Organisations whose election is overdue"),
+        _("Organisations whose term ended before the last day that is counted."),
+    ),
+    (
+        Tally("soon", lambda frame: is_due(frame.day)),
+        _("Organisations that must prepare an election"),
+        _("Organisations whose term ends within six months of the last day that is counted, or has ended."),
+    ),
+)
+KNOWN = Basis(Tally("known", Q(elected_on__isnull=False)), _("No day of a last election is recorded."))
+LEFT_OUT = (
+    Remark("elections.unknown", _("Organisations left out because their last election is not known: {number}.")),
+)
+RATE = Indicator(
+    "elections.rate",
+    _("Completion rate of elections"),
+    _("The organisations that held their election, as a share of those due for one in the whole period."),
+    units.RATE,
+    HELD,
+    DUE,
+    remarks=LEFT_OUT,
+    basis=KNOWN,
+)
+UNKNOWN = Indicator(
+    "elections.unknown",
+    _("Organisations whose last election is not known"),
+    _("Organisations without a recorded election up to the last day that is counted, except temporary branches."),
+    units.ORGANIZATIONS,
+    Tally("unknown", Q(elected_on=None)),
+)
+
+
+@register_subjects
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the organisations that elect, as they stand at the end of a period."""
+    counts = [
+        Indicator(
+            f"elections.{tally.name}", label, definition, units.ORGANIZATIONS, tally, remarks=LEFT_OUT, basis=KNOWN
+        )
+        for tally, label, definition in COUNTS
+    ]
+    branches = Condition("branches", pgettext_lazy("condition", "at the level of branches"), Q(kind__in=BRANCHES))
+    yield Subject(
+        code="elections",
+        label=_("Elections"),
+        noun="placement",
+        select=_select_terms,
+        title="name",
+        day="elected_on",
+        indicators=[*counts, RATE, UNKNOWN],
+        dimensions=[build_categories(catalogue), Dimension("level", _("Branches only"), (), [branches])],
+        permission=VIEW,
+    )
+
+
+def _select_terms(frame: Frame) -> QuerySet[Any]:
+    places = Placement.objects.on(frame.day).filter(path__contains=trees.last_step(frame.path))
+    return with_term_ends(places, _select_last_election(frame)).annotate(org_path=F("path"), org_category=F("category"))
+
+
+def _select_last_election(frame: Frame) -> Case:
+    """Select the day of the last election by a frame's day. An election keeps the day that it has replaced."""
+    confirmations = AuditEntry.objects.filter(subject_id=OuterRef("pk"), verb="elections.confirm")
+    is_later = Q(held_on__gt=frame.day) | Exists(confirmations.filter(at__gte=end_of_day(frame.on)))
+    confirmed = Election.objects.filter(confirmed_on__isnull=False)
+    is_current = ~Q(organization__in=confirmed.filter(is_later).values("organization"))
+    days = confirmed.filter(organization=OuterRef("organization")).annotate(
+        day=Case(When(is_later, then="previous_election_on"), default="held_on")
+    )
+    return Case(
+        When(is_current & Q(organization__elected_on=None), then=None),
+        When(is_current & Q(organization__elected_on__lte=frame.day), then="organization__elected_on"),
+        default=Subquery(days.filter(day__lte=frame.day).order_by("-day").values("day")[:1]),
+    )

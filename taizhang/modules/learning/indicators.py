@@ -1,0 +1,171 @@
+"""The indicators of study. Offices see the totals of hours; only a branch may list those of its members."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from decimal import ROUND_CEILING, Decimal
+from functools import lru_cache
+from typing import Any
+from uuid import UUID
+
+from django.db.models import F, OuterRef, QuerySet, Subquery
+from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
+
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.catalogue import Catalogue, register_subjects
+from taizhang.domain.indicators.definitions import Basis, Indicator, Line, Subject, Tally
+from taizhang.domain.indicators.frames import Frame, describe_days
+from taizhang.domain.indicators.subjects.people import list_member_dimensions
+from taizhang.domain.indicators.subjects.programme import build_categories
+from taizhang.domain.indicators.unit import Amount, Unit
+from taizhang.domain.orgs.models import Membership
+from taizhang.kernel.errors import N_, Refused
+from taizhang.modules.learning.calculation import Outcome
+from taizhang.modules.learning.hours import find_hours_rule, find_session_attendances
+from taizhang.modules.learning.lookups import MEMBERS, TOTALS, VIEW
+from taizhang.modules.learning.models import Course
+from taizhang.modules.learning.totals import list_standings
+
+FINEST = Decimal("1e-9")  # of an hour; with a fixed step, a sum does not depend on the order of its rows
+EXPECTED = Tally("expected")
+WITH_RULE = Basis(Tally(), _("No hours of study are required here on these days."))
+HOURS = (
+    Indicator(
+        "study.hours",
+        _("Total hours of study"),
+        _("The hours studied in the period by the members who owe hours at its end; overlapping lessons count once."),
+        units.HOURS,
+        Tally("hours"),
+        basis=WITH_RULE,
+    ),
+    Indicator(
+        "study.mean",
+        _("Mean hours of study"),
+        _("The total hours of study, divided by the members who owe hours."),
+        units.HOURS,
+        Tally("hours"),
+        EXPECTED,
+        basis=WITH_RULE,
+    ),
+)
+TARGETS = {
+    "expected": (_("Members with a target of hours"), _("Members to whom the yearly hours of study apply.")),
+    "met": (
+        _("Members who reached their hours"),
+        _("Members whose hours since New Year reach their target for the whole year."),
+    ),
+    "open": (
+        _("Members short of their hours"),
+        _("Members whose hours since New Year are below their target for the whole year."),
+    ),
+    "exempt": (
+        _("Members without a target of hours"),
+        _("Members who owe no hours, such as those who are exempt, floating or out of contact."),
+    ),
+}
+RATE = Indicator(
+    "study.rate",
+    _("Rate of members who reached their hours"),
+    _("The members who have reached their target for the whole year, as a share of those who have one."),
+    units.RATE,
+    Tally("met"),
+    EXPECTED,
+    basis=WITH_RULE,
+)
+TRAINED = Indicator(
+    "study.trained",
+    _("Members who attended a course"),
+    _("Members at the end of the period who attended a session of a course in it, whoever offered the course."),
+    units.PEOPLE,
+)
+COURSES = Indicator(
+    "study.courses",
+    _("Courses that were held"),
+    _("Courses of the organisation and of all below it that had a session with recorded attendance in the period."),
+    Unit("courses", pgettext_lazy("unit of an indicator", "courses")),
+)
+
+
+@register_subjects
+def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
+    """Yield the hours of a period, the yearly targets on a day, and the courses with their participants."""
+    trained = Subject(
+        code="study.trained",
+        label=pgettext_lazy("indicator", "Study and training"),
+        noun="membership",
+        select=lambda frame: _select_members(frame).filter(person__in=_select_attendances(frame).values("person")),
+        title="person__name",
+        indicators=[TRAINED],
+        dimensions=[build_categories(catalogue), *list_member_dimensions()],
+        permission=VIEW,
+    )
+    members = replace(trained, select=_select_members, permission=TOTALS, row_permission=MEMBERS)
+    yield replace(members, code="study", load=_load_hours, indicators=HOURS, adjust=_require_one_year)
+    counts = [
+        Indicator(f"study.{code}", *texts, units.PEOPLE, Tally(code), basis=WITH_RULE)
+        for code, texts in TARGETS.items()
+    ]
+    yield replace(members, code="study.targets", load=_load_targets, indicators=[*counts, RATE], is_stock=True)
+    yield trained
+    yield Subject(
+        code="study.courses",
+        label=trained.label,
+        noun="course",
+        select=_select_courses,
+        title="entry__name",
+        day="held_on",
+        indicators=[COURSES],
+        permission=VIEW,
+    )
+
+
+def _select_members(frame: Frame) -> QuerySet[Any]:
+    return Membership.objects.on(frame.day).placed(frame.day).under(frame.path)
+
+
+def _select_attendances(frame: Frame) -> QuerySet[Any]:
+    return find_session_attendances(None, frame.day, frame.on).filter(session__held_on__gte=frame.days.first)
+
+
+def _select_courses(frame: Frame) -> QuerySet[Any]:
+    attendances = _select_attendances(frame).filter(session__course=OuterRef("pk"))
+    days = attendances.order_by("session__held_on").values("session__held_on")
+    return Course.objects.annotate(held_on=Subquery(days[:1])).placed(F("held_on")).under(frame.path)
+
+
+def _load_hours(frame: Frame) -> list[Line]:
+    return frame.call_once(_load_lines, frame.path, frame.days.first, frame.day, frame.on)
+
+
+def _load_targets(frame: Frame) -> list[Line]:
+    return frame.call_once(_load_lines, frame.path, date(frame.day.year, 1, 1), frame.day, frame.on)
+
+
+def _load_lines(path: str, first: date, last: date, known_on: date) -> list[Line]:
+    rule = find_hours_rule(last)
+    if rule is None:
+        return []
+    return [
+        Line(UUID(key), branch, _list_amounts(outcome, minutes, rule.norm.hour_minutes))
+        for branch, standings in list_standings(path, rule, last, known_on, first).items()
+        for key, outcome, minutes in standings
+    ]
+
+
+@lru_cache(maxsize=4096)  # many members have the same minutes
+def _list_amounts(outcome: Outcome, minutes: int, hour_minutes: int) -> dict[str, Amount]:
+    if outcome is Outcome.NOT_APPLICABLE:
+        return {"exempt": 1}
+    return {"expected": 1, outcome: 1, "hours": (Decimal(minutes) / hour_minutes).quantize(FINEST, ROUND_CEILING)}
+
+
+def _require_one_year(frame: Frame) -> Frame:
+    if frame.days.first.year < frame.day.year:
+        raise Refused(
+            N_("Hours of study are counted within one year, so they cannot be counted for {days}."),
+            N_("Count each year separately."),
+            code="indicators.days",
+            days=describe_days(frame.days),
+        )
+    return frame
