@@ -61,6 +61,8 @@ def list_naming(town: Cast, address: str, *users: str) -> list[str]:
     [
         f"/search/?on={EARLIER}&q={PHONE}",
         f"/search/?on={EARLIER}&q={id_number(2)}",
+        f"/people/?on={EARLIER}&schooling=college|bachelor|graduate",
+        f"/people/?on={EARLIER}&occupation=job_professional",
         f"/organizations/HJ1/statistics/people/?on={EARLIER}&year=2018&column=bachelor",
     ],
 )

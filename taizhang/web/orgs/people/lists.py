@@ -1,5 +1,6 @@
 """List the people within reach, filtered and sorted, with masked numbers."""
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date
 from functools import partial
@@ -16,13 +17,16 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import read_present_detail
+from taizhang.domain.indicators.conditions import Dimension, build_filter
+from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.people import list_member_dimensions
 from taizhang.domain.orgs.absences import is_absent
 from taizhang.domain.orgs.kinds import Kind, PostKind
 from taizhang.domain.orgs.models import Exemption, Membership, Placement, Post
 from taizhang.domain.orgs.models.absence import AbsenceKind
-from taizhang.domain.orgs.models.person import Ground, Sex, Standing
+from taizhang.domain.orgs.models.person import Ground, Standing
 from taizhang.domain.orgs.search import matches_words
-from taizhang.kernel.periods import add_years, full_years
+from taizhang.kernel.periods import Span, full_years
 from taizhang.web.orgs.context import day_context
 from taizhang.web.orgs.people import branch
 from taizhang.web.orgs.people.calls import find_own_branches
@@ -36,7 +40,7 @@ from taizhang.web.orgs.people.labels import (
     list_status_marks,
 )
 from taizhang.web.orgs.people.lookups import annotate_reach
-from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
+from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition
 from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
 from taizhang.web.ui.locked_periods import mention_corrected_roster
@@ -48,19 +52,20 @@ KEEP = Permission.RECORDS_WRITE  # only those who keep a branch's own records ho
 BRANCH, REGISTER = "branch", "register"  # values of ?view=
 OF_THE_REGISTER = {"format", "columns", "sort"}  # without ?view=, these parameters mean the columns of the register
 OLDEST = 150
+SEXES = {"0": "sex_unknown", "1": "male", "2": "female", "9": "sex_unknown"}  # by the codes of GB/T 2261.1
 # Age bands in full years, as the yearly statistics part them (rules of 党内统计).
-AGES = {"30": (0, 30), "31-45": (31, 45), "46-60": (46, 60), "61": (61, OLDEST)}
+AGES = {"30": "age:-30", "31-45": "age:31-45", "46-60": "age:46-60", "61": "age:61-"}
 AGE_CHOICES = [("30", _("30 or younger")), ("31-45", "31–45"), ("46-60", "46–60"), ("61", _("61 or older"))]
 
 
-def _of_sex(rows: QuerySet[Any], code: str) -> QuerySet[Any]:
-    """Filter by sex, as a code of GB/T 2261.1; an unknown code finds no one."""
-    return rows.filter(person__sex=code) if code in map(str, Sex.values) else rows.none()
+def _list_options(code: str) -> Options:
+    """List the conditions of one of the catalogue's dimensions of members."""
+    return [(option.code, option.label) for option in _get_dimension(code).conditions.values()]
 
 
 @dataclass(frozen=True)
 class PersonFilter(Filter):
-    """A filter of people by name, part of the tree, status, sex, age, post, exemption, floating and lost contact."""
+    """A filter of people by name, part of the tree, exemption, and the conditions by which members are counted."""
 
     q: str = condition(
         _("Name or pinyin"),
@@ -69,13 +74,18 @@ class PersonFilter(Filter):
         type="search",
     )
     organization: str = condition(_("Organisation"), applied_by_view, default="")
-    standing: Standing | None = condition(_("Standing"), "standing", default=None, options=STANDING_CHOICES)
-    sex: str = condition(_("Sex"), _of_sex, default="", options=SEX_CHOICES)
+    standing: Standing | None = condition(_("Standing"), applied_by_view, default=None, options=STANDING_CHOICES)
+    sex: str = condition(_("Sex"), applied_by_view, default="", options=SEX_CHOICES)
     age: str = condition(_("Age"), applied_by_view, default="", options=AGE_CHOICES)
     youngest: int | None = condition(_("Age from"), applied_by_view, default=None, type="hidden")
     oldest: int | None = condition(_("Age up to"), applied_by_view, default=None, type="hidden")
-    joined_since: date | None = condition(_("Admitted from"), "person__joined_on__gte", default=None, type="hidden")
-    joined_until: date | None = condition(_("Admitted until"), "person__joined_on__lte", default=None, type="hidden")
+    joined_since: date | None = condition(_("Admitted from"), applied_by_view, default=None, type="hidden")
+    joined_until: date | None = condition(_("Admitted until"), applied_by_view, default=None, type="hidden")
+    schooling: str = condition(_("Schooling"), applied_by_view, default="", options=partial(_list_options, "schooling"))
+    ethnicity: str = condition(_("Ethnicity"), applied_by_view, default="", options=partial(_list_options, "minority"))
+    occupation: str = condition(
+        _("Occupation"), applied_by_view, default="", options=partial(_list_options, "occupation")
+    )
     post: PostKind | None = condition(_("Post"), applied_by_view, default=None, options=PostKind.choices)
     exempt: Ground | None = condition(_("Exempt"), applied_by_view, default=None, options=GROUND_FILTER_CHOICES)
     floating: bool = condition(_("Floating"), applied_by_view, default=False, type="checkbox")
@@ -205,7 +215,6 @@ def rows(
     found: QuerySet[Any] = within(request, Membership.objects.on(on), permission)
     if path:
         found = found.filter(org_path__startswith=path)
-    found = _by_person(found, asked, on)
     posts = Post.objects.on(on).filter(person_id=OuterRef("person_id")).order_by("kind").values("kind")
     exempt = Exemption.objects.on(on).filter(person_id=OuterRef("person_id")).values("ground")
     shown: QuerySet[Any] = found.select_related("person", "organization").annotate(
@@ -214,28 +223,49 @@ def rows(
         is_floating=is_absent(AbsenceKind.FLOATING, on),
         is_lost=is_absent(AbsenceKind.LOST_CONTACT, on),
     )
-    return annotate_reach(request, shown, on)
+    return _by_person(annotate_reach(request, shown, on), asked, path, on)
 
 
-def _by_person(found: QuerySet[Any], filters: PersonFilter, on: date) -> QuerySet[Any]:
-    """Narrowed by what holds of a person on a day."""
-    if filters.age in AGES:
-        found = found.filter(_is_aged(*AGES[filters.age], on))
-    if filters.youngest is not None or filters.oldest is not None:
-        found = found.filter(_is_aged(filters.youngest or 0, OLDEST if filters.oldest is None else filters.oldest, on))
-    if filters.post:
-        found = found.filter(person_id__in=Post.objects.on(on).filter(kind=filters.post).values("person_id"))
+def _by_person(members: QuerySet[Any], filters: PersonFilter, path: str, on: date) -> QuerySet[Any]:
+    """Narrow memberships that have `is_reached`. An unknown code, or a range without any value, finds nobody."""
+    for name, code in _list_conditions(filters):
+        dimension = _get_dimension(name)
+        chosen = dimension.find(code)
+        members = (
+            members.filter(build_filter(chosen.where, Frame(path, Span(on, on), on, on))) if chosen else members.none()
+        )
+        if dimension.is_present_detail:  # Being on the list would give it away.
+            members = members.filter(is_reached=True)
     if filters.exempt:
-        found = found.filter(person_id__in=Exemption.objects.on(on).filter(ground=filters.exempt).values("person_id"))
-    if filters.floating:
-        found = found.filter(is_absent(AbsenceKind.FLOATING, on))
-    return found.filter(is_absent(AbsenceKind.LOST_CONTACT, on)) if filters.lost else found
+        members = members.filter(
+            person_id__in=Exemption.objects.on(on).filter(ground=filters.exempt).values("person_id")
+        )
+    return members
 
 
-def _is_aged(youngest: int, oldest: int, on: date) -> Q:
-    """Build the condition that a member's full years on a day lie between two numbers, both included."""
-    latest, too_early = (add_years(on, -min(max(years, 0), OLDEST)) for years in (youngest, oldest + 1))
-    return Q(person__born_on__lte=latest, person__born_on__gt=too_early)
+def _list_conditions(filters: PersonFilter) -> Iterator[tuple[str, str]]:
+    """Yield the parameters that are set as conditions of the catalogue, each with the code of its dimension."""
+    codes = {
+        "standing": filters.standing,
+        "sex": SEXES.get(filters.sex, filters.sex),
+        "age": AGES.get(filters.age),
+        "schooling": filters.schooling,
+        "minority": filters.ethnicity,
+        "occupation": filters.occupation,
+        "post": filters.post,
+        "floating": filters.floating and "floating",
+        "lost": filters.lost and "lost",
+    }
+    yield from ((name, str(code)) for name, code in codes.items() if code)
+    if filters.youngest is not None or filters.oldest is not None:
+        oldest = OLDEST if filters.oldest is None else min(filters.oldest, OLDEST)
+        yield "age", f"age:{max(filters.youngest or 0, 0)}-{oldest}"
+    if filters.joined_since or filters.joined_until:
+        yield "joined", f"joined:{filters.joined_since or ''}..{filters.joined_until or ''}"
+
+
+def _get_dimension(code: str) -> Dimension:
+    return next(dimension for dimension in list_member_dimensions() if dimension.code == code)
 
 
 def calculate_age(born_on: date | None, on: date) -> int | None:

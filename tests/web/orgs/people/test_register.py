@@ -104,6 +104,22 @@ def test_who_may_not_open_numbers_gets_no_list_with_them(signed_in):
     assert "含身份证号" not in signed_in("leader").get(LIST).content.decode()
 
 
+def test_members_are_filtered_by_the_conditions_that_count_them(signed_in, cast):
+    details = {"education": "在职研究生", "ethnicity": "03", "job": "务农"}
+    Person.objects.filter(name="周建华").update(**details, born_on=date(1920, 1, 1), joined_on=date(1945, 1, 1))
+    client = signed_in("secretary")
+    for query in (
+        "schooling=bachelor|graduate",
+        "ethnicity=minority",
+        "occupation=job_farmer",
+        "youngest=98&oldest=9999",
+        "joined_until=1945-01-01",
+    ):
+        assert [row[0].value for row in rows(client.get(f"{LIST}?format=xlsx&{query}"))] == ["周建华"], query
+    for query in ("schooling=nothing", "youngest=99&oldest=98", "oldest=-1"):
+        assert not rows(client.get(f"{LIST}?format=xlsx&{query}")), query
+
+
 def test_a_cell_is_never_a_formula(signed_in, cast):
     Person.objects.filter(name="周建华").update(name="=1+1")
     assert "=1+1" in names(signed_in("secretary"))
