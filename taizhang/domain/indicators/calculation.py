@@ -1,7 +1,7 @@
 """Calculate terms for an organisation. Every page, form, report and endpoint gets its numbers here."""
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -48,7 +48,7 @@ class Calculation:
                 if (key := (selection.source, selection.key)) not in self._sums:
                     missing[selection.source.subject][key] = selection
         for selections in missing.values():
-            self._sums.update(zip(selections, add_up(list(selections.values()), by_place=self._by_place), strict=True))
+            self._sums.update(zip(selections, self.add_up(list(selections.values())), strict=True))
         for column in columns.values():
             column.sums = {role: self._sums[part.source, part.key] for role, part in column.selections.items()}
         self._columns |= columns
@@ -64,6 +64,10 @@ class Calculation:
         if (term.code, days) not in self._columns:
             self.load([(term, days)])
         return list(map(self._columns[term.code, days].read, areas))
+
+    def add_up(self, selections: Sequence[Selection]) -> list[Sums]:
+        """Calculate selections of one subject."""
+        return add_up(selections, by_place=self._by_place)
 
     def _plan(self, term: Term, asked: Days) -> Column:
         self.access.require(term)
@@ -84,7 +88,8 @@ class Calculation:
         on = self.viewer.on
         day = date.fromordinal(min(days.last, on).toordinal())  # a plain day, also if `on` is a locked one
         frame = Frame(self.place.path, days, day, on, self._answers)
-        if days.last < on and (seal := find_seal(self.place.path, days, frame.call_once(list_seals))):
+        may_be_locked = days.last < on and not self.viewer.ignores_locks
+        if may_be_locked and (seal := find_seal(self.place.path, days, frame.call_once(list_seals))):
             frame = replace(frame, on=seal.limit(on))
         return subject.adjust(frame) if subject.adjust else frame
 

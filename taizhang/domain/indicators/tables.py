@@ -94,10 +94,12 @@ class Table:
             yield Note("total", text.format(name=number.term.label))
 
 
-def build_table(query: Query, viewer: Viewer, *, allow_partial: bool = False) -> Table:
+def build_table(
+    query: Query, viewer: Viewer, *, allow_partial: bool = False, calculate: type[Calculation] = Calculation
+) -> Table:
     """Calculate a query; refuse one that is too large, does not fit together, or that the viewer may not see."""
     _require_valid(query)
-    calculation = Calculation(viewer, query.place, by_place=query.by in LEVELS, allow_partial=allow_partial)
+    calculation = calculate(viewer, query.place, by_place=query.by in LEVELS, allow_partial=allow_partial)
     for term in query.terms:
         calculation.access.require(term)
     whole = TableRow(TOTAL, pgettext("indicator", "Total"), query.terms, query.days, calculation.area)
