@@ -91,7 +91,7 @@ def _calculate(selections: Sequence[Selection], by_place: bool) -> list[dict[str
         by_results = groups[sources.index(selection.source)]
         column = FIRST_VALUE + list(tallies).index(selection.tally.name)
         by_path = defaultdict[str, Any](_find_zero(selection.tally))
-        for results in _match(selection, by_results, positions):
+        for results in match_results(selection, by_results, positions):
             for group in by_results[results]:
                 if group[column]:
                     by_path[group[2]] += group[column]
@@ -103,7 +103,7 @@ def _find_zero(tally: Tally) -> type[Any]:
     return list if tally.distinct or tally.extreme else int
 
 
-def _match(selection: Selection, candidates: Iterable[str], positions: Mapping[str, int]) -> Iterable[str]:
+def match_results(selection: Selection, candidates: Iterable[str], positions: Mapping[str, int]) -> Iterable[str]:
     """Keep the results of tests with which a row belongs to a selection."""
     for test, missing in selection.checks:
         if test:
@@ -121,7 +121,7 @@ def _group_rows(sources: list[Source], tests: list[Test], tallies: list[Tally], 
     for position, source in enumerate(sources):
         keys = {
             "source_position": Value(position),
-            "test_results": _select_results(tests, source.frame),
+            "test_results": select_results(tests, source.frame),
             "group_path": F("org_path") if by_place else Value(source.frame.path),
         }
         values = {f"tally_{number}": _aggregate(tally, source.frame) for number, tally in enumerate(tallies)}
@@ -135,7 +135,7 @@ def _group_lines(sources: list[Source], tests: list[Test], tallies: list[Tally])
         results = defaultdict[Any, str](lambda: "0" * len(tests))
         if tests and lines:
             rows = source.select().filter(pk__in={line.key for line in lines})
-            results.update(rows.values_list("pk", _select_results(tests, source.frame)))
+            results.update(rows.values_list("pk", select_results(tests, source.frame)))
         groups = defaultdict[tuple[str, str], list[Line]](list)
         for line in lines:
             groups[results[line.key] if tests else "", line.only_for or line.path].append(line)
@@ -152,7 +152,7 @@ def _add_lines(lines: list[Line], tally: Tally) -> Any:
     return amounts if tally.extreme else sum(amounts)
 
 
-def _select_results(tests: list[Test], frame: Frame) -> Any:
+def select_results(tests: list[Test], frame: Frame) -> Any:
     """Select a text with one digit for each test."""
     digits = [Case(When(build_filter(test.where, frame), then=Value(PASSED)), default=Value("0")) for test in tests]
     return (

@@ -1,0 +1,117 @@
+"""Calculate numbers together with the keys of their rows, for documents that store what they counted.
+
+One query loads the rows of all selections of a source, so a number and its rows cannot be of different moments.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from operator import itemgetter
+from typing import Any, TypeAlias
+from uuid import UUID
+
+from django.db.models import Case, Q, QuerySet, Value, When
+from django.utils.functional import cached_property
+
+from taizhang.domain.indicators.aggregation import Sums, match_results, select_results
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.conditions import build_filter
+from taizhang.domain.indicators.definitions import Tally
+from taizhang.domain.indicators.frames import Days, Frame
+from taizhang.domain.indicators.numbers import Number
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.selections import Selection, Source, select_amount
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.indicators.unit import Amount
+
+# The key, the path, a digit for each test, and for each tally an amount or None.
+ListedRow: TypeAlias = tuple[Any, ...]
+KEY, PATH, RESULTS, FIRST_AMOUNT = range(4)
+
+
+class ListedSums(Sums):
+    """The values of a count or a sum, which are added up from its rows when they are read."""
+
+    def __init__(self, selection: Selection, rows: list[ListedRow], column: int) -> None:
+        super().__init__({}, selection.tally)
+        self._whole = Area.of(selection.source.frame.path)
+        self._rows = rows
+        self._column = column
+
+    def get(self, area: Area) -> Amount:
+        """Return the value of an area."""
+        total: Amount = sum(map(itemgetter(self._column), self.list_rows(area)))
+        return total
+
+    def list_rows(self, area: Area) -> Sequence[ListedRow]:
+        """List the rows of an area."""
+        if area == self._whole:
+            return self._rows
+        if len(area.labels) == 1 and not (area.is_own or area.is_rest):
+            return self._rows_by_label.get(min(area.labels), ())
+        return [row for row in self._rows if area.contains(row[PATH])]
+
+    @cached_property
+    def _rows_by_label(self) -> Mapping[str, list[ListedRow]]:
+        by_label = defaultdict[str, list[ListedRow]](list)
+        for path, rows in _group(self._rows, PATH).items():
+            for label in path.strip("/").split("/"):
+                by_label[label] += rows
+        return by_label
+
+
+class ListingCalculation(Calculation):
+    """A calculation after which `list_keys` needs no further query for plain counts and sums."""
+
+    def add_up(self, selections: Sequence[Selection]) -> list[Sums]:
+        """Calculate selections of one subject."""
+        by_source = defaultdict[Source | None, dict[int, Selection]](dict)
+        for position, selection in enumerate(selections):
+            is_plain = not (selection.source.subject.load or selection.tally.distinct or selection.tally.extreme)
+            by_source[selection.source if is_plain else None][position] = selection
+        sums: dict[int, Sums] = {}
+        for source, alike in by_source.items():
+            parts = list(alike.values())
+            sums.update(zip(alike, _list_together(source, parts) if source else super().add_up(parts), strict=True))
+        return [sums[position] for position in range(len(selections))]
+
+    def select_rows(self, term: Term, days: Days) -> QuerySet[Any]:
+        """Select the stored rows of a count, for a list that needs more than their keys."""
+        self.access.require(term)
+        selection = self._select(term, days)
+        where = build_filter(selection.tally.where or Q(), selection.source.frame)
+        return selection.source.select().filter(selection.build_filter(), where)
+
+
+def list_keys(number: Number, role: str) -> tuple[UUID, ...]:
+    """List the keys of the rows of a number's part or whole, in any order."""
+    sums = number.column.sums[role]
+    if isinstance(sums, ListedSums) and number.column.has_begun:
+        return tuple(map(itemgetter(KEY), sums.list_rows(number.area)))
+    return tuple(row.key for row in number.list_rows(role))
+
+
+def _list_together(source: Source, selections: Sequence[Selection]) -> Iterator[Sums]:
+    tests = {test.name: test for selection in selections for test in selection.tests}
+    tallies = {selection.tally.name: selection.tally for selection in selections}
+    columns = {"test_results": select_results(list(tests.values()), source.frame)}
+    columns |= {f"tally_{number}": _select_tally(tally, source.frame) for number, tally in enumerate(tallies.values())}
+    by_results = _group(list(source.select().annotate(**columns).values_list("pk", "org_path", *columns)), RESULTS)
+    positions = {name: position for position, name in enumerate(tests)}
+    for selection in selections:
+        column = FIRST_AMOUNT + list(tallies).index(selection.tally.name)
+        matching = match_results(selection, by_results, positions)
+        rows = [row for results in matching for row in by_results[results] if row[column] is not None]
+        yield ListedSums(selection, rows, column)
+
+
+def _select_tally(tally: Tally, frame: Frame) -> Any:
+    amount = select_amount(tally, frame) if tally.amount else Value(1)
+    condition = None if tally.where is None else build_filter(tally.where, frame)
+    return Case(When(condition, then=amount)) if condition else amount
+
+
+def _group(rows: Sequence[ListedRow], column: int) -> Mapping[str, list[ListedRow]]:
+    groups = defaultdict[str, list[ListedRow]](list)
+    for row in rows:
+        groups[row[column]].append(row)
+    return groups
