@@ -97,6 +97,7 @@ def appraisal_page(request: PageRequest, key: UUID) -> HttpResponse:
         "appraisal": appraisal,
         "quota": count_quota(appraisal.activity, lines),
         "totals": [(grade, sum(line.grade == grade for line in lines)) for grade in Grade],
+        "graded": sum(bool(line.grade) for line in lines),
         "taking_part": sum(line.takes_part for line in lines),
         "probationary": sum(line.takes_part and line.is_probationary for line in lines),
         "dropped": find_dropped_ballots(appraisal.activity, appraisal.year),
