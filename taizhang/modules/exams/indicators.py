@@ -23,7 +23,7 @@ from taizhang.domain.indicators.subjects.people import list_person_dimensions
 from taizhang.domain.indicators.subjects.programme import build_categories
 from taizhang.domain.indicators.unit import Amount
 from taizhang.modules.exams.models import Exam, Purpose, Sitting
-from taizhang.modules.exams.results import list_totals
+from taizhang.modules.exams.results import MEAN_MARK, list_totals
 from taizhang.modules.exams.sitting_lookups import VIEW
 from taizhang.web.ui import clock
 
@@ -69,7 +69,7 @@ MARKS = (
         "exams.mean",
         _("Mean mark of exams"),
         _("The mean mark out of 100 in the exams that were held, among whole groups of ten who finished."),
-        replace(units.POINTS, places=1),
+        MEAN_MARK,
         Tally("marks"),
         MARKED,
         remarks=LEFT_OUT,

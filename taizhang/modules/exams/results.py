@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
@@ -14,6 +14,7 @@ from django.core.cache import caches
 from django.db.models import Func, IntegerField, OuterRef, Q, QuerySet, Subquery
 
 from taizhang.core.models import AuditEntry
+from taizhang.domain.indicators import units
 from taizhang.kernel.exams.answer_sheets import FULL_CREDIT
 from taizhang.kernel.exams.blueprints import FINE_STEP, HUNDREDTH, add_marks, count_needed_answers
 from taizhang.kernel.exams.grading import ALL, GROUP, Answers, Key, Quality, grade, measure_quality, take_whole_groups
@@ -24,6 +25,7 @@ from taizhang.modules.exams.drawing import load_pool
 from taizhang.modules.exams.models import Exam, KeyCorrection, Sitting
 from taizhang.modules.exams.models.sittings import SittingQuerySet
 
+MEAN_MARK = replace(units.POINTS, places=1, is_padded=True)
 ON_PAPER = Q(started_at=None)
 
 
@@ -95,6 +97,16 @@ class Totals:
     def mean(self) -> float | None:
         """The marks of one of them."""
         return None if self.marks is None else float(self.marks / self.people)
+
+    @property
+    def mean_text(self) -> str:
+        """The mean as its indicator writes it."""
+        return "" if self.marks is None else MEAN_MARK.format(self.marks / self.people)
+
+    @property
+    def rate_text(self) -> str:
+        """The share who passed, as its indicator writes it."""
+        return "" if self.passed is None else units.RATE.format(Decimal(self.passed) / self.people)
 
 
 class Graded(NamedTuple):
