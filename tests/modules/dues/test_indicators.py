@@ -1,0 +1,186 @@
+"""The indicators of dues say what they cover, name no debtor to an office, and agree with the ledger."""
+
+from datetime import date
+from decimal import Decimal
+from functools import partial
+from random import Random
+from uuid import uuid4
+
+import pytest
+
+from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.placements import move_organization
+from taizhang.domain.orgs.models.person import Ending
+from taizhang.domain.orgs.names import placement
+from taizhang.domain.records.dues import Dues
+from taizhang.kernel.dues.ledger import Assessed, Ledger, Receipt
+from taizhang.kernel.dues.months import Stay, list_months
+from taizhang.kernel.periods import Period
+from taizhang.modules.dues import charges
+from taizhang.modules.dues.actions.payments import withdraw_collection
+from taizhang.modules.dues.actions.reliefs import decide_relief
+from taizhang.modules.dues.members import Member
+from taizhang.modules.dues.year_ledger import YearLedger
+from tests.domain.refusals import refused
+from tests.factories import dues, orgs
+from tests.modules import indicator_steps
+from tests.modules.dues.steps import BY, acting_on, assess, give, import_sheet, merge_first_branch, pay, refund
+from tests.modules.indicator_steps import NO_DATA, TODAY, find_access, lock, read, read_page
+from tests.web.district import gathering
+
+pytestmark = pytest.mark.django_db
+MONTHS = list(list_months(date(2018, 1, 1), TODAY))
+JANUARY, FEBRUARY, MARCH, APRIL, MAY = MONTHS
+SUMS = "due paid arrears rate"
+count = partial(indicator_steps.count, "dues")
+
+
+def payer(branch, **values):
+    """Register a member who owes 40 yuan a month from January."""
+    person = orgs.person(branch)
+    assess(person, on=date(2018, 1, 5), **values)
+    return person
+
+
+def declare(town, due, paid, **changes):
+    return gathering(town, "L14", dues=Dues(due, paid), **changes)
+
+
+def test_dues_that_nobody_recorded_are_not_zero(town):
+    declare(town, None, None)
+    assert count(f"{SUMS} received owing unrecorded unassessed", town.district) == [*[NO_DATA] * 6, "4", "19"]
+
+
+def test_a_total_of_accounts_and_records_says_what_it_lacks(town):
+    pay(town.second, payer(town.second), APRIL)
+    declare(town, 370, Decimal("350.50"))
+    assert count(f"{SUMS} received", town.district, "2018-M05") == ["410.00", "350.50", "59.50", "85.5%", "160.00"]
+    assert [note.text for note in read("dues.paid", town.district, "2018-M05").notes] == [
+        "有2个支部的全部或部分月份未登记党费金额，未登记的月份没有计入。",
+        "有1个支部的应交党费未核定齐全，只计入已登记的金额。",
+        "实收党费中有350.50元按支部收缴记录的合计数计入，未逐人登记。",
+    ]
+
+
+def test_records_make_up_for_earlier_ones_without_doubling_what_is_due(town):
+    declare(town, 100, 60, held_on=date(2018, 4, 16))
+    declare(town, 100, 90, held_on=date(2018, 5, 10))
+    declare(town, 100, 30, title="补交党费")
+    assert count(SUMS, town.first) == ["200.00", "180.00", "20.00", "90.0%"]
+    assert count(SUMS, town.first, "2018-M05") == ["100.00", "120.00", "0.00", "100.0%"]
+
+
+def test_a_record_counts_until_its_payments_are_entered(town):
+    person = payer(town.first, paid_through=JANUARY)
+    declare(town, 40, 40)
+    assert count("paid declared owing", town.first, "2018-M05") == ["40.00", "40.00", NO_DATA]
+    pay(town.first, person, MAY)
+    assert count("paid declared owing received", town.first) == ["200.00", "0.00", "0", "160.00"]
+
+
+def test_payments_without_a_known_amount_due_give_no_rate(town):
+    declare(town, None, 90)
+    import_sheet(town.second, "姓名,1月,2月,3月", "陈玉梅,10,10,10")
+    assert count(f"{SUMS} incomplete", town.street) == [NO_DATA, "120.00", NO_DATA, NO_DATA, "2"]
+
+
+def test_a_member_who_moved_owes_each_branch_its_months_and_counts_once(town):
+    moved = payer(town.first)
+    died = payer(town.first)
+    pay(town.first, died, JANUARY, day=MARCH)
+    transfer_member(person=moved, to=town.second, on=date(2018, 3, 15), because="搬家", by=BY)
+    end_membership(person=died, on=date(2018, 4, 2), ground=Ending.DIED, because="据支部报告", by=BY)
+    assert count("due arrears owing", town.first) == ["160.00", "120.00", "1"]
+    assert count("due arrears owing running", town.second) == ["80.00", "80.00", "1", "40.00"]
+    assert count("due payers owing", town.street) == ["240.00", "2", "1"]
+
+
+def test_the_months_of_a_branch_that_moved_or_merged_stay_where_it_was(town):
+    payer(town.joint)
+    merged = payer(town.first)
+    move_organization(organization=town.joint, under=town.unit, on=date(2018, 3, 15), because="划转", by=BY)
+    merge_first_branch(town)
+    pay(town.second, merged, MAY)
+    assert count("due paid", town.street) == ["320.00", "200.00"]
+    assert count("due paid", town.unit) == ["80.00", "0.00"]
+    assert count("paid received", town.second) == [NO_DATA, "200.00"]
+
+
+def test_relief_lowers_what_is_due_and_a_credit_is_not_collected_yet(town):
+    decide_relief(relief=dues.relief(town.secretary.person, BY), accept=True, by=BY)
+    dues.overpayment(town.member.person, town.first, BY)
+    refund(town.first, town.member.person, 100)
+    assert count(f"{SUMS} received", town.first) == ["360.00", "200.00", "160.00", "55.6%", "500.00"]
+
+
+def test_a_locked_quarter_stays_as_it_was(town):
+    early = payer(town.first)
+    late = payer(town.first)
+    mistake = pay(town.first, early, MARCH, day=MARCH)
+    lock("2018-Q1", date(2018, 4, 10))
+    withdraw_collection(collection=mistake, by=BY)
+    pay(town.first, late, JANUARY, day=MARCH, on=BY.on)
+    assess(town.member.person)
+    end_membership(person=late, on=TODAY, ground=Ending.DIED, because="据支部报告", by=acting_on(TODAY))
+    assert count(f"{SUMS} received owing", town.street, "2018-Q1") == [
+        "240.00",
+        "120.00",
+        "120.00",
+        "50.0%",
+        "120.00",
+        "1",
+    ]
+    assert count("received", town.street, "2018-Q2") == ["-80.00"]
+
+
+def test_an_office_learns_the_arrears_of_a_branch_but_not_who_owes_them(town):
+    payer(town.first)
+    codes = ("dues.arrears", "dues.owing", "dues.owing+female")
+    assert [find_access(code, town.first, town.street_officer) for code in codes] == ["rows", "number", "nothing"]
+    assert {find_access(code, town.first, town.secretary) for code in codes} == {"rows"}
+    assert {find_access(code, town.first, town.other_secretary) for code in codes} == {"nothing"}
+    [row] = read("dues.arrears", town.street, account=town.street_officer).list_rows()
+    assert (row.key, row.amount) == (placement(town.first, TODAY).pk, 200)
+    with refused("indicators.condition"):
+        read("dues.arrears+female", town.first)
+
+
+@pytest.mark.parametrize("days", ["2018-04-01..2018-04-15", "2018-04-16..2018-05-31", "2018-05-31"])
+def test_a_part_of_a_month_is_refused(town, days):
+    with refused("indicators.days"):
+        read("dues.paid", town.first, days)
+
+
+def test_the_ledger_and_the_account_show_the_same_numbers(town):
+    person = payer(town.first)
+    pay(town.first, person, MARCH)
+    give(person, 100)
+    ledger = YearLedger(Period.of_year(2018), TODAY)
+    *_members, total = ledger.list_lines(ledger.load_totals(placement(town.first, TODAY)), [town.first.pk])
+    assert (total.sums.total, total.owed, total.sums.collected) == (120, 80, 220)
+    assert count("paid arrears received owing unassessed", town.first) == ["120.00", "80.00", "220.00", "1", "9"]
+    page = read_page(town.secretary, "/dues/")
+    assert all(words in page for words in ("220.00 yuan came in", "still to pay: 1.", "still to be assessed: 9."))
+
+
+def test_the_sum_of_payments_settles_the_same_months_as_the_whole_ledger():
+    random = Random(1)
+    branch = uuid4()
+    days = [date(2010, 1, 1)] * 4 + [date(2018, 1, 9), FEBRUARY, date(2018, 3, 9)]
+    compared = 0
+    for _case in range(3000):
+        assessed = [
+            Assessed(month, Decimal(random.choice([0, 10, 10, 20])), {}, branch, random.choice([None, None, FEBRUARY]))
+            for month in sorted(random.sample(MONTHS, random.randrange(3)))
+        ]
+        months = random.choices([*MONTHS, date(2018, 6, 1)], k=random.randrange(1, 4))
+        amounts = [Decimal(random.choice([-10, 10, 10, 10, 20])) for _month in months]
+        receipts = [Receipt(*pair, random.choice(MONTHS), MAY) for pair in zip(months, amounts, strict=True)]
+        ledger = Ledger([Stay(branch, random.choice(days))], assessed, (), receipts, joined_on=random.choice(days))
+        schedule = ledger.build_schedule(TODAY)
+        paid = charges.Paid(sum(amounts), min(months), max(months), min(amounts))
+        first = random.choice(MONTHS)
+        if (settled := charges._settle_in_order(schedule.terms, paid, first, MAY)) is not None:
+            assert settled == charges._settle(Member(branch, "", "", "", ledger, schedule, None), first, MAY)[branch]
+            compared += 1
+    assert compared > 50
