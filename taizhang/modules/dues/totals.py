@@ -149,17 +149,20 @@ def _load_branches(path: str, first: date, last: date, on: date) -> list[Branch]
         branches[payer.organization_id].payers.append(payer)
     for key, month, sums in _list_declared(path, first, on):
         branches[key].declared[month] = sums
-    payments = Payment.objects.in_books(Coalesce("booked_on", "paid_on")).filter(
-        Q(counts_on__gte=first) | Q(withdrawn_at__isnull=False),
-        organization__in=select_organizations(path),
-        counts_on__lte=on,
-    )
-    booked = payments.values_list("organization", "counts_on", "reversed_on").annotate(Sum("amount"))
-    for key, day, reversed_on, amount in booked:
-        branches[key].received[month_of(day)] += amount
-        if reversed_on and reversed_on <= on:
-            branches[key].received[month_of(reversed_on)] -= amount
+    for key, day, amount in _list_receipts(path, first):
+        if day <= on:
+            branches[key].received[month_of(day)] += amount
     return list(branches.values())
+
+
+def _list_receipts(path: str, first: date) -> Iterator[tuple[UUID, date, Decimal]]:
+    """Yield what branches booked on each day. A payment that was withdrawn after a lock stays, and is reversed."""
+    payments = Payment.objects.filter(organization__in=select_organizations(path))
+    standing = payments.booked("paid_on").filter(counts_on__gte=first)
+    yield from standing.values_list("organization", "counts_on").annotate(Sum("amount"))
+    for payment in payments.exclude(withdrawn_at=None).in_books(Coalesce("booked_on", "paid_on")):
+        yield payment.organization_id, payment.counts_on, payment.amount
+        yield payment.organization_id, payment.reversed_on, -payment.amount
 
 
 def _list_declared(path: str, first: date, on: date) -> Iterator[tuple[UUID, date, Declared]]:
