@@ -1,5 +1,7 @@
 """Decide who may see the numbers of a subject, and who may list the rows behind them."""
 
+from functools import cache
+
 from django.db.models import Exists, OuterRef, Q
 from django.utils.functional import cached_property
 
@@ -27,6 +29,7 @@ class Access:
         self._place = place
         self._allow_partial = allow_partial
         self._limits: dict[tuple[Subject, Permission], Scope | None] = {}
+        self._compare_once = cache(self._compare)  # Most subjects have the same scope.
 
     def may_see(self, term: Term) -> bool:
         """Check whether the viewer gets a number. Details of people would single them out, so they need the rows."""
@@ -56,7 +59,7 @@ class Access:
         """Return the viewer's scope if it covers only a part of the place, an empty one for none, and None for all."""
         key = (subject, permission or subject.permission)
         if key not in self._limits:
-            self._limits[key] = self._compare(find_scope(self._viewer, *key))
+            self._limits[key] = self._compare_once(find_scope(self._viewer, *key))
         return self._limits[key]
 
     def find_mask(self, term: Term, frame: Frame) -> Scope | None:
