@@ -16,7 +16,7 @@ DAILY = (
     *("frame.html", "kit/*.html", "search/palette.html", "home/*.html"),
     *("duties/ledger/*.html", "records/calendar/*.html"),
     *("records/*.html", "reviews/*.html", "duties/list.html", "orgs/people/list.html", "points/*.html"),
-    *("orgs/people/branch.html", "orgs/people/calls.html", "summary/*.html", "orgs/list.html"),
+    *("orgs/people/branch.html", "orgs/people/calls.html", "indicators/*.html", "orgs/list.html"),
     *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "orgs/as_of.html", "notices/inbox.html"),
     *("inspections/findings/beside.html", "access/staffing/parts.html", "figures/overview.html", "wall/*.html"),
     *("account/login.html", "me/me.html", "me/parts.html", "busy.html", "errors/fragment.html"),

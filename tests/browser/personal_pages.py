@@ -240,6 +240,8 @@ ADDRESSES: dict[str, tuple[str, Callable[[World], str]]] = {
 MORE = (
     *((letter, "/") for letter in "ODLMYCA"),
     *(("O", "/ledger/?by=child"), ("D", "/organizations/?show=all"), ("D", "/burden/"), ("M", "/me/ledger/")),
+    *(("O", "/indicators/?table=life&by=month&period=2018&compare=previous"), ("O", "/wall/?table=life")),
+    ("S", "/indicators/catalogue/?choose=members"),
     *(("O", "/scores/"), ("S", "/scores/?kind=year"), ("S", "/scores/HJ1/2018/")),
     *(("S", "/calendar/?month=2018-06"), ("O", "/calendar/?month=2018-06")),
     *(("S", "/calendar/?view=list"), ("S", "/records/new/?organization=HJ1"), ("S", "/search/?q=hj")),

@@ -23,6 +23,7 @@ OF_ANY_PERIOD = (
     "/ledger/?organization={top}&since={first}&until={last}&format=xlsx",
     "/summary/?period={period}",
     "/summary/?period={period}&organization=B1&format=xlsx",
+    "/indicators/?table=life&period={period}&format=xlsx",
     "/duties/?period={period}&organization=B1&format=xlsx",
     "/people/?on={last}&format=xlsx",
     "/api/v1/measures?period={period}&by=child",

@@ -59,6 +59,7 @@ from tests.years.users import User
 
 pytestmark = pytest.mark.slow
 ROSTER = "/people/?on=2018-12-31"
+GATHERINGS = "/indicators/rows/?i=gatherings.held&period=2018&organization=B1"
 YEAR_BOOK = "/organizations/B2/printouts/year-book.docx?year=2018"
 
 
@@ -235,7 +236,7 @@ def test_the_list_behind_a_locked_summary_has_the_states_of_the_lock(town, reade
     assert town.waiting[0].title in seen_lately(reader).get(address).text
 
 
-@pytest.mark.parametrize("address", ["/summary/?period=2018&organization=B1", YEAR_BOOK.replace("B2", "B1")])
+@pytest.mark.parametrize("address", [GATHERINGS, YEAR_BOOK.replace("B2", "B1")])
 def test_a_later_day_shows_the_corrected_view_and_says_so(town, reader, address):
     town.record(15, title="补录的党日")
     for query, is_shown in (("", False), (f"&on={LOCKED_ON}", True)):
@@ -272,7 +273,7 @@ def test_a_new_lock_keeps_what_is_known_then_and_bookings_stay_where_they_were_m
     unlock_year(office=town.top, year=YEAR.year, by=town.officer)
     payments.withdraw_collection(collection=town.collection, by=town.by)
     lock_year(office=town.top, year=YEAR.year, by=town.officer)
-    assert "补录的党日" in reader.get("/summary/?period=2018&organization=B1").text
+    assert "补录的党日" in reader.get(GATHERINGS).text
     assert CORRECTED not in reader.get(ROSTER).text
     assert [load_total(town.first, day).monthly for day in (YEAR.last, LOCKED_ON)] == [280, 240]
 

@@ -17,9 +17,9 @@ ODD = (
     "period=9999-M12&year=9999&month=9999-12&day=9999-12-31&until=9999-12-31",
     "year=0&month=2118-01&on=0001-01-01&since=0001-01-01&until=0001-01-01",
     "days=99999999999&year=99999999999&number=99999999999&since=9999-12-31&month=99999-01",
-    "days=9999&year=9999&number=9999",
+    "days=9999&year=9999&number=9999&i=members%2Bage:999-&area=rest.&chart=9&choose=%2B",
     "days=1e9&year=-1&week=2018-W99&period=2018-M00&by=zz&state=zz&format=zz&light=zz&category=zz&sort=-zz",
-    "institution=L99&kind=x&state=y&role=z&since=x&days=-1",
+    "i=members%2Bin:9999&add=%2B&institution=L99&kind=x&state=y&role=z&since=x&days=-1",
 )
 
 

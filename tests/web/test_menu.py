@@ -100,7 +100,7 @@ def test_a_branch_has_elections_from_six_months_before_the_end_of_its_term(cast,
 
 def test_a_tab_appears_with_the_first_row_that_concerns_the_branch(cast):
     assert tabs(cast.secretary, "/findings/") == {}
-    assert list(tabs(cast.secretary, "/ledger/")) == ["组织生活", "统计图表"]
+    assert list(tabs(cast.secretary, "/ledger/")) == ["组织生活", "统计", "统计图表"]
     inspections.visit(cast.first, within=inspections.plan(cast.street))
     assert list(tabs(cast.secretary, "/findings/")) == ["问题整改", "走访"]
     assert tabs(cast.other_secretary, "/findings/") == {}

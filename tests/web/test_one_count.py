@@ -70,7 +70,7 @@ def test_the_running_month_is_counted_alike_everywhere(office, cast):
     assert read(office, "/", r"5月该办 (\d+) 项。已办成 (\d+) 项") == (owed, met)
     assert read(office, "/wall/", r"5月该办(\d+)项，已办成(\d+)项") == (owed, met)
     assert read(office, "/ledger/?by=month", r"汇总 .*? 2018年5月 (\d+) (\d+)") == (owed, met)
-    assert read(office, "/summary/?period=2018-M05", r"已完成 (\d+) (\d+)") == (met, owed)
+    assert read(office, "/summary/?period=2018-M05&format=print", r"已完成 (\d+) (\d+)") == (met, owed)
     assert read(office, "/ledger/table/?institution=all", r"合计 – – – \d+/\d+\D.*? (\d+)/(\d+)") == (met, owed)
 
 
@@ -79,7 +79,7 @@ def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):
     assert read(office, "/wall/", r"5月的活动，已登记(\d+)场") == held
     assert read(office, "/figures/?section=life", r"记录的组织生活有 (\d+) 场") == held
     green = read(office, "/wall/", r"(\d+)个是绿灯")
-    assert read(office, "/summary/?period=2018-M05", r"绿灯 (\d+)") == green
+    assert read(office, "/summary/?period=2018-M05&format=print", r"绿灯 (\d+)") == green
 
 
 def test_the_chart_of_a_report_has_green_bars_with_the_values_of_its_text(office, cast):

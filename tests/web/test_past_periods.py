@@ -36,6 +36,7 @@ from taizhang.web.orgs.people.locked_days import CONSENT
 from tests.factories import duties, inspections, orgs
 from tests.factories.orgs import DAY, SEED
 from tests.web.district import browser_of, gathering
+from tests.web.indicators.reading import read_table
 from tests.web.reorganized import APRIL, CHANGED_ON, DATED, locked_april, reorganize, reorganized
 
 pytestmark = [pytest.mark.slow, pytest.mark.usefixtures("db", "demo_day")]
@@ -50,6 +51,7 @@ PAGES_OF_APRIL = (
     f"/ledger/?{IN_APRIL}&by=child",
     "/ledger/table/?month=4",
     "/summary/?period=2018-M04",
+    "/indicators/?table=life&period=2018-M04&by=branches",
     "/burden/?month=2018-M04",
     "/organizations/?on=2018-04-30",
     "/api/v1/measures?period=2018-M04&by=child",
@@ -122,7 +124,7 @@ def test_a_late_entry_shows_in_a_locked_month_only_on_request():
     gathering(cast, "L04", title="补录的党课", held_on=date(2018, 4, 25), at=datetime(2018, 5, 23, 1, tzinfo=UTC))
     assert (read_words(client, address), book()) == (page, document)
     assert f"{address}&on=2018-05-31" in list_links(client, address)
-    assert "补录的党课" in read_main(client, f"{address}&on=2018-05-31")
+    assert "补录的党课" in read_main(client, read_table(client, f"{address}&on=2018-05-31")["*"][0].url)
     assert "补录的党课" in repr(book(with_late=True))
 
 

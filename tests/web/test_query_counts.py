@@ -30,6 +30,10 @@ MAY = Period.parse("2018-M05")
 DOORS = {Role.DISTRICT_OFFICE: "district_officer", Role.SECRETARY: "secretary", Role.SYSTEM_ADMIN: "system_admin",
          Role.SECURITY_ADMIN: "security_admin", Role.AUDIT_ADMIN: "audit_admin"}  # fmt: skip
 ASKED = {
+    "indicators/": "?table=life&by=branches&compare=previous",
+    "indicators/rows/": "?i=members",
+    "api/v1/indicators/table": "?table=members&by=branches",
+    "api/v1/indicators/rows": "?i=gatherings.held",
     "search/": "?q=h",
     "search/suggestions/": "?q=h",
     "records/new/": "?organization=HJ1",

@@ -12,6 +12,7 @@ OWN = "own."
 REST = "rest."
 BETWEEN_LABELS = "."
 BEFORE_DAYS = "~"
+BEFORE_PARENT = "~~"
 
 
 def format_area(area: Area) -> str:
@@ -20,20 +21,20 @@ def format_area(area: Area) -> str:
     if area.level:
         level, days = area.level
         return prefix + level + BEFORE_DAYS + format_days(days)
-    return prefix + BETWEEN_LABELS.join(sorted(area.labels))
+    return prefix + BETWEEN_LABELS.join(sorted(area.labels)) + (area.parent and BEFORE_PARENT + area.parent)
 
 
 def parse_area(text: str, place: Placement) -> Area:
     """Read what `format_area` writes; refuse an organisation that was never within a place."""
     is_own = text.startswith(OWN)
     is_rest = text.removeprefix(OWN).startswith(REST)
-    names = text.removeprefix(OWN).removeprefix(REST)
+    names, _sign, parent = text.removeprefix(OWN).removeprefix(REST).partition(BEFORE_PARENT)
     level, _sign, written_days = names.partition(BEFORE_DAYS)
     if level in LEVELS:
         days = parse_days(written_days)
         labels = frozenset(row.organization.label for row in list_places(place, level, days, days.last))
-        return Area(labels, is_own, is_rest, (level, days))
-    area = Area(frozenset(filter(None, names.split(BETWEEN_LABELS))), is_own, is_rest)
+        return Area(labels, is_own, is_rest, level=(level, days))
+    area = Area(frozenset(filter(None, names.split(BETWEEN_LABELS))), is_own, is_rest, parent=parent)
     if _find_names(area, place).keys() != area.labels:
         raise Refused(
             N_("This address names a part that {organization} does not have."),

@@ -1,6 +1,7 @@
 """Read a query from the parameters that the page, the API and the command share."""
 
 import re
+from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
@@ -8,10 +9,14 @@ from typing import Self
 
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.indicators.access import Access
 from taizhang.domain.indicators.catalogue import Catalogue
-from taizhang.domain.indicators.frames import Days
-from taizhang.domain.indicators.query import UNTIL, parse_days
+from taizhang.domain.indicators.frames import Days, Viewer
+from taizhang.domain.indicators.query import UNTIL, Query, parse_days
+from taizhang.domain.indicators.supplied import find_supplied
 from taizhang.domain.indicators.terms import AND, Term
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
@@ -27,6 +32,7 @@ RELATIVE_PERIODS = {
     "this_year": _("This year"),
     "last_year": _("Last year"),
 }
+UNGROUPED = "none"  # An empty grouping would stand for that of a supplied table.
 CODE = re.compile(r"[a-z]")  # Codes begin like this, and words do not.
 
 
@@ -35,24 +41,39 @@ class Parameters:
     """The texts of a query, under the names that they have in an address."""
 
     i: tuple[str, ...] = ()  # the code or the words of each indicator
-    table: str = ""  # the code of a supplied table, which gives what is left out
+    table: str = ""  # the code of a supplied table, which stands in for them
     organization: str = ""
     period: str = ""
     by: str = ""
     compare: str = ""
 
     @classmethod
-    def read(cls, lists: Mapping[str, Sequence[str]]) -> Self:
-        """Read those of an address, where `since` and `until` may stand for the period."""
-        texts = {name: values[-1].strip() for name, values in lists.items() if values}
-        if texts.get("since") or texts.get("until"):
-            texts["period"] = texts.get("since", "") + UNTIL + texts.get("until", "")
+    def read(cls, lists: Mapping[str, Sequence[str]], default_table: str = "") -> Self:
+        """Read those of an address, and fill in the defaults. `since` and `until` may stand for the period."""
+        texts = defaultdict(str, {name: values[-1].strip() for name, values in lists.items() if values})
         indicators = tuple(filter(None, map(str.strip, lists.get("i", ()))))
-        return cls(indicators, *(texts.get(name, "") for name in ("table", "organization", "period", "by", "compare")))
+        table = "" if indicators else texts["table"] or default_table
+        supplied = find_supplied(table) if table else None
+        period = texts["since"] + UNTIL + texts["until"] if texts["since"] or texts["until"] else texts["period"]
+        return cls(
+            i=indicators,
+            table=table,
+            organization=texts["organization"],
+            period=period or (supplied.period if supplied else "this_month"),
+            by=texts["by"] or (supplied.by if supplied else ""),
+            compare=texts["compare"],
+        )
 
-    def read_days(self, on: date) -> Days:
-        """Return the days that are asked for."""
-        return read_days(self.period or "this_month", on)
+    def read_query(self, catalogue: Catalogue, viewer: Viewer, place: Placement) -> Query:
+        """Build the query. The caller finds the place, since only it knows where a user may look for one."""
+        terms = [read_term(text, catalogue) for text in self.i]
+        if self.table:
+            supplied = find_supplied(self.table)
+            terms = supplied.list_terms(catalogue, Access(viewer, place, allow_partial=True))
+            terms = terms or list(map(catalogue.parse, supplied.codes.split()))  # so that a refusal names the cause
+        distinct = tuple({term.code: term for term in terms}.values())
+        by = "" if self.by == UNGROUPED else self.by
+        return Query(distinct, place, read_days(self.period, viewer.on), by, self.compare)
 
 
 def read_days(text: str, on: date) -> Days:
@@ -65,5 +86,20 @@ def read_days(text: str, on: date) -> Days:
 
 
 def read_term(text: str, catalogue: Catalogue) -> Term:
-    """Read the code of a term. An address turns a plus sign that is not encoded into a space."""
-    return catalogue.parse(text.replace(" ", AND))
+    """Read the code, the name or the words of a term; refuse words that have no meaning, or several."""
+    code = text.replace(" ", AND)  # An address turns a plus sign that is not encoded into a space.
+    if term := catalogue.find(code):
+        return term
+    readings = [term for term in catalogue.list_terms() if term.label.casefold() == text.casefold()]
+    if not readings:
+        return catalogue.parse(code)
+    if len(readings) > 1:
+        raise Refused(
+            N_("“{words}” could mean: {several}."),
+            N_("Choose one of them."),
+            code="indicators.ambiguous",
+            words=text,
+            several=[term.label for term in readings],
+            readings={term.code: term.label for term in readings},
+        )
+    return readings[0]

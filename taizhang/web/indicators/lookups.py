@@ -5,30 +5,41 @@ from dataclasses import replace
 from taizhang.domain.indicators.areas import parse_area
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
-from taizhang.domain.indicators.frames import Days, Viewer
 from taizhang.domain.indicators.numbers import Number
-from taizhang.domain.indicators.parameters import Parameters, read_term
+from taizhang.domain.indicators.parameters import Parameters, read_days, read_term
+from taizhang.domain.indicators.supplied import find_supplied
+from taizhang.domain.indicators.tables import build_table
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.indicators.grids import Grid
+from taizhang.web.ui.lists.names import find_distinct_names
 from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day, get_lock_note, mention_corrections
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past
+from taizhang.web.ui.readers import find_viewer
 
 
 class Inquiry:
     """The parameters of a request, with the days, the place and the viewer that follow from them."""
 
     def __init__(self, request: PageRequest, default_table: str = "") -> None:
-        parameters = Parameters.read(dict(request.GET.lists()))
         self.request = request
-        self.parameters = parameters if parameters.i or parameters.table else replace(parameters, table=default_table)
+        self.parameters = Parameters.read(dict(request.GET.lists()), default_table)
         self.catalogue = Catalogue(request.on)
-        self.days: Days = self.parameters.read_days(request.on)
+        self.days = read_days(self.parameters.period, request.on)
         request.period_end = self.days.last
-        self.place = _find_place(request, parameters.organization)
+        self.place = _find_place(request, self.parameters.organization)
         self.locked_on = get_lock_day(find_shown_day(request, self.place, self.days))
         # At this point a note can only say that the address asks for the entries that came after the lock.
-        self.viewer = Viewer(request.account, request.today, request.on, ignores_locks=bool(get_lock_note(request)))
+        self.viewer = replace(find_viewer(request), ignores_locks=bool(get_lock_note(request)))
         mention_corrections(request, self.place, self.days)
+
+    def calculate_grid(self, name: str = "") -> Grid:
+        """Calculate the table. A user who reaches only a part of the place gets that part, with a note."""
+        query = self.parameters.read_query(self.catalogue, self.viewer, self.place)
+        table = build_table(query, self.viewer, allow_partial=True)
+        if self.parameters.table and not name:
+            name = str(find_supplied(self.parameters.table).label)
+        return Grid(table, name, find_distinct_names(self.request))
 
     def calculate_number(self) -> tuple[Calculation, Number]:
         """Calculate the one number whose rows are asked for."""
@@ -51,6 +62,6 @@ def _find_place(request: PageRequest, code: str) -> Placement:
         raise Refused(
             N_("You do not have access to any organisation on this day."),
             N_("Ask the security administrator to grant you your post."),
-            code="orgs.unknown",
+            code="summary.unknown",
         )
     return place

@@ -23,15 +23,18 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.lookups import find_readable_entries, note_look
 from taizhang.web.ui.pages import PageRequest
 
-# The page of a row by its model, and the column that completes the address. Other rows lead to their person.
+# The page of a row by the code of its subject or else by its model, with the column that completes the address.
+# Other rows lead to their person.
 ROW_PAGES = {
+    "dues": ("/dues/accounts/{}/", "organization__code"),
+    "appraisal.AppraisalLine": ("/appraisals/{}/", "appraisal"),
     "assessments.Result": ("/scores/results/{}/", "pk"),
     "duties.Duty": ("/duties/{}/", "pk"),
-    "elections.Election": ("/elections/{}/", "pk"),
+    "exams.Exam": ("/exams/{}/", "pk"),
     "inspections.Finding": ("/findings/{}/", "pk"),
     "inspections.Visit": ("/visits/{}/", "pk"),
+    "learning.Course": ("/learning/courses/{}/", "pk"),
     "orgs.Placement": ("/organizations/{}/", "organization__code"),
-    "points.PointEntry": ("/points/{}/", "pk"),
     "records.Activity": ("/records/{}/", "pk"),
     "records.Attendance": ("/records/{}/", "activity"),
     "registers.Entry": ("/registers/entries/{}/", "pk"),
@@ -116,8 +119,11 @@ class RowList:
     @cached_property
     def _counted(self) -> list[Row]:
         area = self._number.area
-        is_listed = self.may_list and self._number.column.has_begun
-        return keep_within(load_rows(self._selection, area), area) if is_listed else []
+        if not (self.may_list and self._number.column.has_begun):
+            return []
+        if self._selection.tally.extreme:
+            return self._number.list_rows()
+        return keep_within(load_rows(self._selection, area), area)
 
     def _select_visible(self) -> QuerySet[Any] | None:
         """Select the rows that follow their organisation or person when these move; None if all may be seen."""
@@ -134,8 +140,8 @@ class RowList:
 
     def _find_urls(self, keys: set[UUID]) -> Mapping[UUID, str]:
         rows = self._model._default_manager.filter(pk__in=keys)
-        if self._model._meta.label in ROW_PAGES:
-            pattern, column = ROW_PAGES[self._model._meta.label]
+        if page := ROW_PAGES.get(self.subject.code) or ROW_PAGES.get(self._model._meta.label):
+            pattern, column = page
             return {key: pattern.format(value) for key, value in rows.values_list("pk", column)}
         if not hasattr(self._model, "person_id"):
             return {}

@@ -3,7 +3,6 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from django.core.paginator import Paginator
 from django.http import HttpResponseBase
 from django.utils.translation import gettext
 from django_stubs_ext import StrOrPromise
@@ -20,7 +19,7 @@ from taizhang.web.indicators.row_lists import RowList
 from taizhang.web.ui.lists.exports import MOST, print_response, workbook_response
 from taizhang.web.ui.lists.layout import Layout
 from taizhang.web.ui.lists.names import find_distinct_names
-from taizhang.web.ui.lists.paging import SIZE
+from taizhang.web.ui.lists.paging import page_links, slice_list
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS
 from taizhang.web.ui.locked_periods import get_lock_note
@@ -31,14 +30,14 @@ from taizhang.web.ui.templating import keep_day
 def render_rows(
     request: PageRequest, calculation: Calculation, number: Number, trail: Sequence[tuple[StrOrPromise, str]] = ()
 ) -> HttpResponseBase:
-    """List the rows of a number as far as the user may see them. The address chooses `role`, `page` and `format`."""
+    """List the rows of a number as far as the user may see them. The address chooses `role` and `format`."""
     role = request.GET.get("role") or PART
     listed = RowList(request, calculation, number, role)
     table = _build_table(request, listed, name_role(number, role))
     scope = f"{describe_area(number.area, calculation.place)} · {describe_time(number)}"
     if request.GET.get("format") in FILE_FORMATS:
         return _export(request, listed, table, name_role(number, role), scope)
-    part = Paginator(listed.rows, SIZE).get_page(request.GET.get("page"))
+    part = slice_list(listed.rows, request.GET)
     query = Query((replace(number.term, during=""),), calculation.place, number.frame.days, CHILDREN)
     totals = {} if number.whole is None else {PART: number.part, WHOLE: number.whole}
     context = {
@@ -48,8 +47,9 @@ def render_rows(
         "role": role,
         "roles": [(key, name_role(number, key), total) for key, total in totals.items()],
         "listed": listed,
-        "part": part,
-        "lines": Layout(table, listed.name(list(part)), "", is_fixed=True),
+        "first": part.first,
+        **page_links(request.GET, part),
+        "lines": Layout(table, listed.name(part.rows), "", is_fixed=False),
         "addresses": RowAddresses(calculation.place, ignores_locks=calculation.viewer.ignores_locks),
         "format_amount": format_amount,
     }

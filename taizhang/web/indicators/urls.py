@@ -1,10 +1,15 @@
 """Route the pages of statistics."""
 
-from django.urls import path
+from django.urls import include, path
 
 from taizhang.web.indicators import views
 
-app_name = "indicators"
+PAGES = [
+    path("", views.table, name="table"),
+    path("catalogue/", views.catalogue, name="catalogue"),
+    path("rows/", views.row_list, name="rows"),
+]
 urlpatterns = [
-    path("indicators/rows/", views.row_list, name="rows"),
+    path("indicators/", include((PAGES, "indicators"))),
+    path("summary/", views.summary, name="summary"),
 ]

@@ -74,6 +74,7 @@ STYLE_SHEETS = (
         "scheme-table",
     ),
     "questions",
+    *("indicator-tokens", "indicator-query", "indicator-table"),
     *("register-setup", "register-columns"),
     *("register", "entry", "stages", "timeline", "cells", "log"),
     *(
@@ -87,6 +88,7 @@ STYLE_SHEETS = (
         "wall",
         "wall-parts",
         "wall-screen",
+        "wall-table",
         "greeting",
         "print",
     ),

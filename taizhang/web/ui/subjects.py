@@ -19,6 +19,7 @@ ME = Subject.of(Item(_("Me"), "/me/", "person"), phone=True, desk=False)
 HELP = Item(_("Help"), "/help/")
 
 LEDGER = Item(_("Ledger"), "/ledger/", permission=Permission.RECORDS_VIEW, tab=_("Gatherings"))
+STATISTICS = Item(_("Statistics"), "/indicators/", permission=Permission.ORGS_VIEW)
 FIGURES = Item(
     _("Figures at a glance"), "/figures/", permission=Permission.RECORDS_VIEW, tab=pgettext_lazy("tab", "Charts")
 )
@@ -200,7 +201,7 @@ BRANCH_MENU = (
     Subject(
         _("Ledger"),
         "ledger",
-        (LEDGER, FIGURES, REPORTS, replace(ORGANIZATIONS, offers=(Offer("below"),))),
+        (LEDGER, STATISTICS, FIGURES, REPORTS, replace(ORGANIZATIONS, offers=(Offer("below"),))),
         linked=(*BEHIND_THE_LEDGER, WALL),
         phone=True,
     ),
@@ -217,7 +218,7 @@ BRANCH_MENU = (
 OFFICE_MENU = (
     TODAY,
     Subject.of(Item(_("Reviews"), "/reviews/", "review", Permission.RECORDS_REVIEW), phone=True),
-    Subject(_("Ledger"), "ledger", (LEDGER, FIGURES, WALL), linked=BEHIND_THE_LEDGER, phone=True),
+    Subject(_("Ledger"), "ledger", (LEDGER, STATISTICS, FIGURES, WALL), linked=BEHIND_THE_LEDGER, phone=True),
     Subject(pgettext_lazy("menu entry", "Branches"), "org", (ORGANIZATIONS, ELECTIONS, IMPORTS)),
     MEMBERS,
     DUES,

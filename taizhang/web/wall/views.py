@@ -10,7 +10,10 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
+from taizhang.web.indicators.addresses import TABLE_PATH
+from taizhang.web.indicators.lookups import Inquiry
 from taizhang.web.orgs.context import show_last_day
+from taizhang.web.ui.lists.views import find_saved_filters
 from taizhang.web.ui.overviews import recent_counts
 from taizhang.web.ui.pages import PageRequest, find_organization, find_organization_or_past, page, render_page
 from taizhang.web.wall.subjects import Wall
@@ -22,6 +25,8 @@ VIEW = Permission.DUTIES_VIEW
 @page(VIEW)
 def wall(request: PageRequest) -> HttpResponse:
     """Show an organisation with all below it, by default the highest within reach; `subject` names the first turn."""
+    if request.GET.get("i") or request.GET.get("table"):
+        return _show_table(request)
     place = _place(request)
     rules, parts = find_pack(request.on), find_parts(place, request.on)
     with recent_counts(request):
@@ -33,6 +38,16 @@ def wall(request: PageRequest) -> HttpResponse:
         "chosen": next(iter(named or subjects), None),
         "choices": [(place.organization.code, place.short_name), *((part.code, part.name) for part in parts.own)],
     }
+    return render_page(request, "wall/wall.html", context, block="screen")
+
+
+def _show_table(request: PageRequest) -> HttpResponse:
+    """Show the table of indicators that the address describes instead of the usual subjects."""
+    inquiry = Inquiry(request)
+    saved = find_saved_filters(request, TABLE_PATH).current
+    with recent_counts(request):
+        grid = inquiry.calculate_grid(saved.name if saved else "")
+    context = {"place": inquiry.place, "grid": grid, "subjects": [], "choices": []}
     return render_page(request, "wall/wall.html", context, block="screen")
 
 

@@ -53,7 +53,7 @@
     - {zh: "点“{Plan a gathering}”填时间、地点和主题，就有一条可发到群里的通知；党员在自己的页面看到，可以请假；当天首页出现填好的记录。安排与否不考核、不统计。", en: "Press “{Plan a gathering}” and enter time, place and theme to get a notice for the chat group. Members see it on their own page and can ask for leave. On the day, the home page offers the record, filled in. Planning is neither assessed nor counted."}
 
 - code: ledger
-  pages: [/ledger/, /me/ledger/, /summary/]
+  pages: [/ledger/, /me/ledger/]
   posts: [secretary, office, district_office, leader]
   question: {zh: "怎么查台账、导出、打印？", en: "How do I search, export and print the ledger?"}
   answer:
@@ -63,6 +63,18 @@
     - {zh: "“{Workbook}”导出成表格，“{Print}”打印；地址栏里的网址发给同事，他打开看到的就是同样的条件。", en: "Press “{Workbook}” to export the table, or “{Print}” to print it. You can also send a colleague the address of the page. It opens with the same filters."}
     - {zh: "要一周或一个月的小结，按“{Weekly and monthly reports}”：从记录自动生成，谁都不用另写。", en: "For a summary of a week or a month, press “{Weekly and monthly reports}”. It is created automatically from the records, so no one has to write it."}
     - {zh: "要看过去某一天的情况，用“截至”日期。", en: "To see the situation on a past date, use the “As of” date."}
+
+- code: indicators
+  pages: [/indicators/, /summary/]
+  posts: [secretary, office, district_office, leader]
+  question: {zh: "上级要一个数，或者要一张统计表，怎么出？", en: "How do I get a number, or a table of statistics?"}
+  answer:
+    zh: "打开[/indicators/]，选一张常用表，或者输入想要的指标，如“女党员占比”，再选组织、时间和分组。数字都由记录算出，不用向支部要。"
+    en: "Open [/indicators/] and choose a supplied table, or type an indicator. Then choose the organisation, the period and the grouping. All numbers are calculated from the records, so you need not ask the branches."
+  steps:
+    - {zh: "“{All indicators}”列出每个指标的口径；按“{Set conditions}”可以只统计一部分，或者算占比。", en: "“{All indicators}” lists each with its definition. “{Set conditions}” counts only a part, or gives its share."}
+    - {zh: "点组织名称看下一级，点数字看明细，点表头看口径。表下的说明写明哪些没有计入；“{No data}”不等于零。", en: "Open an organisation to go down a level, a number to see its rows, and a heading to see its definition. The notes below say what was not counted. “{No data}” is not zero."}
+    - {zh: "“{Export}”得到表格文件。每月都要的表按“{Save}”，时间可以随日期自动更新。", en: "“{Export}” gives a workbook. Press “{Save}” for a table that you need each month; its period can follow the calendar."}
 
 - code: leaders
   pages: []

@@ -21,15 +21,16 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.templating import change_query
 
 M = TypeVar("M", bound=Model)
+T = TypeVar("T")
 SIZE = 60  # rows a page: all members of a branch
 CURSOR = re.compile(r"(.+)\.([0-9]{1,9})")  # the sort key of a row, and its number in the list
 
 
 @dataclass(frozen=True, slots=True)
-class Slice(Generic[M]):
+class Slice(Generic[T]):
     """The rows of one page and the cursors of its neighbours; an empty cursor: there is none."""
 
-    rows: list[M]
+    rows: list[T]
     after: str  # of the next page
     before: str  # of the previous page
     first: int | None = 1  # the number of the first row, as far as the cursor knows
@@ -64,6 +65,17 @@ def slice_rows(
         before=_cursor(page[0], order, first) if page and has_previous else "",
         first=first,
     )
+
+
+def slice_list(rows: Sequence[T], query: Mapping[str, str], size: int = SIZE) -> Slice[T]:
+    """Return the same of rows that are already loaded; a cursor is the number of rows before a position."""
+    cursor = query.get("after") or query.get("before") or "0"
+    if not re.fullmatch(r"[0-9]{1,9}", cursor):
+        raise _unreadable()
+    position = min(int(cursor), len(rows))
+    is_backwards = query.get("before") and not query.get("after")
+    start, end = (max(position - size, 0), position) if is_backwards else (position, position + size)
+    return Slice(list(rows[start:end]), str(end) if end < len(rows) else "", str(start) if start else "", start + 1)
 
 
 def page_links(query: QueryDict, part: Slice[Any]) -> dict[str, str | None]:

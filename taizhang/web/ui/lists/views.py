@@ -62,9 +62,10 @@ class SavedFilters:
         )
 
 
-def find_saved_filters(request: PageRequest) -> SavedFilters:
+def find_saved_filters(request: PageRequest, address: str = "") -> SavedFilters:
     """Return the saved filters of a list's page; one query, and one more where colleagues share some."""
-    address, query = request.path, read_conditions(request.GET)
+    address = address or request.path
+    query = read_conditions(request.GET)
     if not hasattr(request, "account"):
         return SavedFilters(address, query)
     account = request.account

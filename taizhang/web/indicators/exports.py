@@ -1,0 +1,81 @@
+"""Export a table of indicators as a workbook or on paper."""
+
+from decimal import Decimal
+from io import BytesIO
+from operator import itemgetter
+from typing import Any
+
+from django.http import HttpResponse
+
+from taizhang.core.workbooks import CellWriter, Formatted, create_workbook, show_places, to_cell_text
+from taizhang.kernel.files import sheet_name
+from taizhang.kernel.origins import Origin
+from taizhang.web.indicators.addresses import TABLE_PATH
+from taizhang.web.indicators.grids import Cell, Grid
+from taizhang.web.ui.http import download_response
+from taizhang.web.ui.lists.exports import XLSX_TYPE, print_response
+from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.locked_periods import get_lock_note
+from taizhang.web.ui.pages import PageRequest
+
+HEADING_ROW = 2  # below the title, and the place with the days
+HEADING_STYLE = {"bold": True, "text_wrap": True, "valign": "vcenter", "top": 1, "bottom": 1}
+A4 = 9
+
+
+def print_table(request: PageRequest, grid: Grid) -> HttpResponse:
+    """Show the table for printing."""
+    columns = (
+        Column(str(position), label, itemgetter(position), align="end" if position else "start")
+        for position, label in enumerate((grid.corner, *grid.list_flat_headings()))
+    )
+    lines = [(grid.name_row(row), *(cell.text for cell in grid.list_cells(row))) for row in grid.rows]
+    notes = " ".join(note.text for note, _number in grid.notes)
+    return print_response(request, Table(tuple(columns), order=()), lines, grid.title, [(grid.scope, "")], notes)
+
+
+def export_table(request: PageRequest, grid: Grid) -> HttpResponse:
+    """Return a workbook with the values of the page as numbers, and the notes and definitions below them."""
+    file = BytesIO()
+    book = create_workbook(file, Origin(grid.title, TABLE_PATH))
+    sheet = _begin_sheet(book, grid)
+    cells = CellWriter(book)
+    without_value = book.add_format({"align": "right"})
+    for line, row in enumerate(grid.rows, HEADING_ROW + 1):
+        cells.write(sheet, (line, 0), grid.name_row(row))
+        for position, cell in enumerate(grid.list_cells(row), 1):
+            if cell.value is None:
+                sheet.write_string(line, position, cell.text, without_value)
+            else:
+                cells.write(sheet, (line, position), _format_value(Decimal(cell.value), cell))
+    notes = filter(None, (get_lock_note(request), *grid.list_footnotes()))
+    for line, note in enumerate(notes, HEADING_ROW + len(grid.rows) + 2):
+        cells.write(sheet, (line, 0), note)
+    book.close()
+    return download_response(file.getvalue(), f"{grid.title} · {grid.scope}.xlsx", XLSX_TYPE)
+
+
+def _begin_sheet(book: Any, grid: Grid) -> Any:
+    headings = list(grid.list_flat_headings())
+    sheet = book.add_worksheet(sheet_name(grid.title))
+    sheet.set_paper(A4)
+    sheet.set_landscape()
+    sheet.fit_to_pages(1, 0)
+    sheet.repeat_rows(HEADING_ROW)
+    sheet.freeze_panes(HEADING_ROW + 1, 1)
+    sheet.set_column(0, 0, 30)
+    sheet.set_column(1, len(headings), 18)
+    sheet.write_string(0, 0, to_cell_text(grid.title), book.add_format({"bold": True, "font_size": 14}))
+    sheet.write_string(1, 0, to_cell_text(grid.scope))
+    sheet.write_string(HEADING_ROW, 0, to_cell_text(grid.corner), book.add_format(HEADING_STYLE))
+    style = book.add_format({**HEADING_STYLE, "align": "right"})
+    for position, heading in enumerate(headings, 1):
+        sheet.write_string(HEADING_ROW, position, to_cell_text(heading), style)
+    return sheet
+
+
+def _format_value(value: Decimal, cell: Cell) -> Formatted:
+    digits = f"{0:.{cell.unit.places}f}" if cell.unit.is_padded else show_places(value)
+    if cell.is_change:
+        return Formatted(value, f"+#,##{digits};-#,##{digits};{digits}")
+    return Formatted(value / 100, f"{digits}%") if cell.unit.is_rate else Formatted(value, f"#,##{digits}")

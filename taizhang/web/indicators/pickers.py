@@ -1,0 +1,63 @@
+"""The choices with which a user gives an indicator its conditions. Together their values are the code of a term."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from django.utils.translation import gettext
+from django_stubs_ext import StrOrPromise
+
+from taizhang.domain.indicators.access import Access
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import Dimension
+from taizhang.domain.indicators.terms import AMONG, AND, DIVISORS, DURING, PER, RUNNING, SHARE, UNKNOWN, Term
+
+
+class Picker(NamedTuple):
+    """A list from which one part of a code is chosen; the empty value leaves that part out."""
+
+    label: StrOrPromise
+    value: str
+    options: dict[str, str]
+
+
+def list_pickers(term: Term, catalogue: Catalogue, access: Access) -> Iterator[Picker]:
+    """Yield the lists that offer a choice, each set to what a term has."""
+    may_list = access.may_list(term.subject)
+    dimensions = [dimension for dimension in term.subject.dimensions if may_list or not dimension.is_personal]
+    conditions = [_pick_condition(term, dimension) for dimension in dimensions]
+    for picker in (*conditions, _pick_division(term, catalogue), _pick_period(term)):
+        if len(picker.options) > 1:
+            yield picker
+
+
+def _pick_condition(term: Term, dimension: Dimension) -> Picker:
+    options = {"": str(dimension.default.label) if dimension.default else gettext("Any")}
+    if dimension.values or dimension.groups:
+        conditions = filter(None, (*dimension.groups, *dimension.values, dimension.missing))
+        options |= {condition.code: str(condition.label) for condition in conditions}
+    chosen = next((part for part in term.filters if part.dimension is dimension), None)
+    if chosen is None:
+        return Picker(dimension.label, "", options)
+    code = AMONG * chosen.is_of_whole + chosen.condition.code
+    pattern = gettext("among: {condition}") if chosen.is_of_whole else "{condition}"
+    return Picker(dimension.label, code, options | {code: pattern.format(condition=chosen.condition.label)})
+
+
+def _pick_division(term: Term, catalogue: Catalogue) -> Picker:
+    means = {PER + key: catalogue.find(term.indicator.code + AND + PER + key) for key in DIVISORS}
+    options = {"": str(term.indicator.label)}
+    if any(means.values()):
+        options[SHARE] = gettext("The share that meets the conditions")
+    options |= {code: mean.label for code, mean in means.items() if mean}
+    chosen = PER + term.per[0] if term.per else SHARE * term.is_share + UNKNOWN * term.is_unknown
+    options.setdefault(chosen, term.label)
+    return Picker(gettext("Calculation"), chosen, options)
+
+
+def _pick_period(term: Term) -> Picker:
+    options = {"": gettext("That of the table")}
+    if not term.subject.is_stock:
+        options |= {DURING + code: str(label) for code, (_kind, label) in RUNNING.items()}
+    chosen = DURING + term.during if term.during else ""
+    options.setdefault(chosen, term.label)
+    return Picker(gettext("Period counted"), chosen, options)

@@ -1,0 +1,147 @@
+"""Export the summary of a week or a month in the lines and under the headings that other programs read."""
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from django.db.models import Sum
+from django.http import HttpResponseBase
+from django.utils.translation import gettext, pgettext_lazy
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrOrPromise
+
+from taizhang.core.days import keep_cutoff
+from taizhang.core.language import in_words
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.frames import describe_days
+from taizhang.domain.indicators.query import format_days
+from taizhang.domain.indicators.subjects.programme import list_requirements
+from taizhang.domain.indicators.unit import Amount
+from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.points.models import PointEntry
+from taizhang.kernel.measures import Light
+from taizhang.kernel.origins import Origin
+from taizhang.web.duties.ledger.forms import LedgerFilter
+from taizhang.web.duties.ledger.ledger import APART, Ledger
+from taizhang.web.indicators.lookups import Inquiry
+from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.orgs.figures import OrganizationFigures
+from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.lists.exports import print_response, workbook_response
+from taizhang.web.ui.lists.tables import Column, Table
+from taizhang.web.ui.locked_periods import get_lock_note, show_as_locked
+from taizhang.web.ui.pages import tree_day
+
+TABLE = Table(
+    (
+        Column("part", pgettext_lazy("summary", "Part")),
+        Column("what", pgettext_lazy("summary", "What"), width="wide"),
+        Column("number", pgettext_lazy("summary", "Number"), align="end"),
+        Column("of", pgettext_lazy("summary", "Of"), align="end"),
+        Column("rate", pgettext_lazy("summary", "Share"), align="end", kind="percent"),
+    ),
+    order=(),
+    head="what",
+)
+GATHERINGS = _("Gatherings")
+DUTIES = _("Items due in this period")
+DUTIES_BY_KIND = _("Duties by institution")
+# The part and the name of each line, the code of its number, and that of the number with which it is compared.
+TOTALS = (
+    (GATHERINGS, _("Gatherings recorded"), "gatherings.held", ""),
+    (GATHERINGS, _("Of these, approved"), "gatherings.approved", "gatherings.held"),
+    (GATHERINGS, _("Of these, waiting for review"), "gatherings.waiting", "gatherings.held"),
+    (GATHERINGS, _("Gatherings with decisions"), "gatherings.decided", "gatherings.held"),
+    (GATHERINGS, _("Attendance (share of those expected)"), "gatherings.present", "gatherings.expected"),
+    (DUTIES, _("Met"), "duties.met", "duties.owed"),
+    (DUTIES, _("Met on time"), "duties.on_time", "duties.owed"),
+    (DUTIES, _("Overdue"), "duties.overdue", "duties.owed"),
+    (DUTIES, _("Waived"), "duties.waived", ""),
+)
+OF_EACH_REQUIREMENT = ("gatherings.held", "duties.rate", "duties.later", "duties.waived")
+LIGHTS = {
+    Light.GREEN: pgettext_lazy("light", "Green"),
+    Light.YELLOW: pgettext_lazy("light", "Yellow"),
+    Light.RED: pgettext_lazy("light", "Red"),
+}
+
+
+class SummaryLine(NamedTuple):
+    """A number, and what it is a part `of`."""
+
+    part: StrOrPromise
+    what: StrOrPromise
+    number: Amount
+    of: Amount | None = None
+    has_rate: bool = True  # Duties that were met early give none while nothing is due.
+
+    @property
+    def rate(self) -> float | None:
+        """The share, where the number is one of so many."""
+        return float(self.number / self.of) if self.of and self.has_rate else None
+
+
+def export_summary(inquiry: Inquiry) -> HttpResponseBase:
+    """Return the lines as a workbook, or for printing."""
+    request = inquiry.request
+    days = inquiry.days
+    show_as_locked(request, inquiry.place, days)
+    lines = [*_list_indicators(inquiry), *_list_decisions(inquiry)]
+    if has_permission_over(request, Permission.RECORDS_VIEW, inquiry.place):  # not for an office that it has left
+        lines += _list_points(inquiry) if KIND_RULES[Kind(inquiry.place.kind)].members else _list_lights(inquiry)
+    title = f"{inquiry.place.short_name} · {describe_days(days)}"
+    if request.GET["format"] == "print":
+        conditions = [(gettext("Days"), f"{format_day(days.first)} – {format_day(days.last)}")]
+        return print_response(request, TABLE, lines, title, conditions)
+    name = f"{inquiry.place.short_name}-{format_days(days)}"
+    return workbook_response(TABLE, lines, name, Origin(title, request.path), note=get_lock_note(request))
+
+
+def _list_indicators(inquiry: Inquiry) -> Iterator[SummaryLine]:
+    pack = find_pack(tree_day(inquiry.request))
+    rules = (*list_requirements(inquiry.catalogue), *(pack.institutions if pack else ()))
+    names = {rule.code: in_words(rule.name) for rule in rules}
+    codes = ["duties.rate", *(code for line in TOTALS for code in line[2:] if code)]
+    codes += [f"{indicator}+{code}" for code in names for indicator in OF_EACH_REQUIREMENT]
+    terms = {code: inquiry.catalogue.parse(code) for code in codes}
+    calculation = Calculation(inquiry.viewer, inquiry.place, allow_partial=True)
+    calculation.load((term, inquiry.days) for term in terms.values())
+    numbers = {code: calculation.read(term, inquiry.days) for code, term in terms.items()}
+    counts = {code: number.part for code, number in numbers.items()}
+    for part, what, code, whole in TOTALS:
+        yield SummaryLine(
+            part, what, counts[code], counts.get(whole), part is GATHERINGS or numbers["duties.rate"].gap is None
+        )
+    for code, name in names.items():
+        if held := counts[f"gatherings.held+{code}"]:
+            yield SummaryLine(gettext("Gatherings by institution"), name, held)
+    for code, name in names.items():
+        rate = numbers[f"duties.rate+{code}"]
+        if rate.whole or counts[f"duties.later+{code}"] or counts[f"duties.waived+{code}"]:
+            yield SummaryLine(DUTIES_BY_KIND, name, rate.part, rate.whole, rate.gap is None)
+
+
+def _list_decisions(inquiry: Inquiry) -> Iterator[SummaryLine]:
+    asked = LedgerFilter(
+        organization=inquiry.place.organization.code, since=inquiry.days.first, until=inquiry.days.last
+    )
+    ledger = Ledger(inquiry.request, asked)
+    ledger.place = inquiry.place
+    if total := ledger.totals.get(APART):
+        yield SummaryLine(DUTIES_BY_KIND, gettext("Decisions (counted apart)"), total.met, total.owed)
+
+
+def _list_points(inquiry: Inquiry) -> Iterator[SummaryLine]:
+    entries = PointEntry.objects.of_organization(inquiry.place.organization_id).standing(inquiry.request.on)
+    posted = entries.filter(happened_on__range=(inquiry.days.first, inquiry.days.last))
+    points = posted.aggregate(sum=Sum("amount", default=0))["sum"]
+    yield SummaryLine(gettext("Points"), gettext("Points for activities in this period"), points)
+
+
+def _list_lights(inquiry: Inquiry) -> Iterator[SummaryLine]:
+    day = keep_cutoff(tree_day(inquiry.request), inquiry.request.on)
+    counts = OrganizationFigures((inquiry.place.path,), day).colours
+    for light, name in LIGHTS.items():
+        yield SummaryLine(gettext("Lights"), name, counts[light], counts.total())

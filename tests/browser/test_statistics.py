@@ -1,0 +1,31 @@
+"""An officer builds a table of statistics and opens the rows behind a number."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.page_checks import looked
+from tests.web.district import enter
+
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
+
+
+def list_faults(screen: Page) -> dict[str, list[str]]:
+    return {place: faults for place, faults in looked(screen).items() if faults}
+
+
+def test_an_officer_builds_a_table_and_opens_a_number(district, live: str, screen: Page):
+    enter(screen, live, district.street_officer)
+    screen.goto(f"{live}/indicators/?table=new")
+    screen.get_by_label("添加指标").fill("党支部数")
+    screen.keyboard.press("Enter")
+    screen.locator("tbody").get_by_role("link", name="汇金社区", exact=True).click()
+    screen.get_by_role("link", name="全部指标").click()
+    screen.get_by_role("link", name="设置条件 党员数").click()
+    screen.get_by_label("人员类别").select_option("formal")
+    screen.get_by_role("button", name="加入统计表").click()
+    screen.locator("thead summary", has_text="正式党员数").click()
+    expect(screen.get_by_text("仅限：正式党员")).to_be_visible()
+    assert list_faults(screen) == {}
+    screen.locator("[data-key=HJ1] td a").last.click()
+    expect(screen.locator("h1")).to_contain_text("正式党员数：9")
+    expect(screen.locator("tbody tr")).to_have_count(9)

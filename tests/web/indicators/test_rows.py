@@ -1,0 +1,99 @@
+"""Every number and note opens exactly its rows, as far as the user may see them."""
+
+import re
+from datetime import UTC, date, datetime
+
+import pytest
+
+from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.orgs.actions.people import update_person
+from taizhang.domain.orgs.models import Placement
+from tests.factories import orgs
+from tests.web.cast import hold
+from tests.web.district import browser_of, gathering
+from tests.web.indicators.gatherings import life as life
+from tests.web.indicators.reading import add_up_rows, open_page, read_headline, read_notes, read_table
+from tests.web.reorganized import locked_april, reorganized
+
+pytestmark = pytest.mark.slow
+ROWS = "/indicators/rows/?i="
+
+
+@pytest.mark.parametrize(("by", "special"), [("communities", "*rest"), ("children", "*own")])
+def test_the_total_the_rest_and_earlier_numbers_open_their_rows_after_a_reorganisation(db, demo_day, by, special):
+    client = browser_of(reorganized().district_officer)
+    address = f"/indicators/?i=members&i=organizations.all&organization=410103010&by={by}&compare=previous"
+    table = read_table(client, address)
+    assert special in table
+    for number in (number for numbers in table.values() for number in numbers):
+        assert add_up_rows(client, number.url) == int(number.text), number
+
+
+def test_a_rate_opens_its_part_and_its_whole_and_a_note_its_own_rows(life, signed_in):
+    client = signed_in("secretary")
+    address = "/indicators/?i=gatherings.attendance"
+    [rate] = read_table(client, address)["*"]
+    assert read_headline(client, rate.url) == rate.text == "94.4%"
+    assert [add_up_rows(client, f"{rate.url}&role={role}") for role in ("part", "whole")] == [17, 18]
+    [waiting] = read_notes(client, address)
+    assert (waiting.text, add_up_rows(client, waiting.url)) == ("1次活动待审核，已计入。", 1)
+
+
+def test_rows_lead_to_their_own_pages(life, signed_in):
+    client = signed_in("secretary")
+    for code in (
+        "members",
+        "organizations.all",
+        "gatherings.held",
+        "duties.owed",
+        "attendance.leave",
+        "dues.unrecorded",
+    ):
+        link = re.search(r'<tbody>.*?href="([^"]+)"', open_page(client, ROWS + code).text, re.DOTALL)
+        open_page(client, link[1])
+
+
+def test_an_office_is_told_that_the_names_behind_dues_are_withheld(cast, signed_in):
+    for who, is_listed in (("secretary", True), ("street_officer", False)):
+        for ending in ("", "&format=print"):
+            page = open_page(signed_in(who), f"{ROWS}dues.unassessed&organization=HJ1{ending}").text
+            assert (cast.member.person.name in page, "不能查看其明细" in page) == (is_listed, not is_listed)
+
+
+def test_a_member_who_has_moved_is_not_listed_by_a_present_detail(cast, signed_in):
+    person = update_person(person=cast.member.person, changes={"education": "研究生"}, because="核对", by=orgs.SEED)
+    transfer_member(person=person, to=cast.second, on=date(2018, 5, 10), because="迁居", by=orgs.SEED)
+    client = signed_in("secretary")
+    roster = open_page(client, f"{ROWS}members&period=2018-M04").text
+    assert person.name in roster
+    assert str(person.pk) not in roster
+    graduates = open_page(client, f"{ROWS}members+graduate&period=2018-M04").text
+    assert person.name not in graduates
+    assert "权限" in graduates.partition("tz-alert-body")[2][:200]
+
+
+def test_a_post_that_reaches_only_a_part_gets_that_part_with_a_note(life):
+    hold(life.secretary, Role.SECRETARY, Placement.objects.get(organization=life.community), Reach.OWN)
+    client = browser_of(life.secretary)
+    address = "/indicators/?i=gatherings.held&by=children"
+    table = read_table(client, address)
+    assert {key: add_up_rows(client, numbers[0].url) for key, numbers in table.items()} == {"*": 2, "HJ1": 2}
+    assert "partial" in [note["kind"] for note in client.get("/api/v1/indicators/table?i=members").json()["notes"]]
+
+
+def test_a_locked_month_and_its_corrected_view_each_open_their_own_rows(db, demo_day):
+    cast = locked_april()
+    gathering(cast, "L04", held_on=date(2018, 4, 25), at=datetime(2018, 5, 23, 1, tzinfo=UTC))
+    client = browser_of(cast.street_officer)
+    address = "/indicators/?i=gatherings.held&period=2018-M04"
+    locked, corrected = (read_table(client, address + ending)["*"][0] for ending in ("", "&on=2018-05-31"))
+    assert int(corrected.text) == int(locked.text) + 1
+    assert [str(add_up_rows(client, number.url)) for number in (locked, corrected)] == [locked.text, corrected.text]
+
+
+def test_an_address_of_rows_that_cannot_be_read_is_refused(cast, signed_in):
+    client = signed_in("secretary")
+    outside = f"area={cast.second.label}"
+    for query in (outside, "area=branches~x", "role=whole", "role=basis", "after=-1", "i=members.age"):
+        assert client.get(f"{ROWS}members&{query}").status_code == 422, query
