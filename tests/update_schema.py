@@ -8,6 +8,8 @@ import re
 import subprocess
 import sys
 import tempfile
+from collections.abc import Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 from django.db import connection
@@ -28,17 +30,24 @@ FILLED_LATER = {"django_migrations", "django_content_type", "auth_permission"}
 
 
 def main(words: list[str]) -> None:
+    with use_temporary_folder() as folder:
+        migrations = hash_migrations(MigrationLoader(None))
+        if "--force" in words or not is_current(migrations):
+            print(f"Writing {SCHEMA_FILE.name} …", flush=True)
+            definitions = dump_definitions(PostgresServer(folder, durable=False))
+            listed = "".join(f"-- Migration: {app}.{name} {value}\n" for (app, name), value in migrations.items())
+            SCHEMA_FILE.write_text(f"{TITLE}\n{listed}\n{definitions}", "utf-8")
+
+
+@contextmanager
+def use_temporary_folder() -> Iterator[Path]:
+    """Set up Django with an empty data folder, without starting its database."""
     for name in [name for name in os.environ if name.startswith("TAIZHANG_") and name != "TAIZHANG_PG_BIN"]:
         del os.environ[name]  # They could name a real database.
     with tempfile.TemporaryDirectory(prefix="tz-") as folder:
         os.environ["TAIZHANG_HOME"] = folder
         cli.prepare("owner", needs_database=False)
-        migrations = hash_migrations(MigrationLoader(None))
-        if "--force" in words or not is_current(migrations):
-            print(f"Writing {SCHEMA_FILE.name} …", flush=True)
-            definitions = dump_definitions(PostgresServer(Path(folder), durable=False))
-            listed = "".join(f"-- Migration: {app}.{name} {value}\n" for (app, name), value in migrations.items())
-            SCHEMA_FILE.write_text(f"{TITLE}\n{listed}\n{definitions}", "utf-8")
+        yield Path(folder)
 
 
 def is_current(migrations: MigrationHashes) -> bool:

@@ -26,6 +26,7 @@ from taizhang.domain.filling.catalogue import Catalogue
 from taizhang.domain.filling.context import Clerk
 from taizhang.domain.filling.rows import load_rows
 from taizhang.domain.filling.sources.source import Masked
+from taizhang.domain.indicators import catalogue as indicators
 from taizhang.domain.indicators.return_form import load_return_form
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.reports.documents import find_kinds
@@ -91,6 +92,7 @@ def list_addresses(district: MarkedDistrict, account: Account, own: Organization
     yield from (f"/search/?q={words}" for words in SEARCHES)
     if Permission.PEOPLE_VIEW in permissions:
         yield from list_counting_addresses(own)
+        yield from list_indicator_rows(own)
 
 
 def list_counting_addresses(own: Organization) -> Iterator[str]:
@@ -101,6 +103,13 @@ def list_counting_addresses(own: Organization) -> Iterator[str]:
     for code, column in load_return_form().columns.items():
         if column.fact == "movement":
             yield reverse("statistics:people", args=[own.code], query={"column": code})
+
+
+def list_indicator_rows(own: Organization) -> Iterator[str]:
+    """Yield the rows of each subject of indicators."""
+    queries = [{"i": subject.indicators[0].code, "period": "2018"} for subject in indicators.Catalogue(TODAY)]
+    for query in queries:
+        yield reverse("indicators:rows", query={**query, "organization": own.code})
 
 
 def read_pages(client: Client, addresses: Iterable[str], days: Sequence[date]) -> Texts:
@@ -186,6 +195,19 @@ def list_wrong(district: MarkedDistrict, user: str) -> list[str]:
 def test_a_user_finds_exactly_the_facts_that_their_rules_allow(district, user):
     wrong = list_wrong(district, user)
     assert not wrong, "\n".join(wrong)
+
+
+@pytest.mark.parametrize(
+    "query", ["i=dues.payers&period=2018", "i=appraisal.graded+unqualified&period=2017", "i=study.expected"]
+)
+def test_only_the_branch_finds_a_member_among_the_rows_of_dues_grades_and_hours(district, query):
+    cast = district.world.cast
+    for address in ("/indicators/rows/?", "/indicators/rows/?format=xlsx&", "/api/v1/indicators/rows?"):
+        users = ("secretary", "recorder", "other_secretary", "street_officer", "district_officer", "leader")
+        texts = {
+            user: read(browser_of(district.world.account(user)), f"{address}{query}&organization=HJ1") for user in users
+        }
+        assert {user for user, text in texts.items() if cast.member.person.name in text} == {"secretary", "recorder"}
 
 
 def test_a_visitor_finds_none_of_the_facts(district):

@@ -7,4 +7,6 @@ def members(organization):
     return f"?i=members&organization={organization.code}"
 
 
-rows("orgs.view", "indicators:rows", query=members)
+rows("orgs.view", "indicators:table", "indicators:catalogue", "indicators:rows", query=members)
+rows("orgs.view", "api:indicator_table", "api:indicator_rows", query=members)
+rows("orgs.view", "api:indicators")

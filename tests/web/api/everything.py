@@ -272,6 +272,8 @@ def questions(person: Any) -> dict[str, dict[str, Any]]:
     taken = {"person": str(person), "kind": "photo", "device_at": NOW, "sent_at": NOW}
     return {
         "filling_upload": {"name": "统计表.xlsx"},
+        "indicator_table": {"i": "members", "by": "children"},
+        "indicator_rows": {"i": "members"},
         "point_entries": {"organization": "HJ2"},
         "submissions": {"everyone": "true"},
         "evidence_upload": {"organization": "HJ1", "name": "到会名单.txt", "activity": new()},

@@ -22,6 +22,7 @@ EVERY = (
     *("measures?by=month&period=2018", "openapi.json", "submissions", "submissions?everyone=true"),
     *("reports", "diagnoses", "supervision", "supervision/groups", "visits", "visits?state=made&kind=regular"),
     *("findings", "findings?state=told&overdue=true"),
+    *("indicators", "indicators/table?table=life", "indicators/rows?i=members"),
     *("figures", "figures?after=offices.staff_range", "figures?after=standards.categories"),
 )
 BUDGET = 15

@@ -1,0 +1,83 @@
+"""List the catalogue of indicators, calculate a table, and list the rows behind a number."""
+
+from datetime import date
+from uuid import UUID
+
+from ninja import Schema
+from pydantic import Field
+
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators.catalogue import LONGEST_CODE, Catalogue
+from taizhang.domain.indicators.numbers import PART, WHOLE
+from taizhang.web.api.endpoint import TEXT, get
+from taizhang.web.api.indicators import IndicatorCatalogue, IndicatorTable, describe_catalogue, describe_table
+from taizhang.web.api.responses import USUAL, Page
+from taizhang.web.api.schemas import OrganizationRef, organization_ref
+from taizhang.web.indicators.lookups import Inquiry
+from taizhang.web.indicators.row_lists import NamedRow, RowList
+from taizhang.web.ui.lists.paging import page_links, slice_list
+from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.readers import find_viewer
+
+VIEW = Permission.ORGS_VIEW  # Each indicator also needs the permission of its subject.
+TERM = {**TEXT, "maxLength": LONGEST_CODE}
+SCOPE = {"organization": TEXT, "period": TEXT}
+OF_TABLES = {"i": {"type": "array", "items": TERM}, "table": TEXT, **SCOPE, "by": TEXT, "compare": TEXT}
+OF_ROWS = {"i": TERM, **SCOPE, "area": TEXT, "role": {"type": "string", "enum": [PART, WHOLE]}}
+
+
+class CountedRow(Schema):
+    """A row behind a number."""
+
+    id: UUID
+    title: str
+    organization: OrganizationRef
+    day: date | None
+    amount: float = Field(description="What it adds to the number: 1 to a count, or its amount to a sum")
+    page: str = Field(description="The address of its page; empty if it has none that the user may open")
+
+
+class CountedRows(Page[CountedRow]):
+    """One part of the rows behind a number."""
+
+    total: float = Field(description="The sum of the amounts of all rows, including those that are withheld")
+    withheld: str = Field(description="Why rows are not listed; empty if all are")
+
+
+@get("indicators", "indicators", VIEW, IndicatorCatalogue)
+def indicator_list(request: PageRequest) -> IndicatorCatalogue:
+    """List the indicators that the user may see, and the conditions of their subjects."""
+    return describe_catalogue(Catalogue(request.on), find_viewer(request))
+
+
+@get("indicators/table", "indicator_table", VIEW, IndicatorTable, more=OF_TABLES)
+def indicator_table(request: PageRequest) -> IndicatorTable:
+    """Calculate the indicators `i`, or a supplied `table`; each also needs the permission of its subject."""
+    return describe_table(Inquiry(request).calculate_grid())
+
+
+@get("indicators/rows", "indicator_rows", VIEW, CountedRows, more=OF_ROWS, required=("i",))
+def indicator_rows(request: PageRequest) -> CountedRows:
+    """List the rows behind one number; a table gives the address for each of its numbers."""
+    listed = RowList(request, *Inquiry(request).calculate_number(), request.GET.get("role", PART))
+    request.no_store = True  # The rows may name members.
+    part = slice_list(listed.rows, request.GET, int(request.GET.get("limit") or USUAL))
+    links = page_links(request.GET, part)
+    return CountedRows(
+        items=list(map(_describe_row, listed.name(part.rows))),
+        next=links["next"] and request.path + links["next"],
+        previous=links["previous"] and request.path + links["previous"],
+        total=float(listed.total),
+        withheld=listed.describe_withheld(),
+    )
+
+
+def _describe_row(row: NamedRow) -> CountedRow:
+    return CountedRow(
+        id=row.key,
+        title=row.title,
+        organization=organization_ref(row.place.organization.code, row.place.name),
+        day=row.day,
+        amount=float(row.amount),
+        page=row.url,
+    )

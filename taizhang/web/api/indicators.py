@@ -1,0 +1,188 @@
+"""Describe the catalogue of indicators and a calculated table, for the API and for `taizhang count --json`."""
+
+from datetime import date
+
+from ninja import Schema
+from pydantic import Field
+
+from taizhang.domain.indicators.access import find_scope
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.definitions import Subject
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.numbers import WHOLE, Note, Number
+from taizhang.domain.indicators.query import format_days
+from taizhang.domain.indicators.tables import TableRow
+from taizhang.domain.indicators.terms import Term
+from taizhang.web.api.responses import api_address
+from taizhang.web.api.schemas import OrganizationRef, organization_ref
+from taizhang.web.indicators.addresses import RowAddresses
+from taizhang.web.indicators.grids import Grid
+
+
+class IndicatorLine(Schema):
+    """An indicator, with its conditions if it is the column of a table."""
+
+    code: str
+    name: str
+    definition: str
+    subject: str
+    unit: str = Field(description="The code of its unit; the values of `rate` are fractions of one")
+    unit_name: str
+    stock: bool = Field(description="Whether it is counted on a day, and so is never added up over time")
+    ratio: bool = Field(description="Whether it is a rate, a share or a mean, and so is never added up at all")
+
+
+class IndicatorDimension(Schema):
+    """The conditions about one detail; an indicator takes at most one of them."""
+
+    code: str
+    name: str
+    groups: bool = Field(description="Whether its code can be the parameter `by`")
+    conditions: dict[str, str] = Field(description="Their names by code")
+
+
+class IndicatorSubject(Schema):
+    """A kind of row that indicators count."""
+
+    code: str
+    name: str
+    permission: str
+    dimensions: list[IndicatorDimension]
+
+
+class IndicatorCatalogue(Schema):
+    """The indicators, and their subjects."""
+
+    items: list[IndicatorLine]
+    subjects: list[IndicatorSubject]
+
+
+class IndicatorNote(Schema):
+    """What a reader must be told with a number."""
+
+    kind: str
+    text: str
+    rows: str | None = Field(description="The address of the rows that it speaks of")
+
+
+class IndicatorValue(Schema):
+    """A count or a sum in `part`, or its ratio to a `whole`."""
+
+    value: float | None = Field(description="Not rounded; null without data, and a note says why")
+    text: str = Field(description="The value as pages and documents write it")
+    part: float
+    whole: float | None
+    period: str
+    rows: str = Field(description="The address of the rows of the part")
+    whole_rows: str | None
+    notes: list[IndicatorNote]
+
+
+class IndicatorTableRow(Schema):
+    """An organisation, a period or a condition, with a value for each indicator."""
+
+    key: str
+    name: str
+    values: list[IndicatorValue]
+    earlier: list[IndicatorValue] = Field(description="Those with which they are compared")
+
+
+class IndicatorTable(Schema):
+    """A table. Its total is calculated for all of its items together."""
+
+    organization: OrganizationRef
+    period: str
+    on: date
+    by: str
+    compare: str
+    indicators: list[IndicatorLine]
+    total: IndicatorTableRow
+    items: list[IndicatorTableRow]
+    rest: IndicatorTableRow | None = Field(description="What lies in none of the listed organisations")
+    notes: list[IndicatorNote]
+
+
+def describe_catalogue(catalogue: Catalogue, viewer: Viewer) -> IndicatorCatalogue:
+    """Describe the subjects that a viewer may see somewhere."""
+    subjects = [subject for subject in catalogue if find_scope(viewer, subject)]
+    return IndicatorCatalogue(
+        items=[_describe_term(term) for term in catalogue.list_terms() if term.subject in subjects],
+        subjects=list(map(_describe_subject, subjects)),
+    )
+
+
+def describe_table(grid: Grid) -> IndicatorTable:
+    """Describe a table, with the address of the rows of each number."""
+    table = grid.table
+    query = table.query
+    viewer = table.calculation.viewer
+    addresses = RowAddresses(query.place, api_address("indicators/rows"), ignores_locks=viewer.ignores_locks)
+    return IndicatorTable(
+        organization=organization_ref(query.place.organization.code, query.place.name),
+        period=format_days(query.days),
+        on=viewer.on,
+        by=query.by,
+        compare=query.compare,
+        indicators=list(map(_describe_term, query.terms)),
+        total=_describe_row(table.total, addresses),
+        items=[_describe_row(row, addresses) for row in table.rows],
+        rest=_describe_row(table.rest, addresses) if table.rest else None,
+        notes=[_describe_note(note, number, addresses) for note, number in grid.notes],
+    )
+
+
+def _describe_subject(subject: Subject) -> IndicatorSubject:
+    dimensions = [
+        IndicatorDimension(
+            code=dimension.code,
+            name=str(dimension.label),
+            groups=bool(dimension.values),
+            conditions={code: str(condition.label) for code, condition in dimension.conditions.items()},
+        )
+        for dimension in subject.dimensions
+    ]
+    return IndicatorSubject(
+        code=subject.code, name=str(subject.label), permission=subject.permission.value, dimensions=dimensions
+    )
+
+
+def _describe_term(term: Term) -> IndicatorLine:
+    return IndicatorLine(
+        code=term.code,
+        name=term.label,
+        definition=term.definition,
+        subject=term.subject.code,
+        unit=term.unit.code,
+        unit_name=str(term.unit.word),
+        stock=term.subject.is_stock,
+        ratio=term.is_ratio,
+    )
+
+
+def _describe_row(row: TableRow, addresses: RowAddresses) -> IndicatorTableRow:
+    """Describe a row. Validating thousands of them would take longer than calculating them."""
+    return IndicatorTableRow.model_construct(
+        key=row.key,
+        name=row.label,
+        values=[_describe_number(number, addresses) for number in row.numbers],
+        earlier=[_describe_number(number, addresses) for number in row.earlier],
+    )
+
+
+def _describe_number(number: Number, addresses: RowAddresses) -> IndicatorValue:
+    rows = addresses.build(number)
+    return IndicatorValue.model_construct(
+        value=None if number.value is None else float(number.value),
+        text=number.text,
+        part=float(number.part),
+        whole=None if number.whole is None else float(number.whole),
+        period=format_days(number.frame.days),
+        rows=rows,
+        whole_rows=None if number.whole is None else f"{rows}&role={WHOLE}",
+        notes=[_describe_note(note, number, addresses) for note in number.notes],
+    )
+
+
+def _describe_note(note: Note, number: Number | None, addresses: RowAddresses) -> IndicatorNote:
+    rows = addresses.build(number, note.term) if number and note.term else None
+    return IndicatorNote.model_construct(kind=note.kind, text=note.text, rows=rows)
