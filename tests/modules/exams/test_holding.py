@@ -175,7 +175,7 @@ def test_totals_grow_by_tens_so_that_no_difference_is_one_member(town, paper, se
     assert (ten.people, ten.mean, ten.passed) == (10, 44, 6) and enter(people[10]) == ten
     assert (ten.qualities[1].share_right, ten.qualities[1].flaw, ten.qualities[2].flaw) == (0.6, "", "misleading")
     assert "Strong members miss it" in read(town.district_officer, at("qualities", exam))
-    assert ">44<" in read(town.district_officer, at("exam", exam))
+    assert ">44.0<" in read(town.district_officer, at("exam", exam))
     totals = browser_of(town.leader).get(f"/api/v1/exams/{exam.pk}/totals").json()
     assert (totals["mean"], totals["questions"][1]["discrimination"]) == (44, pytest.approx(-1))
     correct_key(exam=exam, number=2, key=Key((["A"],)), because="笔误", by=by)

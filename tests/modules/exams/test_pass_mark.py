@@ -101,7 +101,7 @@ def test_the_totals_count_exactly_the_pass_mark_as_passed(narrow):
 
 def test_the_page_of_an_exam_shows_the_share_who_passed(narrow):
     page = browser_of(narrow.town.leader).get(reverse("exams:exam", args=[narrow.exam.pk]), headers=ENGLISH).text
-    assert re.search(r"\b70\s*%", re.sub("<[^>]+>", " ", page))
+    assert re.search(r"\b70\.0\s*%", re.sub("<[^>]+>", " ", page))
 
 
 def test_the_totals_follow_a_changed_pass_mark(narrow):
