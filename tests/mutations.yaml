@@ -265,3 +265,17 @@
   old: Seal.objects.standing().select_related("organization").order_by("at", "id")
   new: Seal.objects.select_related("organization").order_by("at", "id")
   test: tests/domain/years/test_locking.py::test_a_year_that_is_locked_without_an_assessment_keeps_its_tree_until_it_is_unlocked
+
+- subject: days
+  fault: A member is still counted as 35 on the 36th birthday.
+  file: taizhang/domain/indicators/subjects/people.py
+  old: add_years(frame.day, -most - 1) + ONE_DAY
+  new: add_years(frame.day, -most - 1)
+  test: tests/domain/indicators/test_calculation.py::test_an_age_changes_on_the_birthday
+
+- subject: permissions
+  fault: A narrow count tells the present schooling of a member who has moved away.
+  file: taizhang/domain/indicators/access.py
+  old: (details == 1 and term.indicator.code in RETURNED)
+  new: term.indicator.code in RETURNED
+  test: tests/domain/indicators/test_calculation.py::test_conditions_do_not_tell_the_present_details_of_a_member_who_has_moved_away
