@@ -7,7 +7,6 @@ from uuid import UUID
 
 from django.db.models import DateField, Value
 
-from taizhang.domain.indicators.conditions import build_filter
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.indicators.selections import Selection, Source, select_amount
 from taizhang.domain.indicators.unit import Amount
@@ -52,11 +51,7 @@ def find_titles(source: Source, keys: Iterable[UUID]) -> dict[UUID, str]:
 def _list_stored(selection: Selection, area: Area | None) -> Iterator[Row]:
     subject, frame, _limit = selection.source
     tally = selection.tally
-    rows = selection.source.select().filter(selection.build_filter())
-    if area and len(area.labels) == 1 and not area.is_rest:
-        rows = rows.filter(org_path__contains=f"/{min(area.labels)}/")
-    if tally.where is not None:
-        rows = rows.filter(build_filter(tally.where, frame))
+    rows = selection.select()
     day = Value(None, DateField()) if subject.day is None else subject.day
     amount = select_amount(tally, frame) if tally.amount else Value(1)
     identity = [tally.distinct] if tally.distinct else []

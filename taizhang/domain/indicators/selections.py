@@ -68,6 +68,11 @@ class Selection:
         """The tests that decide about a row."""
         return [test for check in self.checks for test in (check if self.is_unknown else check[:1]) if test]
 
+    def select(self) -> QuerySet[Any]:
+        """Select its stored rows."""
+        rows = self.source.select().filter(self.build_filter())
+        return rows if self.tally.where is None else rows.filter(build_filter(self.tally.where, self.source.frame))
+
     def build_filter(self) -> Q:
         """Build the filter of its checks."""
         frame = self.source.frame

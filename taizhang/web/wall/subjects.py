@@ -6,19 +6,21 @@ from datetime import date
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
-from django.db.models import Count, Window
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.language import active_language, in_words
 from taizhang.domain.duties import queries
 from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.numbers import PART
 from taizhang.domain.indicators.progress import count_months, count_parts
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, join_periods
 from taizhang.web.duties.lists import MONTH
-from taizhang.web.records.lists import STANDING, find_records
+from taizhang.web.indicators.addresses import build_rows_url
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer
 from taizhang.web.wall import tiles
@@ -116,12 +118,16 @@ class Wall:
             yield Subject("year", pgettext("wall", "This year"), facts, tiles.split_evenly(bars, MOST_BARS))
 
     def _count_gatherings(self) -> Iterator[Subject]:
-        code = self.place.organization.code
-        records: Any = find_records(self.request, code, self.place).in_period(self.month).standing()
-        latest = records.annotate(total=Window(Count("pk"))).order_by("-held_on", "-recorded_at", "-id")[:MOST_LATEST]
-        if latest:
-            url = self._build_url("/records/", organization=code, period=self.month, state=STANDING)
-            facts = {"count": latest[0].total, "month": self._name_month(self.month), "url": url}
+        catalogue = Catalogue(self.request.on)
+        calculation = Calculation(find_viewer(self.request), self.place, allow_partial=True)
+        term = catalogue.parse("gatherings.held")
+        if calculation.access.may_see(term) and (held := calculation.read(term, self.month)).value:
+            latest = held.column.selections[PART].select().order_by("-held_on", "-recorded_at", "-id")[:MOST_LATEST]
+            facts = {
+                "count": held.value,
+                "month": self._name_month(self.month),
+                "url": build_rows_url(self.place, held),
+            }
             yield Subject("gatherings", pgettext("wall", "News"), facts, [list(map(self._describe, latest))])
 
     def _describe(self, record: Any) -> Latest:
