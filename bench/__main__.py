@@ -27,7 +27,17 @@ INSIDE, JSON = "--inside", "--json"
 NATION = "--nation"  # measures 5.25 million organisations as well: for once, never as a matter of course
 MINUTES = "--minutes"  # the time in which the activity day is played
 FEWEST_MINUTES = 3  # Any faster, the secretaries would reach the limit of sign-ins from one address.
-IN_THE_DEMO = {"activity_day", "api", "archives", "backup_restore", "concurrent_users", "filling", "reports", "scoring"}
+IN_THE_DEMO = {
+    "activity_day",
+    "api",
+    "archives",
+    "backup_restore",
+    "concurrent_users",
+    "filling",
+    "indicators",
+    "reports",
+    "scoring",
+}
 EARLIER_NAMES = {  # still accepted on the command line
     "assess": "scoring",
     "crowd": "concurrent_users",

@@ -74,6 +74,12 @@ SECTIONS = {
         "In a single run over HTTP, 1,000 candidates start an exam at the same moment. Each then answers three "
         "questions, one every ten seconds. The server, the database and the simulated phones share the machine.",
     ),
+    "indicators": Section(
+        "Indicators",
+        "A table of ten indicators about members, gatherings and duties is calculated for one month and every branch "
+        "of the demo district, with empty caches. The baseline is one hand-written query that ignores moves, locks "
+        "and notes. Both write the text of every cell; neither renders a page.",
+    ),
     "api": Section(
         "API",
         "Each request is sent 20 times to the API of the demo district, without a network. The response to a batch "

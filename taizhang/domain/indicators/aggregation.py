@@ -17,7 +17,7 @@ from taizhang.core.cache import cached_as
 from taizhang.domain.indicators.conditions import build_filter
 from taizhang.domain.indicators.definitions import ALL_ROWS, ROWS_OF, Line, Tally
 from taizhang.domain.indicators.frames import Frame
-from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.places import Area, list_labels
 from taizhang.domain.indicators.selections import Selection, Source, Test, select_amount
 from taizhang.domain.indicators.unit import Amount
 from taizhang.kernel import trees
@@ -43,12 +43,13 @@ class Sums:
             total = self._by_label.get(label, 0)
         else:
             total = self._zero()
-            for path, value in self._by_path.items():
-                if area.contains(path):
-                    total += value
-        if self._extreme and total:
-            total = self._extreme(set(total) - {None}, default=0)
-        return len(set(total) - {None}) if isinstance(total, list) else total
+            for path in filter(area.contains, self._by_path):
+                total += self._by_path[path]
+        if isinstance(total, list):
+            values = set(total) - {None}
+            total = self._extreme(values, default=0) if self._extreme else len(values)
+        amount: Amount = total
+        return amount
 
     def split(self, path: str) -> Counter[str]:
         """Return a plain count by the path of each organisation directly below another, and by its own path."""
@@ -63,7 +64,7 @@ class Sums:
     def _by_label(self) -> Mapping[str, Any]:
         totals = defaultdict[str, Any](self._zero)
         for path, value in self._by_path.items():
-            for label in path.strip("/").split("/"):
+            for label in list_labels(path):
                 totals[label] += value
         return totals
 

@@ -65,7 +65,8 @@ class Column:
         """Return the number of an area."""
         part = self.sums[PART].get(area)
         whole = self.sums[WHOLE].get(area) if WHOLE in self.sums else None
-        return Number(self, area, part, whole, self._find_gap(area, part, whole))
+        is_plain = part and whole != 0 and self.has_begun and BASIS not in self.sums  # as most cells of a table are
+        return Number(self, area, part, whole, None if is_plain else self._find_gap(area, part, whole))
 
     def list_rows(self, role: str, area: Area) -> list[Row]:
         """List the rows of one of its selections; those of all areas are loaded by one query."""

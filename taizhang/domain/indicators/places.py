@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import date
+from functools import lru_cache
 from typing import NamedTuple, Self
 
 from django.utils.translation import pgettext_lazy
@@ -46,18 +47,25 @@ class Area(NamedTuple):
         """Check whether a row at a path counts. A bare label is of a row that counts only for that organisation."""
         if self.parent:
             return any(path == label + AS_CHILD or f"/{self.parent}/{label}/" in path for label in self.labels)
-        if not path.startswith(trees.ROOT):
+        if path[0] != trees.ROOT:
             return path in self.labels and not (self.is_own or self.is_rest)
-        steps = path.strip("/").split("/")
+        steps = list_labels(path)
         return self.labels.isdisjoint(steps[-1:] if self.is_own else steps) == self.is_rest
+
+
+@lru_cache(maxsize=16_384)
+def list_labels(path: str) -> tuple[str, ...]:
+    """List the labels of a path. A table asks this for each path and column."""
+    return tuple(path.strip("/").split("/"))
 
 
 def list_places(place: Placement, level: str, days: Days, on: date) -> list[Placement]:
     """List the organisations of a level that were within another on any of some days, in the order of the tree."""
+    step = trees.last_step(place.path)
     rows = Placement.objects.between(min(days.first, on), min(days.last, on))
     if level == CHILDREN:
         rows = rows.filter(parent=place.organization_id)
     else:
-        rows = rows.filter(kind__in=LEVELS[level][1], path__contains=trees.last_step(place.path))
+        rows = rows.filter(kind__in=LEVELS[level][1], path__contains=step)
     last = {row.organization_id: row for row in rows.select_related("organization").order_by("starts_on")}
-    return sorted(last.values(), key=lambda row: trees.rebased(row.path, place.path))
+    return sorted(last.values(), key=lambda row: row.path.partition(step)[2])
