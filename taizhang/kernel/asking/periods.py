@@ -4,16 +4,19 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass
 from datetime import date, timedelta
+from enum import Enum, auto
 from typing import NamedTuple
 
 from taizhang.kernel.asking.vocabulary import SHARED, Meaning, Role
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span, add_months, add_years
 from taizhang.kernel.tables.values import in_digits
 
 WORDS = SHARED["periods"]
 PARTS = {
-    name: "|".join(sorted(WORDS[name], key=len, reverse=True)) for name in ("years", "months", "quarters", "parts")
+    name: "|".join(sorted(WORDS[name], key=len, reverse=True))
+    for name in ("years", "months", "quarters", "weeks", "days", "parts")
 }
 PATTERNS = {
     name: re.compile(pattern.format(**PARTS, **SHARED["pieces"])) for name, pattern in SHARED["patterns"].items()
@@ -27,6 +30,7 @@ MONTHS = 12
 NEAR_MONTHS = 5  # a month further ahead than this is last year's to a subject that looks back
 FAR_MONTHS = 9  # a month further back than this is next year's to a subject that looks ahead
 MOST_MONTHS = 60
+WEEK = 7
 
 Match = tuple[int, Meaning]  # where it ends, and what it means
 
@@ -48,6 +52,24 @@ class Bounds(NamedTuple):
         return (self.least is None or number >= self.least) and (self.most is None or number <= self.most)
 
 
+class Form(Enum):
+    """How a word for time relates to its days."""
+
+    WITHIN = auto()
+    SINCE = auto()  # 3月以来
+    UNTIL = auto()  # 截至3月, 4月以前
+    BEFORE = auto()  # 2000年以前, which has no beginning
+    START = auto()  # 年初
+    END = auto()  # 3月底
+
+
+class Time(NamedTuple):
+    """A word for time. Where it leaves an end open, `span` has New Year or the running month; the subject decides."""
+
+    span: Span
+    form: Form = Form.WITHIN
+
+
 @dataclass(frozen=True)
 class PeriodReader:
     """A reader of the periods in one text. A year that the text names holds for its months too."""
@@ -59,9 +81,14 @@ class PeriodReader:
     def match(self, start: int) -> Iterator[Match]:
         """Yield the periods and ranges that begin at a place."""
         yield from _match_bounds(self.text, start)
-        for read in (self._match_counted, self._match_stretch):
-            if match := read(start):
-                yield match[0], Meaning(Role.PERIOD, match[1])
+        if counted := self._match_counted(start):
+            yield counted[0], Meaning(Role.PERIOD, Time(counted[1]))
+        if (recent := PATTERNS["recent_days"].match(self.text, start)) and (count := read_number(recent["count"])):
+            first = self.today - timedelta(days=count * (WEEK if recent["weeks"] else 1) - 1)
+            yield recent.end(), Meaning(Role.TIME, Time(Span(first, self.today)))
+        for end, time in self._match_stretches(start):
+            has_months = time.span.first.day == (time.span.last + timedelta(days=1)).day == 1
+            yield end, Meaning(Role.PERIOD if has_months and time.form is not Form.BEFORE else Role.TIME, time)
 
     def _match_counted(self, start: int) -> tuple[int, Span] | None:
         """Match the last or the next months; the last ones include the running month."""
@@ -75,21 +102,27 @@ class PeriodReader:
             return match.end(), Span(self.today, add_months(self.today, months))
         return match.end(), Span(add_months(self._month.first, 1 - months), self._month.last)
 
-    def _match_stretch(self, start: int) -> tuple[int, Span] | None:
-        """Match a period by itself, up to another one, up to now, or from the start of its year."""
+    def _match_stretches(self, start: int) -> Iterator[tuple[int, Time]]:
+        """Match a period by itself, up to another one, or with an open end."""
         opening = PATTERNS["opening"].match(self.text, start)
         point = self._match_point(opening.end() if opening else start)
         if point is None:
-            return None
+            return
         end, span = point
+        is_until = bool(opening and opening["until"])
+        yield end, _reach_back(span.last, Form.UNTIL) if is_until else Time(span)
+        if beginning := PATTERNS["start"].match(self.text, end):
+            end = beginning.end()
+            span = Period.containing(span.first, Kind.MONTH).span
+            yield end, Time(span, Form.START)
         if (to := PATTERNS["to"].match(self.text, end)) and (other := self._match_point(to.end())):
-            return self._join(self.text[start:end], span, *other)
+            joined_end, joined = self._join(self.text[start:end], span, *other)
+            closing = PATTERNS["before"].match(self.text, joined_end)
+            yield closing.end() if closing and closing["end"] else joined_end, Time(joined)
         if since := PATTERNS["since"].match(self.text, end):
-            return since.end(), Span(span.first, max(span.last, self._month.last))
+            yield since.end(), Time(Span(span.first, max(span.last, self._month.last)), Form.SINCE)
         if before := PATTERNS["before"].match(self.text, end):
-            last = span.last if before["end"] else span.first - timedelta(days=1)
-            return before.end(), Span(date(last.year, 1, 1), last)
-        return end, Span(date(span.last.year, 1, 1), span.last) if opening and opening["until"] else span
+            yield before.end(), _read_before(self.text[start:end], span, before, is_until=is_until)
 
     def _join(self, typed: str, first: Span, end: int, last: Span) -> tuple[int, Span]:
         """Join the ends of a range; one that runs over New Year begins in the year that was typed, or the last."""
@@ -101,18 +134,32 @@ class PeriodReader:
 
     def _match_point(self, start: int) -> tuple[int, Span] | None:
         if relative := PATTERNS["relative"].match(self.text, start):
-            kind, size = (Kind.MONTH, 1) if relative["months"] else (Kind.QUARTER, 3)
-            steps = WORDS[relative.lastgroup][relative[0]]
-            return relative.end(), Period.containing(add_months(self.today, steps * size), kind).span
+            return relative.end(), self._read_relative(relative)
         year = PATTERNS["year"].match(self.text, start)
         part = PATTERNS["dated" if year and year["dated"] else "part"].match(self.text, year.end() if year else start)
-        if part and (months := _read_months(part)):
-            return part.end(), self._place(months, self._read_year(year) if year else None)
+        if part and (months := _read_months(part)) and (year or self._is_clear(part, months[1])):
+            days = _read_days(part, self._place(months, self._read_year(year) if year else None))
+            return (part.end(), days) if days else None
         return (year.end(), Period.of_year(self._read_year(year)).span) if year and not year["dated"] else None
+
+    def _read_relative(self, match: re.Match[str]) -> Span:
+        unit = str(match.lastgroup)
+        steps = WORDS[unit].get(match[unit], 0)
+        if unit == "days":
+            day = self.today + timedelta(days=steps)
+            return Span(day, day)
+        if unit == "weeks":
+            return Period.containing(self.today + timedelta(weeks=steps), Kind.WEEK).span
+        kind, size = (Kind.MONTH, 1) if unit == "months" else (Kind.QUARTER, 3)
+        return Period.containing(add_months(self.today, steps * size), kind).span
+
+    def _is_clear(self, part: re.Match[str], last: int) -> bool:
+        """Check a part without a year. 前3个月 are the first or the last three months, unless these are the same."""
+        return not part["opening"] or last in (self.today.month - 1, self.today.month)
 
     def _place(self, months: tuple[int, int], year: int | None) -> Span:
         """Put months into their year: the typed one, the only one in the text, or the one that the subject prefers."""
-        named = {self._read_year(match) for match in PATTERNS["year"].finditer(self.text)}
+        named = set(map(self._read_year, PATTERNS["year"].finditer(PATTERNS["other_year"].sub(" ", self.text))))
         first, last = months
         if year is None and len(named) == 1:
             year = named.pop()
@@ -157,11 +204,40 @@ def _read_months(match: re.Match[str]) -> tuple[int, int] | None:
     groups = match.groupdict()
     if groups.get("word"):
         first, last = WORDS["parts"][groups["word"]]
+    elif groups.get("whole"):
+        first, last = 1, MONTHS
+    elif groups.get("opening"):
+        first, last = 1, read_number(groups["count"]) * WORDS["lengths"][groups["unit"]]
     elif quarter := groups.get("quarter") or groups.get("short_quarter"):
         first, last = read_number(quarter) * 3 - 2, read_number(quarter) * 3
     else:
         first = last = read_number(groups["month"])
-    return (first, last) if first >= 1 and last <= MONTHS else None
+    return (first, last) if 1 <= first <= last <= MONTHS else None
+
+
+def _read_days(match: re.Match[str], months: Span) -> Span | None:
+    """Narrow a month to the days that follow it; None if it has no such days."""
+    if not match["day"]:
+        return months
+    numbers = (match["day"], match.groupdict().get("last_day") or match["day"])
+    try:
+        return Span(*(months.first.replace(day=read_number(number)) for number in numbers))
+    except (ValueError, Refused):
+        return None
+
+
+def _read_before(typed: str, span: Span, ending: re.Match[str], *, is_until: bool) -> Time:
+    """Read a period with an ending such as 底 or 以前. Only one that stays within a year begins at New Year."""
+    if ending["end"] and not ending["by"]:
+        return _reach_back(span.last, Form.UNTIL if is_until else Form.END)
+    last = span.last if ending["end"] or ending["including"] else span.first - timedelta(days=1)
+    year = PATTERNS["year"].search(typed)
+    is_open = last.year < span.first.year or (year and year["number"] and not ending["end"])
+    return _reach_back(last, Form.BEFORE if is_open else Form.UNTIL)
+
+
+def _reach_back(last: date, form: Form) -> Time:
+    return Time(Span(date(last.year, 1, 1), last), form)
 
 
 def _match_bounds(text: str, start: int) -> Iterator[Match]:

@@ -48,7 +48,7 @@ class Question:
     @property
     def spans(self) -> list[Span]:
         """The periods that it names; those that follow each other are one."""
-        return merge_spans(self.list_values(Role.PERIOD))
+        return merge_spans([time.span for time in self.list_values(Role.PERIOD)])
 
     @property
     def items(self) -> list[Any]:

@@ -30,6 +30,7 @@ class Role(StrEnum):
     OWN_PLACE = auto()
     TIER = auto()  # a kind of organisation
     PERIOD = auto()
+    TIME = auto()  # a time for which no list has a filter, such as one day or all years before another
     AGE = auto()
     SENIORITY = auto()  # years in the Party
     SCORE = auto()  # a range of scores, in hundredths of a mark
@@ -39,6 +40,21 @@ class Role(StrEnum):
     RANKING = auto()
     UNSUPPORTED = auto()  # is read as one word, but no subject takes it
     UNKNOWN = auto()
+    # Only questions about indicators have the following roles.
+    QUANTITY = auto()  # asks for a number, or is its unit
+    WHICH = auto()  # asks for the rows
+    DETAIL = auto()  # names a dimension, such as schooling
+    EVENT = auto()  # makes a condition of the time beside it, as joining does
+    GROUPING = auto()
+    SHARE = auto()
+    AMONG = auto()  # follows the whole of a share
+    OF = auto()  # precedes the whole of a share
+    PER = auto()
+    AND = auto()
+    OR = auto()
+    COMPARISON = auto()
+    LIMIT = auto()  # a threshold for the numbers of organisations
+    EVERYWHERE = auto()  # the whole district
 
 
 class Meaning(NamedTuple):
@@ -111,6 +127,7 @@ def load_shared_words() -> dict[str, Meaning]:
     """Load the words that mean the same in every subject."""
     plain = {word: Meaning(Role(role)) for role, words in SHARED["words"].items() for word in split_words(words)}
     tiers = {word: Meaning(Role.TIER, tier) for tier, words in SHARED["tiers"].items() for word in split_words(words)}
+    plain |= dict.fromkeys(split_words(SHARED["list_fillers"]), Meaning(Role.FILLER))
     return plain | tiers | dict(_list_words({"conditions": SHARED["conditions"]}))
 
 

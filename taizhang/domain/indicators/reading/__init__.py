@@ -1,0 +1,1 @@
+"""Read Chinese words as indicators, for questions and column headings alike."""

@@ -1,0 +1,125 @@
+"""Match the words that have numbers or limits in them: times, ages, levels of schooling and thresholds."""
+
+import operator
+import re
+from collections.abc import Iterator
+from dataclasses import dataclass
+from datetime import date
+from decimal import Decimal
+from typing import NamedTuple
+
+from taizhang.domain.indicators.conditions import EITHER
+from taizhang.domain.indicators.query import UNTIL
+from taizhang.domain.indicators.reading.grammar import OPERATORS, get_pattern
+from taizhang.domain.indicators.reading.lexicon import Option
+from taizhang.domain.indicators.unit import Amount
+from taizhang.domain.orgs.code_lists import load_code_list
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.kernel.asking.periods import Bounds, Match, PeriodReader, Time, read_number
+from taizhang.kernel.asking.vocabulary import Meaning, Role
+from taizhang.kernel.periods import Span, add_years
+
+SIGNS = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge, "=": operator.eq}
+DIMENSIONS = {Role.AGE: "age", Role.SENIORITY: "years"}
+PERCENT = "%"
+MYRIAD = 10_000
+
+
+class Limit(NamedTuple):
+    """A threshold, with the unit in which it was typed."""
+
+    sign: str
+    number: Decimal
+    unit: str = ""
+
+    def admits(self, shown: Amount | None) -> bool:
+        """Check a value as it is shown; one that is not known meets no threshold."""
+        return shown is not None and bool(SIGNS[self.sign](shown, self.number))
+
+
+@dataclass(frozen=True)
+class RangeReader:
+    """A reader of the ranges in one text. Offices use a bare 35岁以下 in both senses, so a heading gets both."""
+
+    text: str
+    today: date
+    lean: int
+    is_heading: bool
+
+    def match(self, start: int) -> Iterator[Match]:
+        """Yield all that begins at a place."""
+        yield from self._match_threshold(start)
+        for end, (role, value) in PeriodReader(self.text, self.today, self.lean).match(start):
+            if role in DIMENSIONS:
+                yield from self._read_years(DIMENSIONS[role], value, start, end)
+            elif role in (Role.PERIOD, Role.TIME):
+                yield end, Meaning(Role.PERIOD, value)
+        if match := get_pattern("schooling").match(self.text, start):
+            offsets = self._list_offsets(match["without"], is_stated=bool(match["including"] or match["remark"]))
+            if codes := list(filter(None, (_write_levels(match, offset) for offset in offsets))):
+                yield match.end(), build_condition("schooling", *codes)
+        if match := get_pattern("generation").match(self.text, start):
+            decade = _read_decade(match)
+            yield match.end(), build_day_condition("born", decade.first, decade.last)
+        if match := get_pattern("decade").match(self.text, start):
+            yield match.end(), Meaning(Role.PERIOD, Time(_read_decade(match)))
+
+    def _read_years(self, dimension: str, bounds: Bounds, start: int, end: int) -> Iterator[Match]:
+        typed = self.text[start:end]
+        if get_pattern("since_joining").match(typed):
+            if not self.is_heading:
+                first = None if bounds.most is None else add_years(self.today, -bounds.most - 1) + ONE_DAY
+                last = None if bounds.least is None else add_years(self.today, -bounds.least)
+                yield end, build_day_condition("joined", first, last)
+            return
+        is_limit = get_pattern("bare_limit").search(typed)
+        endings = {end: self._list_offsets("", is_stated=not is_limit or bool(get_pattern("including").search(typed)))}
+        if is_limit and (remark := get_pattern("remark").match(self.text, end)) and (remark["limit"] or "") in typed:
+            endings[remark.end()] = self._list_offsets(remark["without"], is_stated=True)
+        for ending, offsets in endings.items():
+            yield ending, build_condition(dimension, *(_write_years(dimension, bounds, offset) for offset in offsets))
+
+    def _list_offsets(self, without: str | None, *, is_stated: bool) -> tuple[int, ...]:
+        """Return 0 if a limit itself counts, and 1 if not."""
+        if without:
+            return (1,)
+        return (0, 1) if self.is_heading and not is_stated else (0,)
+
+    def _match_threshold(self, start: int) -> Iterator[Match]:
+        match = get_pattern("threshold").match(self.text, start)
+        if match is None or not get_pattern("for_places").search(self.text):
+            return
+        unit = PERCENT if match["percent"] else match["unit"] or ""
+        signs = {OPERATORS[word] for word in match.group("before", "after") if word}
+        if len(signs) == 1 or (not signs and unit == PERCENT):
+            number = Decimal(match["number"] if match["number"].isascii() else read_number(match["number"]))
+            limit = Limit(min(signs, default="="), number * (MYRIAD if match["myriad"] else 1), unit)
+            yield match.end(), Meaning(Role.LIMIT, limit)
+
+
+def build_condition(dimension: str, *codes: str) -> Meaning:
+    """Build the meaning of a word that stands for one of some conditions."""
+    return Meaning(Role.CONDITION, tuple(Option(dimension, code) for code in codes))
+
+
+def build_day_condition(dimension: str, first: date | None, last: date | None) -> Meaning:
+    """Build the condition that a day, such as that of joining, lies in a range."""
+    return build_condition(dimension, f"{dimension}:{first or ''}{UNTIL}{last or ''}")
+
+
+def _write_years(dimension: str, bounds: Bounds, offset: int) -> str:
+    least = "" if bounds.least is None else bounds.least + offset
+    most = "" if bounds.most is None else bounds.most - offset
+    return f"{dimension}:{least}-{most}"
+
+
+def _write_levels(match: re.Match[str], offset: int) -> str:
+    schooling = load_code_list("schooling")
+    levels = [group.code for group in reversed(schooling.groups)]
+    place = levels.index(schooling.classify(match["level"]) or "")
+    return EITHER.join(levels[place + offset :] if match["upwards"] else levels[: place + 1 - offset])
+
+
+def _read_decade(match: re.Match[str]) -> Span:
+    year = 1900 + (read_number(match["decade"]) or 100)
+    return Span(date(year, 1, 1), date(year + 9, 12, 31))

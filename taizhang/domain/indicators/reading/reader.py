@@ -1,0 +1,202 @@
+"""The one reader of Chinese words for numbers. A word that is left over, or has two meanings, never gives a term."""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.query import name_days
+from taizhang.domain.indicators.reading.clauses import Clause
+from taizhang.domain.indicators.reading.grammar import (
+    COMMA,
+    GRAMMAR,
+    get_pattern,
+    index_words,
+    normalize_words,
+    rewrite_idioms,
+)
+from taizhang.domain.indicators.reading.inquiries import Inquiry, build_inquiry
+from taizhang.domain.indicators.reading.labels import SubjectLabels, list_labels
+from taizhang.domain.indicators.reading.lexicon import Entry, Option, build_entries, index_dimensions
+from taizhang.domain.indicators.reading.sentences import Reading, SentenceReader, choose_readings
+from taizhang.domain.indicators.terms import AND, DURING, Term, build_misfit_refusal
+from taizhang.domain.indicators.units import ATTENDANCES
+from taizhang.kernel.asking.periods import Form
+from taizhang.kernel.asking.tokens import Token
+from taizhang.kernel.asking.vocabulary import Meaning, Role
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.periods import Period
+
+LONGEST_TEXT = 120
+RUNNING = index_words(Role.PERIOD, GRAMMAR["running"])
+OPENINGS = {"members": "members.before", "organizations.all": "organizations.before"}
+NOT_IN_HEADINGS = (Role.WHICH, Role.GROUPING, Role.COMPARISON, Role.LIMIT, Role.RANKING, Role.EVERYWHERE, Role.TIER)
+
+
+@dataclass(frozen=True, slots=True)
+class Understanding:
+    """What a question asks for. Without words it names no indicator; with several inquiries it must be asked back."""
+
+    tokens: tuple[Token, ...] = ()
+    inquiries: Sequence[Inquiry] = ()
+    refusal: Refused | None = None
+    is_label: bool = False  # whether it has the very label of an indicator
+
+
+class Reader:
+    """Reads questions and headings. A caller that has cached the `labels` spares it building the whole catalogue."""
+
+    def __init__(self, catalogue: Catalogue, labels: tuple[SubjectLabels, ...] | None = None) -> None:
+        self.catalogue = catalogue
+        self._labels = labels
+        self._clauses: dict[str, list[Clause]] = {}
+
+    def read_question(self, text: str, places: Mapping[str, Meaning]) -> Understanding:
+        """Read a question, in which some words may name organisations."""
+        sentences = SentenceReader(self._entries, self.catalogue.on, places)
+        text = rewrite_idioms(_join_texts([text]), "everywhere", "questions")
+        clauses = sentences.list_clauses(text)
+        readings = sentences.read(text, clauses)
+        if not readings:
+            return self._explain(_find_closest(clauses)) if clauses else Understanding()
+        first = readings[0].clauses
+        tokens = tuple(token for clause in first for token in (*clause.tokens, Token(COMMA, Role.AND)))[:-1]
+        inquiries = {}
+        refusal = None
+        for reading in readings:
+            try:
+                inquiry = build_inquiry(reading, self.catalogue)
+                inquiries[tuple(term.code for term in inquiry.terms)] = inquiry
+            except Refused as reason:
+                refusal = reason
+        is_label = normalize_words(first[0].entry.indicator.label) in text
+        return Understanding(tokens, list(inquiries.values()), None if inquiries else refusal, is_label)
+
+    def read_terms(self, headings: Sequence[str]) -> list[Term]:
+        """List every complete reading of a column's heading with the headings above it."""
+        codes = (
+            code
+            for reading in filter(_is_one_column, choose_readings(self._list_clauses(headings)))
+            for code in _list_codes(reading)
+        )
+        return list({term.code: term for term in map(self.catalogue.find, codes) if term}.values())
+
+    def is_bare(self, headings: Sequence[str]) -> bool:
+        """Check whether some headings have conditions, such as 少数民族, but do not say what is counted."""
+        readings = choose_readings(self._list_clauses(headings))
+        return any(not reading.clauses[0].name_length and reading.drafts[0].conditions for reading in readings)
+
+    def is_share(self, headings: Sequence[str]) -> bool:
+        """Check whether some headings ask for a share without saying of what."""
+        clause = self._read_as(headings, "members")
+        allowed = (Role.SHARE, Role.OF, Role.FILLER, Role.QUANTITY, *([Role.SUBJECT] if clause.select(Role.OF) else []))
+        return bool(clause.select(Role.SHARE)) and all(token.role in allowed for token in clause.tokens)
+
+    def read_conditions(self, headings: Sequence[str], indicator: str) -> list[list[str]]:
+        """List the readings of some headings as the codes of an indicator's conditions, and nothing else."""
+        clause = self._read_as(headings, indicator)
+        if clause.select(Role.PERIOD, Role.SHARE, Role.OF, Role.PER, *NOT_IN_HEADINGS):
+            return []
+        drafts = (draft for reading in choose_readings([clause]) for draft in reading.drafts if draft.conditions)
+        terms = filter(None, (self.catalogue.find(draft.code) for draft in drafts))
+        return [[part.condition.code for part in term.filters] for term in terms]
+
+    def find_conditions(self, title: str, indicator: str) -> list[str]:
+        """List the codes of an indicator's conditions that a title mentions among other words."""
+        tokens = self._read_as([title[:LONGEST_TEXT]], indicator).select(Role.CONDITION)
+        return list(dict.fromkeys(token.value[0].code for token in tokens))
+
+    def read_period(self, heading: str) -> str:
+        """Read a heading that is only a period as month, M05 or 2018-M05; else return nothing."""
+        tokens = self._read_as([heading], "gatherings.held").tokens
+        words = [token for token in tokens if token.role not in (Role.FILLER, Role.QUANTITY)]
+        return _write_period(words[0]) if [token.role for token in words] == [Role.PERIOD] else ""
+
+    def list_unknown(self, headings: Sequence[str]) -> list[str]:
+        """List the words of some headings that their closest reading leaves over."""
+        return _find_closest(self._list_clauses(headings) or [self._read_as(headings, "members")]).unknown
+
+    @cached_property
+    def _entries(self) -> list[Entry]:
+        return build_entries(self._labels or list_labels(self.catalogue))
+
+    @cached_property
+    def _headings(self) -> SentenceReader:
+        return SentenceReader(self._entries, self.catalogue.on, {}, is_heading=True)
+
+    def _list_clauses(self, headings: Sequence[str]) -> list[Clause]:
+        text = _join_headings(headings)
+        if text not in self._clauses:
+            self._clauses[text] = self._headings.list_clauses(text)
+        return self._clauses[text]
+
+    def _read_as(self, headings: Sequence[str], indicator: str) -> Clause:
+        entry = next(entry for entry in self._entries if entry.codes == (indicator,) and not entry.is_label)
+        return self._headings.scan(_join_headings(headings)).read(entry)
+
+    def _explain(self, clause: Clause) -> Understanding:
+        """Say why the closest reading is none: a condition of another subject, or how the words are put together."""
+        if not clause.unknown:
+            refusal = Refused(
+                N_("These words cannot be combined into one number."),
+                N_(
+                    "Ask for each number separately. A share needs a part and a whole of the same kind, place and time."
+                ),
+                code="indicators.wording",
+            )
+            return Understanding(clause.tokens, refusal=refusal)
+        others = {entry.subject.dimensions for entry in self._entries if not entry.is_label and not entry.is_derived}
+        layers = [layer for dimensions in others for layer in index_dimensions(dimensions)]
+        for word in clause.select(Role.UNKNOWN):
+            is_range = isinstance(word.value, tuple) and isinstance(word.value[0], Option)
+            if is_range or (word.value is None and any(word.text in layer for layer in layers)):
+                term = self.catalogue.parse(clause.entry.indicator.code)
+                return Understanding(clause.tokens, refusal=build_misfit_refusal(term, word.text))
+        return Understanding(clause.tokens)
+
+
+def _join_texts(texts: Sequence[str]) -> str:
+    """Normalise and join some texts. One that is too long for any name is read as empty."""
+    return "" if sum(map(len, texts)) > LONGEST_TEXT else " ".join(filter(None, map(normalize_words, texts)))
+
+
+def _join_headings(headings: Sequence[str]) -> str:
+    return rewrite_idioms(_join_texts(list(dict.fromkeys(headings))), "everywhere")
+
+
+def _find_closest(clauses: Sequence[Clause]) -> Clause:
+    return min(clauses, key=lambda clause: (sum(map(len, clause.unknown)), clause.rank[1:], clause.entry.is_label))
+
+
+def _is_one_column(reading: Reading) -> bool:
+    """Check that a heading asks for no table, and that it does not take attendances for people: 应到人数."""
+    [clause] = reading.clauses
+    narrowed = {option.dimension for draft in reading.drafts for option in (*draft.conditions, *draft.whole)}
+    is_divided = any(token.value not in narrowed for token in clause.select(Role.DETAIL))
+    has_unit = any(get_pattern("attendances").search(token.text) for token in clause.tokens)
+    if clause.entry.indicator.unit == ATTENDANCES.code and not (has_unit or clause.entry.is_label):
+        return False
+    return not is_divided and not clause.select(*NOT_IN_HEADINGS)
+
+
+def _list_codes(reading: Reading) -> Iterator[str]:
+    """Yield the codes of a heading's terms, with the period that it names."""
+    [clause] = reading.clauses
+    times = clause.select(Role.PERIOD)
+    periods = set(map(_write_period, times))
+    for draft in reading.drafts:
+        if len(times) == 1 and get_pattern("opening").fullmatch(times[0].text) and draft.indicator in OPENINGS:
+            yield AND.join((draft._replace(indicator=OPENINGS[draft.indicator]).code, f"{DURING}year"))
+        elif len(periods) <= 1 and all(periods):
+            yield AND.join((draft.code, *(DURING + period for period in periods)))
+
+
+def _write_period(time: Token) -> str:
+    """Write the period of a heading so that it also holds for later forms; nothing if that cannot be done."""
+    if time.text in RUNNING:
+        return str(RUNNING[time.text].value)
+    days = name_days(time.value.span)
+    if time.value.form is not Form.WITHIN or not isinstance(days, Period) or get_pattern("relative").search(time.text):
+        return ""
+    return str(days) if str(days.first.year) in time.text else str(days).partition("-")[2] or "year"
