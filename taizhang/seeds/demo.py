@@ -5,7 +5,7 @@ import signal
 import traceback
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import AbstractContextManager
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 from pathlib import Path
 from random import Random
 from typing import Protocol, TypeVar
@@ -18,6 +18,8 @@ from taizhang.core.actor import Actor, Channel
 from taizhang.core.trusted_day import trust_day
 from taizhang.domain.access.actions.accounts import open_accounts
 from taizhang.domain.access.actions.grants import give_grants
+from taizhang.domain.access.models import Grant
+from taizhang.domain.access.roles import Role
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.packfile.additions import add_requirement, list_offers
@@ -72,7 +74,7 @@ from taizhang.seeds.people import (
     list_officers,
     upper_posts,
 )
-from taizhang.seeds.records import LAST_REVIEW, BranchLife, list_reviewers, settle_decisions
+from taizhang.seeds.records import BranchLife, list_reviewers, settle_decisions
 from taizhang.seeds.reports import furnish_notices, read_notices
 from taizhang.seeds.steps import run_steps
 from taizhang.seeds.visits import furnish_inspections, furnish_supervision
@@ -387,13 +389,14 @@ def _build_halves(rosters: Sequence[BranchRoster], random: Random, at: datetime,
 def _months(life: BranchLife, gatherings: Sequence[Gathering], owner: Owner) -> Steps:
     """Record and review month by month, as it was learnt."""
     _hurry()
+    person = Grant.objects.filter(role=Role.DISTRICT_OFFICE).earliest("person__account__username").person
+    district_officer = Actor(person.name, BEFORE.at, person.pk, Channel.SEED)
     for month in ACTIVITY_DAYS:
         share = 0.28 + 0.085 * (month - 1)
         yield share, MONTHS[month][0]
         life.record([gathering for gathering in gatherings if gathering.recorded_at.month == month])
         yield share + 0.04, MONTHS[month][1]
-        last = Period.parse(f"2018-M{month:02d}").last
-        life.review(LAST_REVIEW if month == 5 else last + timedelta(days=3))
+        life.review(Period.parse(f"2018-M{month:02d}"), district_officer)
         if month == 1:  # The planner would go on taking these tables for empty, and choose nested loops.
             owner.analyze(RECORD_TABLES)
     yield 0.7, N_("Closures and explanations")

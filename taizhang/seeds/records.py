@@ -24,6 +24,7 @@ from taizhang.domain.records.evidence import keep
 from taizhang.domain.records.models import Activity, Evidence
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.measures import Light
+from taizhang.kernel.periods import Period
 from taizhang.seeds.birthdays import BIRTHDAY
 from taizhang.seeds.gatherings import (
     DECISIONS,
@@ -41,7 +42,9 @@ from taizhang.seeds.organizations import DemoOrganization
 from taizhang.seeds.people import OFFICE_STAFF, BranchRoster
 
 FACE = Path(reports.__file__).parent / "typesetting" / "faces" / "FandolHei-Regular.otf"
-LAST_REVIEW = date(2018, 5, 29)
+REVIEW_DAYS = (7, 13, 19, 25)  # of each month, besides the first of the next
+REVIEW_TIME = time(8, 30)  # an hour before the day's bulletins are written
+LAST_REVIEW = datetime(2018, 5, 29, 10, 30, tzinfo=ZONE)
 SAID, ANSWERED = date(2018, 5, 29), date(2018, 5, 30)
 LEFT = 0.07  # of the decisions whose day has come
 UNANSWERED = 0.1  # of the offices
@@ -94,22 +97,31 @@ class BranchLife:
             self._settle(each, activities[entry.id], secretary)
         return len(pairs)
 
-    def review(self, day: date) -> None:
-        """Approve what waits, office by office; the last days before the end still wait for their review."""
-        at = datetime.combine(day, time(10, 30), ZONE)
-        ready = [row for row in self.waiting if row[0].recorded_at < at and not self._put_off(row[0], day)]
-        chosen = {row[1] for row in ready}
-        self.waiting = [row for row in self.waiting if row[1] not in chosen]
-        offices: dict[DemoOrganization, list[UUID]] = {}
-        for gathering, _activity, submission in ready:
-            offices.setdefault(self.rosters[gathering.branch].body.reviewer, []).append(submission)
-        for minutes, (office, submissions) in enumerate(offices.items()):
-            by = self.reviewers[office].later(at + timedelta(minutes=minutes))
-            approve_records(submission_ids=submissions, by=by)
+    def review(self, month: Period, district_officer: Actor) -> None:
+        """Approve the records of a month every six days. Some of the last month still wait for their review."""
+        days = [*(month.first.replace(day=day) for day in REVIEW_DAYS), month.next.first]
+        moments = [min(datetime.combine(day, REVIEW_TIME, ZONE), LAST_REVIEW) for day in days]
+        if LAST_REVIEW in moments:
+            self.waiting = [row for row in self.waiting if not self._put_off(row[0])]
+        for at in moments:
+            self._approve(at, district_officer)
 
-    def _put_off(self, gathering: Gathering, day: date) -> bool:
+    def _approve(self, at: datetime, district_officer: Actor) -> None:
+        """Approve what was recorded before a moment. The district's office reviews the few records of its units."""
+        by_reviewer: dict[Actor, list[UUID]] = {}
+        for gathering, _activity, submission in self.waiting:
+            if gathering.recorded_at < at:
+                office = self.rosters[gathering.branch].body.reviewer
+                reviewer = district_officer if office.kind == "unit" else self.reviewers[office]
+                by_reviewer.setdefault(reviewer, []).append(submission)
+        self.waiting = [row for row in self.waiting if row[0].recorded_at >= at]
+        for minutes, (reviewer, submissions) in enumerate(by_reviewer.items()):
+            approve_records(submission_ids=submissions, by=reviewer.later(at + timedelta(minutes=minutes)))
+
+    def _put_off(self, gathering: Gathering) -> bool:
         """Return whether a record of the last month waits longer."""
-        return day == LAST_REVIEW and self.random.random() < (0.05 if gathering.held_on.day < 17 else 0.4)
+        chance = 0.05 if gathering.held_on.day < 17 else 0.4
+        return gathering.recorded_at >= LAST_REVIEW or self.random.random() < chance
 
     def _settle(self, gathering: Gathering, activity: Activity, secretary: Actor) -> None:
         at = gathering.recorded_at + timedelta(minutes=40)
