@@ -57,8 +57,9 @@ def _calculate(options: Namespace, viewer: "Viewer") -> "Grid":
     from taizhang.web.indicators.grids import Grid
 
     parameters = Parameters.read({"i": options.indicators} | {name: [getattr(options, name)] for name in SHARED})
-    place = _find_place(parameters.organization, min(read_days(parameters.period, viewer.on).last, viewer.on))
-    return Grid(build_table(parameters.read_query(Catalogue(viewer.on), viewer, place), viewer))
+    day = min(read_days(parameters.period, viewer.on).last, viewer.on)
+    place = _find_place(parameters.organization, day)
+    return Grid(build_table(parameters.read_query(Catalogue(viewer.on, named_on=day), viewer, place), viewer))
 
 
 def _find_place(code: str, on: date) -> "Placement":

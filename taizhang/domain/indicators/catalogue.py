@@ -48,8 +48,9 @@ _PROVIDERS: list[Provider] = []
 class Catalogue:
     """The subjects that exist on a day. Those of an app are built when they are first needed."""
 
-    def __init__(self, on: date) -> None:
+    def __init__(self, on: date, *, named_on: date | None = None) -> None:
         self.on = on
+        self.named_on = named_on or on  # the day whose rule pack names the requirements; it changes no number
         self._built: dict[Provider, list[Subject]] = {}
 
     def __iter__(self) -> Iterator[Subject]:

@@ -14,7 +14,7 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.web.indicators.grids import Grid
 from taizhang.web.ui.lists.names import find_distinct_names
 from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day, get_lock_note, mention_corrections
-from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past
+from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past, tree_day
 from taizhang.web.ui.readers import find_viewer
 
 
@@ -24,9 +24,9 @@ class Inquiry:
     def __init__(self, request: PageRequest, default_table: str = "") -> None:
         self.request = request
         self.parameters = Parameters.read(dict(request.GET.lists()), default_table)
-        self.catalogue = Catalogue(request.on)
         self.days = read_days(self.parameters.period, request.on)
         request.period_end = self.days.last
+        self.catalogue = Catalogue(request.on, named_on=tree_day(request))
         self.place = _find_place(request, self.parameters.organization)
         self.locked_on = get_lock_day(find_shown_day(request, self.place, self.days))
         # At this point a note can only say that the address asks for the entries that came after the lock.

@@ -41,7 +41,7 @@ def test_an_office_reads_all_below_it_and_nothing_beside(life, signed_in):
     assert signed_in("other_secretary").get(f"{MAY}&organization=HJ1").status_code == 404
 
 
-def test_paper_and_workbook_keep_their_lines(life, signed_in):
+def test_paper_and_workbook_hold_the_same_lines(life, signed_in):
     client = signed_in("secretary")
     sheet = read_sheet(client, MAY)
     assert (sheet.title, next(sheet.values)) == ("汇金一支部-2018-M05", ("类别", "项目", "数量", "总数", "占比"))

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.cache import cached
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import EITHER, Condition, Dimension, lazy_words
 from taizhang.domain.indicators.movements import find_roster_start
@@ -52,9 +53,9 @@ def list_requirements(catalogue: Catalogue) -> list[InstitutionRule]:
 def build_requirements(catalogue: Catalogue, match: MatchRequirements) -> Dimension:
     """Build the dimension of rows that belong to requirements."""
     rules = list_requirements(catalogue)
-    values = [
-        Condition(rule.code, lazy_words(rule.everyday_name), match([rule.code]), (rule.name.zh,)) for rule in rules
-    ]
+    earlier = find_pack(catalogue.named_on) if catalogue.named_on != catalogue.on else None
+    names = {rule.code: rule.everyday_name for rule in (*rules, *(earlier.institutions if earlier else ()))}
+    values = [Condition(rule.code, lazy_words(names[rule.code]), match([rule.code]), (rule.name.zh,)) for rule in rules]
     meetings = Condition(EITHER.join(THREE_MEETINGS), THREE_MEETINGS_LABEL, match(THREE_MEETINGS))
     has_meetings = {rule.code for rule in rules}.issuperset(THREE_MEETINGS)
     return Dimension("institution", _("Institution"), values, [meetings] if has_meetings else [])
