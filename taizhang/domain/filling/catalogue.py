@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from django.utils.functional import cached_property
@@ -10,29 +10,29 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
-from taizhang.domain.filling.sources import gatherings, people, reports, statistics
+from taizhang.domain.filling.sources import gatherings, people
 from taizhang.domain.filling.sources.collected import list_collected_sources
-from taizhang.domain.filling.sources.conditions import (
-    OF_GATHERINGS,
-    OF_MEMBERS,
-    OF_ORGANIZATIONS,
-    Conditions,
+from taizhang.domain.filling.sources.counts import (
+    ALL_GATHERINGS,
+    ALL_MEMBERS,
+    ALL_ORGANIZATIONS,
+    Counts,
+    list_conditions,
 )
-from taizhang.domain.filling.sources.counts import AND, Counts, Measure
 from taizhang.domain.filling.sources.places import Places, list_common_sources, list_places, to_row
 from taizhang.domain.filling.sources.registers import RegisterSources
-from taizhang.domain.filling.sources.source import Row, Source
-from taizhang.domain.filling.words import list_import_headings, list_words
+from taizhang.domain.filling.sources.source import Missing, Row, Source
+from taizhang.domain.filling.words import list_import_headings
+from taizhang.domain.indicators.terms import AND, Term
 from taizhang.domain.orgs import kinds
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.registers.indicators.subjects import NOUN as ENTRY_NOUN
 from taizhang.domain.registers.models import Register
-from taizhang.domain.registers.report_fields import NOUN as ENTRY_NOUN
-from taizhang.domain.reports.fields.offices import ACTIVITY_NOUN
-from taizhang.domain.reports.fields.years import MEMBERSHIP_NOUN, PLACE_NOUN
 from taizhang.kernel.filling.fitting import Kind
 
 OFFICE, ORGANIZATIONS, MEMBERS, GATHERINGS = "office", "organizations", "members", "gatherings"
 IS, TICK = "is", "tick"  # begin the codes that say of one row whether it meets conditions, in words or with a tick
+PLACE_NOUN = "placement"
 
 Groups = Mapping[str, Sequence[Source]]  # by their labels
 
@@ -49,7 +49,8 @@ class RowKind:
     counts: Counts
     naming: tuple[str, ...]  # the sources that can name a row, the best first
     permissions: tuple[Permission, ...] = ()
-    subject: str = ""  # of the conditions that a row itself can meet
+    counted_by: str = ""  # the indicator whose conditions a row itself can meet
+    is_hidden: Callable[[Row], bool] | None = None  # whether the present details of its person are out of reach
     is_sealed: bool = False
     period: str = ""  # the source that names the period, in a register that has a list for each
 
@@ -74,19 +75,33 @@ class RowKind:
 
     def list_tests(self) -> dict[str, str]:
         """Return the conditions and choices that a row can meet, by their codes."""
-        tests = {condition.code: condition.label for condition in self.counts.conditions.list_offered(self.subject)}
+        conditions = list_conditions(self.counts.indicators.parse(self.counted_by).subject) if self.counted_by else ()
+        tests = {condition.code: str(condition.label) for condition in conditions}
         for source in self.sources.values():
             tests |= {f"{source.code}{AND}{choice}": _label_choice(source, choice) for choice in source.choices}
         return tests
+
+    def find_term(self, code: str) -> Term | None:
+        """Find the term that counts the rows with some conditions; None if the code has anything else."""
+        term = self.counts.indicators.find(self.counted_by + AND + code) if self.counted_by else None
+        return term if term and len(term.filters) == len(code.split(AND)) else None
 
     def _find_test(self, code: str) -> Source | None:
         field, _and, choice = code.partition(AND)
         if (source := self.sources.get(field)) and choice in source.choices:
             return Source(field, _label_choice(source, choice), "", partial(_has_choice, source, choice), Kind.FLAG)
-        if conditions := self.counts.find_conditions(code.split(AND), self.subject):
-            label = " · ".join(condition.label for condition in conditions)
-            return Source(code, label, "", partial(self.counts.conditions.test_named_row, conditions), Kind.FLAG)
-        return None
+        term = self.find_term(code)
+        if term is None:
+            return None
+        label = " · ".join(str(part.condition.label) for part in term.filters)
+        load = cache(partial(self.counts.test_rows, term))
+
+        def read(row: Row) -> bool | Missing | None:
+            # Unlike a count, a tick or a filter tells the details of one person.
+            is_hidden = term.by_present_details and self.is_hidden is not None and self.is_hidden(row)
+            return people.OUT_OF_SCOPE if is_hidden else load().get(row.key, False)
+
+        return Source(code, label, "", read, Kind.FLAG)
 
 
 class Catalogue:
@@ -97,29 +112,10 @@ class Catalogue:
         self._people = people.People(context)
         definitions = filter(None, (register.readable for register in Register.objects.begun(context.day)))
         self._registers = [RegisterSources(self._people, definition) for definition in definitions]
-        self._measures = self._list_measures()
-        measures = {
-            measure.code: replace(measure, words=(*measure.words, *list_words("counted", measure.code)))
-            for group in self._measures.values()
-            for measure in group
-        }
-        self.counts = Counts(context, measures, Conditions(self._people))
+        self.counts = Counts(context)
         self._common = list(list_common_sources(context))
         row_kinds = (*self._list_record_kinds(), *self._list_place_kinds(), *self._list_register_kinds())
         self.kinds = {kind.code: kind for kind in row_kinds}
-
-    def _list_measures(self) -> dict[str, list[Measure]]:
-        context = self.context
-        return {
-            gettext("Members"): list(statistics.list_member_measures(self._people)),
-            gettext("Organisations"): list(statistics.list_organization_measures(context)),
-            gettext("Records"): list(gatherings.list_gathering_measures(context)),
-            gettext("Numbers of reports"): [
-                *reports.list_duty_measures(context),
-                *reports.list_supervision_measures(context),
-            ],
-            gettext("Registers"): [measure for register in self._registers for measure in register.list_measures()],
-        }
 
     def _group(self, sources: Iterable[Source]) -> Groups:
         return {gettext("Basic details"): list(sources), gettext("General"): self._common}
@@ -129,24 +125,25 @@ class Catalogue:
         yield RowKind(
             MEMBERS,
             gettext("One member in each row"),
-            MEMBERSHIP_NOUN,
+            "membership",
             lambda: self._people.members,
             self._group(self._people.list_member_sources()),
             self.counts,
             ("name", "id_number"),
             people.VIEW,
-            OF_MEMBERS,
+            ALL_MEMBERS,
+            lambda row: row.item.person.id not in self._people.visible,
         )
         yield RowKind(
             GATHERINGS,
             gettext("One gathering in each row"),
-            ACTIVITY_NOUN,
-            lambda: gatherings.load_gatherings(context, period) if period else [],
+            gatherings.NOUN,
+            lambda: gatherings.load_gatherings(self.counts) if period else [],
             self._group(gatherings.list_gathering_sources(context)),
             self.counts,
             ("title", "held_on"),
             gatherings.VIEW,
-            OF_GATHERINGS,
+            ALL_GATHERINGS,
         )
 
     def _list_place_kinds(self) -> Iterator[RowKind]:
@@ -169,7 +166,9 @@ class Catalogue:
             RowKind, noun=PLACE_NOUN, groups=groups, counts=self.counts, permissions=(Permission.ORGS_VIEW,)
         )
         for code, (label, test) in selections.items():
-            yield build(code, label, load=partial(self._select_places, test), naming=naming, subject=OF_ORGANIZATIONS)
+            yield build(
+                code, label, load=partial(self._select_places, test), naming=naming, counted_by=ALL_ORGANIZATIONS
+            )
         yield build(OFFICE, gettext("One row for the whole organisation"), load=lambda: [to_row(office)], naming=())
 
     def _select_places(self, test: Callable[[Placement], bool]) -> list[Row]:
@@ -178,13 +177,9 @@ class Catalogue:
     def _group_place_sources(self) -> Groups:
         places = Places(self._people)
         common = [_name_own_organization(source) for source in self._common]
-        codes = {label: [measure.code for measure in measures] for label, measures in self._measures.items()}
-        for label, name in ((gettext("Members"), MEMBERS), (gettext("Records"), "gatherings.held")):
-            conditions = self.counts.conditions.list_offered(self.counts.measures[name].subject)
-            codes[label] += [f"{name}{AND}{condition.code}" for condition in conditions]
         return {
             gettext("Basic details"): [*common, *places.list_sources()],
-            **{label: list(filter(None, map(self.counts.find, group))) for label, group in codes.items()},
+            **self.counts.group_sources(),
             gettext("Secretary"): list(places.list_secretary_sources()),
             gettext("Register of forms"): list(list_collected_sources(self.context)),
         }

@@ -13,7 +13,7 @@ from taizhang.domain.filling.comparison import read_written_number
 from taizhang.domain.filling.dialogue import EMPTY, Dialogue, Question
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Part, to_key
 from taizhang.domain.filling.sources.places import NUMBER
-from taizhang.domain.filling.sources.source import Counted, Masked, Missing, Written
+from taizhang.domain.filling.sources.source import Counted, Masked, Missing, Written, keep_highest
 from taizhang.domain.filling.words import get_sign
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.kernel.errors import N_
@@ -75,6 +75,7 @@ class ColumnFiller:
         for reason, count in reasons.items():
             if reason:
                 self._dialogue.gaps.setdefault((reason, count), []).append(heading)
+        self._report_coverage()
         if unknown := sum(cell.raw.unknown for cell in cells if isinstance(cell.raw, Counted)):
             text = gettext("Records not counted under “{heading}”, because a detail is missing or unreadable: {count}.")
             self._dialogue.tell(text.format(heading=heading, count=unknown))
@@ -83,6 +84,16 @@ class ColumnFiller:
                 "Cells under “{heading}” that have the register's own text, without any conversion: {count}."
             )
             self._dialogue.tell(text.format(heading=heading, count=texts))
+
+    def _report_coverage(self) -> None:
+        """Pass on the notes of an indicator, for all lines together. Those on gaps are told by cell."""
+        source = self._column.source
+        if not (source and source.term and source.combine and self._column.cells):
+            return
+        counted = source.combine(keep_highest([line.row for line in self._part.lines]))
+        for note in counted.number.notes if isinstance(counted, Counted) and counted.number else ():
+            if note.kind != "gap":
+                self._dialogue.coverage.setdefault(note.text, []).append(self._column.slot.title)
 
     def _number_lines(self) -> Iterator[Cell]:
         """Go on counting from the last number that the sender wrote."""
@@ -132,5 +143,5 @@ def _explain(raw: Any) -> str:
     if isinstance(raw, Missing):
         return raw.reason
     if isinstance(raw, Counted) and raw.value is None:
-        return NO_WHOLE
+        return str(raw.number.gap) if raw.number else NO_WHOLE
     return NOT_RECORDED if raw is None else ""

@@ -9,14 +9,13 @@ from taizhang.domain.filling.catalogue import MEMBERS, RowKind
 from taizhang.domain.filling.days import ask_period
 from taizhang.domain.filling.dialogue import EMPTY, Dialogue, Question, list_some
 from taizhang.domain.filling.parts import ASKED, FORMULA, TYPED, Column, Part
-from taizhang.domain.filling.phrases import Phrases
 from taizhang.domain.filling.proposals import Proposal, Proposer, is_part_heading
 from taizhang.domain.filling.sources.collected import NOUN as ANSWER
-from taizhang.domain.filling.sources.conditions import OF_MEMBERS
-from taizhang.domain.filling.sources.counts import AND
 from taizhang.domain.filling.sources.places import PLACE_CODES
 from taizhang.domain.filling.sources.source import Source
 from taizhang.domain.filling.words import get_pattern, get_sign, list_words, strip_asides
+from taizhang.domain.indicators.reading.reader import Reader
+from taizhang.domain.indicators.terms import AND
 from taizhang.domain.orgs.kinds import Level
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.tables.units import find_factor
@@ -29,11 +28,11 @@ class ColumnChooser:
     """Chooses the sources of one part. `earlier` has the answers that were given to headings of other forms."""
 
     def __init__(
-        self, part: Part, kind: RowKind, phrases: Phrases, dialogue: Dialogue, earlier: Mapping[str, str]
+        self, part: Part, kind: RowKind, reader: Reader, dialogue: Dialogue, earlier: Mapping[str, str]
     ) -> None:
         self._part, self._kind, self._dialogue, self._earlier = part, kind, dialogue, earlier
-        self._proposer, self._context = Proposer(kind, phrases), kind.counts.context
-        self._is_narrowed = kind.is_place and _names_a_group(part.form.title, kind, phrases)
+        self._proposer, self._context = Proposer(kind, reader), kind.counts.context
+        self._is_narrowed = kind.is_place and _names_a_group(part.form.title, reader)
 
     def choose(self) -> None:
         """Settle every column, from left to right."""
@@ -106,15 +105,13 @@ class ColumnChooser:
         return EMPTY if get_pattern("unused").fullmatch(strip_asides(column.slot.title)) else ""
 
     def _accept(self, column: Column, source: Source) -> None:
-        if not self._context.may(*source.permissions):
+        if not self._kind.counts.may_read(source):
             text = gettext("You do not have permission to see “{source}”. What should go under “{heading}”?")
             text = text.format(source=source.label, heading=column.slot.title)
             column.choice = self._dialogue.ask(Question(f"denied:{column.name}", text, list_alternatives()))
             column.suggestions = [source]
             return
         column.source = source
-        if source.caution:
-            self._dialogue.tell(source.caution)
         if source.lacks_period:
             ask_period(self._context, self._dialogue)
         if source.kind is Kind.MONEY and not find_factor(column.slot.unit):
@@ -160,12 +157,11 @@ def _as_count(parts: tuple[str, ...]) -> tuple[str, ...]:
 
 def _counts(column: Column) -> bool:
     if column.source:
-        return column.source.kind is Kind.NUMBER and column.source.is_added
+        term = column.source.term
+        return column.source.kind is Kind.NUMBER and (not term.is_ratio if term else column.source.is_added)
     return get_pattern("counting").search(strip_asides(column.slot.title)) is not None
 
 
-def _names_a_group(title: str, kind: RowKind, phrases: Phrases) -> bool:
+def _names_a_group(title: str, reader: Reader) -> bool:
     """Check whether a title is about some people only, so that a bare 女 below it need not mean all women."""
-    codes = (code for meanings in phrases.split(title) for code in meanings)
-    is_condition = any(kind.counts.find_conditions([code], OF_MEMBERS) for code in codes)
-    return is_condition or get_pattern("other_people").search(title) is not None
+    return bool(reader.find_conditions(title, MEMBERS) or get_pattern("other_people").search(title))

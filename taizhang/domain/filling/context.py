@@ -13,7 +13,6 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import WHOLE_TREE, Visibility
-from taizhang.domain.assessments import lock_days
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
@@ -70,10 +69,6 @@ class Context:
     known_on: date
     period: Period | None
     looked_at: list[Entry] = field(default_factory=list)  # sealed entries that the form shows
-
-    def find_known_day(self, period: Period) -> date:
-        """Return the day as of which the records of a period count, which is that of its lock if it has one."""
-        return lock_days.find_known_day(self.office.path, period, self.known_on)
 
     @cached_property
     def places(self) -> Mapping[str, Placement]:

@@ -26,6 +26,7 @@ class Dialogue:
     questions: list[Question] = field(default_factory=list)
     notes: list[str] = field(default_factory=list)  # what the user should know before the file is sent on
     gaps: dict[tuple[str, int], list[str]] = field(default_factory=dict)  # headings, by reason and empty cells
+    coverage: dict[str, list[str]] = field(default_factory=dict)  # headings, by a note on what their numbers cover
     problems: list[str] = field(default_factory=list)  # why no file can be written
 
     @property

@@ -19,10 +19,10 @@ from taizhang.domain.filling.lines import LineAssigner
 from taizhang.domain.filling.overwriting import Overwriting
 from taizhang.domain.filling.owners import ask_about_owner, ask_about_repeated_sheets
 from taizhang.domain.filling.parts import ASKED, Column, Line, Part, list_parts
-from taizhang.domain.filling.phrases import Phrases
 from taizhang.domain.filling.rows import ask_about_title, choose_row_kind, filter_rows, load_rows, select_period
 from taizhang.domain.filling.sources.source import Masked, keep_highest
 from taizhang.domain.filling.totals import list_totals
+from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.filling.layout import outline_form
 from taizhang.kernel.filling.structure import Blank, FormSheet, SheetChanges
@@ -84,16 +84,18 @@ def fill_form(blank: Blank, answers: Mapping[str, str], clerk: Clerk, earlier: M
         filling = Filling(sheets, parts, Catalogue(build_context(sheets, dialogue, clerk)), dialogue, budget)
         ask_about_owner(sheets, filling.context, dialogue)
         ask_about_repeated_sheets(sheets, dialogue)
-    phrases = Phrases(filling.catalogue.counts)
+    reader = Reader(filling.catalogue.counts.indicators)
     for part in parts:
         with budget.spend():
-            _choose_sources(part, filling, phrases, earlier)
+            _choose_sources(part, filling, reader, earlier)
+    filling.catalogue.counts.load(column.source for _part, column in filling.columns if column.source)
+    for part in parts:
         if part.kind:
             _assign_lines(part, part.kind, filling)
             _fill_cells(part, filling)
     if names := [form.sheet.name for form in sheets if not (form.tables or form.cells or form.sheet.hidden)]:
         dialogue.tell(gettext("Sheets that stay as they are: {sheets}.").format(sheets=list_some(names, 10)))
-    dialogue.notes += [*_list_notes(filling), *map(gettext, blank.losses)]
+    dialogue.notes += [*_list_column_notes(dialogue), *_list_notes(filling), *map(gettext, blank.losses)]
     if not any(column.slot.gap is None for _part, column in filling.columns):
         dialogue.refuse(gettext("No table was found. Mark the row of the headings with the label at its left."))
     try:
@@ -103,11 +105,11 @@ def fill_form(blank: Blank, answers: Mapping[str, str], clerk: Clerk, earlier: M
     return filling
 
 
-def _choose_sources(part: Part, filling: Filling, phrases: Phrases, earlier: Mapping[str, str]) -> None:
-    part.kind = choose_row_kind(part, filling.catalogue, phrases, filling.dialogue)
+def _choose_sources(part: Part, filling: Filling, reader: Reader, earlier: Mapping[str, str]) -> None:
+    part.kind = choose_row_kind(part, filling.catalogue, reader, filling.dialogue)
     if part.kind:
-        ColumnChooser(part, part.kind, phrases, filling.dialogue, earlier).choose()
-        ask_about_title(part, part.kind, phrases, filling.dialogue)
+        ColumnChooser(part, part.kind, reader, filling.dialogue, earlier).choose()
+        ask_about_title(part, part.kind, reader, filling.dialogue)
 
 
 def _assign_lines(part: Part, kind: RowKind, filling: Filling) -> None:
@@ -146,10 +148,15 @@ def _fill_cells(part: Part, filling: Filling) -> None:
     overwriting.ask()
 
 
-def _list_notes(filling: Filling) -> Iterator[str]:
-    for (reason, count), names in filling.dialogue.gaps.items():
+def _list_column_notes(dialogue: Dialogue) -> Iterator[str]:
+    for (reason, count), names in dialogue.gaps.items():
         text = gettext("Empty cells under “{heading}”: {count}. {reason}")
         yield text.format(heading="、".join(names), count=count, reason=gettext(reason))
+    for text, names in dialogue.coverage.items():
+        yield gettext("About “{heading}”: {text}").format(heading=list_some(names, 10), text=text)
+
+
+def _list_notes(filling: Filling) -> Iterator[str]:
     texts = {
         EMPTY: gettext("Not filled: {headings}."),
         ASKED: gettext("Empty until the organisations below have been asked and have answered: {headings}."),

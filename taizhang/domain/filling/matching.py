@@ -14,7 +14,7 @@ from taizhang.domain.filling.sources.source import Masked, Row, Source
 from taizhang.domain.orgs.imports.directory import KnownOrganization
 from taizhang.domain.orgs.imports.masking import mask_text
 from taizhang.domain.orgs.secrets import blind_index
-from taizhang.domain.registers.report_fields import NOUN as ENTRY_NOUN
+from taizhang.domain.registers.indicators.subjects import NOUN as ENTRY_NOUN
 from taizhang.kernel import trees
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.names import normal_name

@@ -6,15 +6,20 @@ from dataclasses import dataclass
 from difflib import get_close_matches
 
 from taizhang.domain.filling.catalogue import IS, MEMBERS, TICK, RowKind
-from taizhang.domain.filling.phrases import Phrases
-from taizhang.domain.filling.sources.counts import AND, DURING, SHARE
-from taizhang.domain.filling.words import get_pattern, get_sign, list_words, normalize_heading, strip_asides
+from taizhang.domain.filling.words import (
+    get_pattern,
+    get_sign,
+    list_words,
+    load_section,
+    normalize_heading,
+    strip_asides,
+)
+from taizhang.domain.indicators.reading.reader import Reader
+from taizhang.domain.indicators.terms import AND, DURING, SHARE, Term
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.tables.vocabulary import BRACKETS, plain_heading, plain_word
 
 MOST_SUGGESTIONS = 5
-FITTING = {"people": (MEMBERS, "register."), "change": ("members.",)}  # how the measures begin that a word allows
-GENERAL_MEASURES = (MEMBERS, "organizations.all", "gatherings.held")
 # The fields that forms divide into columns of ticks.
 DIVIDED = {"sex", "ethnicity", "education", "job", "age", "standing", "politics", "institutions"}
 
@@ -35,8 +40,8 @@ class Proposal:
 class Proposer:
     """Looks headings up among the sources of one kind of row."""
 
-    def __init__(self, kind: RowKind, phrases: Phrases) -> None:
-        self._kind, self._phrases = kind, phrases
+    def __init__(self, kind: RowKind, reader: Reader) -> None:
+        self._kind, self._reader = kind, reader
         self._exact, self._hinted = defaultdict[str, list[str]](list), defaultdict[str, list[str]](list)
         for source in kind.sources.values():
             for heading in set(map(normalize_heading, source.headings)):
@@ -63,16 +68,18 @@ class Proposer:
 
     def is_bare(self, parts: Sequence[str]) -> bool:
         """Check whether a heading has conditions about people, such as 少数民族, but does not say which people."""
-        if any(word in "".join(parts) for word in list_words("counted", MEMBERS)):
-            return False
-        codes = (code for reading in self._phrases.read(parts) for code in self._complete(reading))
-        return any(code.startswith(MEMBERS + AND) for code in self._keep_known(codes))
+        headings = _strip_units(parts)
+        return self._reader.is_bare(headings) and any(
+            term.indicator.code == MEMBERS for term in self._reader.read_terms(headings)
+        )
 
     def add_period(self, code: str, parts: Sequence[str]) -> str:
         """Limit a chosen count to the period that one of its headings names, such as 5月."""
-        readings = (reading for part in parts for reading in self._phrases.read([part]))
-        times = [reading[0] for reading in readings if len(reading) == 1 and reading[0].startswith(DURING)]
-        return code + AND + times[0] if len(times) == 1 and self._kind.find(code + AND + times[0]) else code
+        source = self._kind.find(code)
+        if source is None or source.term is None or source.term.subject.is_stock or source.term.during:
+            return code
+        periods = list(filter(None, map(self._reader.read_period, _strip_units(parts))))
+        return code + AND + DURING + periods[0] if len(periods) == 1 else code
 
     def _find_fields(self, words: Sequence[str]) -> list[str]:
         codes = self._exact.get(normalize_heading("".join(map(strip_asides, words))), [])
@@ -89,35 +96,30 @@ class Proposer:
             for option in source.choices
             if strip_asides(option) == choice and (len(words) == 1 or source.code in upper)
         ]
-        for reading in self._phrases.read(words[-1:] if set(upper) & DIVIDED else words):
-            codes.append(AND.join((name, *(code for code in reading if code not in (MEMBERS, "people")))))
+        if self._kind.counted_by:
+            headings = _strip_units(words[-1:] if set(upper) & DIVIDED else words)
+            headings = [heading.replace(get_sign("whether"), "") for heading in headings]
+            codes += [
+                AND.join((name, *reading)) for reading in self._reader.read_conditions(headings, self._kind.counted_by)
+            ]
         return Proposal(self._keep_known(codes), is_exact=True)
 
     def _read_count(self, parts: Sequence[str], whole: str, previous: str) -> Proposal:
-        readings = self._phrases.read(parts)
-        if readings == [[SHARE]]:
+        headings = _strip_units(parts)
+        if self._reader.is_share(headings):
             return Proposal(self._keep_known([previous + AND + SHARE]), previous.count(AND) == 1)
-        is_part = is_part_heading(parts)
-        codes = self._keep_known(code for reading in readings for code in self._complete(reading))
-        measure = codes[0].partition(AND)[0] if codes else ""
-        if (is_part and whole != measure) or (self.is_bare(parts) and measure == MEMBERS != whole.partition(AND)[0]):
+        terms = self._reader.read_terms(headings)
+        fitting = [term for term in terms if _fits_unit(parts, term)]
+        if not fitting:  # Below （%）, a count may mean its share.
+            return Proposal(self._keep_known(code for term in terms for code in (term.code + AND + SHARE, term.code)))
+        codes = [term.code for term in fitting]
+        counted = fitting[0].indicator.code
+        if (is_part_heading(parts) and whole != counted) or (
+            self.is_bare(parts) and whole.partition(AND)[0] != MEMBERS
+        ):
             narrowed = (AND.join((whole, *code.split(AND)[1:])) for code in codes if AND in code)
             return Proposal(self._keep_known([*narrowed, *codes]))
-        has_one_whole = not any(SHARE in code and code.count(AND) > 2 for code in codes)
-        return Proposal(codes, has_one_whole and _wants_number(parts, measure))
-
-    def _complete(self, reading: Sequence[str]) -> list[str]:
-        """List the counts that a reading may be. A measure may narrow a general one: 党组织 above 其中党支部."""
-        named = [code for code in reading if code in self._kind.counts.measures]
-        rest = [code for code in reading if code not in (*named, *FITTING)]
-        if len({code.partition(".")[0] for code in named}) > 1:
-            return []
-        measures = [code for code in named if code not in GENERAL_MEASURES] or named
-        if not measures and any(map(self._kind.counts.conditions.find, rest)):
-            measures = [MEMBERS, "gatherings.held"]
-        for word in FITTING.keys() & reading:
-            measures = [code for code in measures if code.startswith(FITTING[word])]
-        return [AND.join((measure, *rest)) for measure in measures]
+        return Proposal(codes, _wants_number(parts, fitting[0]))
 
     def _suggest(self, words: Sequence[str]) -> Iterator[str]:
         """Yield what the lowest heading would mean without its brackets, and the similar labels of a register.
@@ -125,7 +127,7 @@ class Proposer:
         No count is suggested below an unknown heading, which nearly always narrows it.
         """
         lowest, is_alone = plain_heading(words[-1]), len(set(words)) == 1
-        yield from (code for code in self._hinted.get(lowest, ()) if is_alone or code not in self._kind.counts.measures)
+        yield from (code for code in self._hinted.get(lowest, ()) if is_alone or not self._kind.sources[code].term)
         if self._kind.is_place and is_alone:
             yield from self._read_count([BRACKETS.sub("", plain_word(words[-1]))], MEMBERS, "").codes
         for heading in get_close_matches(lowest, self._hinted, MOST_SUGGESTIONS, cutoff=0.55):
@@ -147,7 +149,24 @@ def drop_groups(parts: Sequence[str]) -> list[str]:
     return [*(get_pattern("group_ending").sub("", word) for word in named), lowest]
 
 
-def _wants_number(parts: Sequence[str], measure: str) -> bool:
+def _strip_units(parts: Sequence[str]) -> list[str]:
+    """Return headings as the reader of indicators takes them."""
+    return list(filter(None, (strip_asides(get_pattern("other_unit").sub("", plain_word(part))) for part in parts)))
+
+
+def _fits_unit(parts: Sequence[str], term: Term) -> bool:
+    """Check the last unit that the headings name: 党课（人） does not ask how many lectures were held."""
+    units = load_section("units")
+    named = [word for word in get_pattern("unit").findall(plain_word("".join(parts))) if word in units]
+    return not named or named[-1] == term.unit.word or term.unit.code in units[named[-1]]
+
+
+def _wants_number(parts: Sequence[str], term: Term) -> bool:
+    """Check that a heading asks for no name or description, and leaves neither its whole nor its time open."""
     heading = plain_word("".join(parts))
-    may_be_name = measure.startswith(("organizations.", "gatherings.")) and not get_pattern("numeric").search(heading)
-    return not may_be_name and not get_pattern("wordy").search(strip_asides(heading))
+    if term.is_share and sum(not part.is_of_whole for part in term.filters) > 1:
+        return False
+    if term.subject.is_stock and term.during and not get_pattern("closing").search(heading):
+        return False  # 本月签约项目 are not all that have been signed by then.
+    is_number = term.code.startswith((MEMBERS, "register.")) or get_pattern("numeric").search(heading)
+    return bool(is_number) and not get_pattern("wordy").search(strip_asides(heading))

@@ -10,13 +10,13 @@ from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.days import ask_period
 from taizhang.domain.filling.dialogue import NO, YES, Dialogue, Question
 from taizhang.domain.filling.parts import Column, Part
-from taizhang.domain.filling.phrases import Phrases
 from taizhang.domain.filling.proposals import Proposer
-from taizhang.domain.filling.sources.counts import AND
 from taizhang.domain.filling.sources.people import OUT_OF_SCOPE
 from taizhang.domain.filling.sources.places import NUMBER
 from taizhang.domain.filling.sources.source import Row, Source
 from taizhang.domain.filling.words import get_pattern
+from taizhang.domain.indicators.reading.reader import Reader
+from taizhang.domain.indicators.terms import AND
 from taizhang.domain.orgs.kinds import Level
 from taizhang.kernel import trees
 
@@ -24,14 +24,14 @@ ALL = "all"
 LEVELS = {"community": "communities", "street": "streets"}  # the rows that a naming column stands for
 
 
-def choose_row_kind(part: Part, catalogue: Catalogue, phrases: Phrases, dialogue: Dialogue) -> RowKind | None:
+def choose_row_kind(part: Part, catalogue: Catalogue, reader: Reader, dialogue: Dialogue) -> RowKind | None:
     """Return the kind of row that the user chose or that the headings leave no doubt about; else ask."""
     key = part.key("rows")
     code = OFFICE if part.table is None else dialogue.get(key)
     if code in catalogue.kinds:
         return catalogue.kinds[code]
     compared = (kind for kind in catalogue.kinds.values() if not kind.is_place or kind.code == ORGANIZATIONS)
-    known = {kind.code: _recognize(part, Proposer(kind, phrases)) for kind in compared}
+    known = {kind.code: _recognize(part, Proposer(kind, reader)) for kind in compared}
     if not code and (certain := _find_certain_kind(part, catalogue, known)):
         return catalogue.kinds[certain]
     ranked = sorted(catalogue.kinds.values(), key=lambda kind: _rank(part, kind, known), reverse=True)
@@ -67,8 +67,8 @@ def filter_rows(part: Part, kind: RowKind, rows: Sequence[Row], dialogue: Dialog
     for key in (key for key, answer in dialogue.answers.items() if answer == YES and key.startswith(prefix)):
         code = key.removeprefix(prefix)
         if test := kind.find(IS + AND + code):
-            condition = kind.counts.conditions.find(code)
-            groups[condition.fact if condition else code.partition(AND)[0]].append(test)
+            term = kind.find_term(code)
+            groups[term.filters[0].dimension.code if term else code.partition(AND)[0]].append(test)
             part.filters[key] = test.label
     for tests in groups.values():
         results = [{test.read(row) for test in tests} for row in rows]
@@ -82,9 +82,9 @@ def filter_rows(part: Part, kind: RowKind, rows: Sequence[Row], dialogue: Dialog
     return rows
 
 
-def ask_about_title(part: Part, kind: RowKind, phrases: Phrases, dialogue: Dialogue) -> None:
+def ask_about_title(part: Part, kind: RowKind, reader: Reader, dialogue: Dialogue) -> None:
     """Ask whether a title such as 女党员名册 narrows the rows."""
-    codes = [code for meanings in phrases.split(part.form.title) for code in meanings[:1]]
+    codes = reader.find_conditions(part.form.title, kind.counted_by) if kind.counted_by else []
     codes += _list_titled_choices(part, kind)
     for code in dict.fromkeys(codes):
         if not kind.is_place and (test := kind.find(IS + AND + code)):

@@ -54,6 +54,8 @@ def _add_up(part: Part, column: Column, pairs: list[tuple[Line, Cell]], others: 
     values += [read_written_number(part.read((number, column.slot.column))) for number in kept]
     numbers = [value for value in values if isinstance(value, int | Decimal)]
     total = sum(numbers) if numbers else None
+    if column.source and column.source.term and column.source.combine:
+        return Cell(total, column.source.combine([line.row for line, cell in pairs if isinstance(cell.raw, Counted)]))
     if counts := [cell.raw for _line, cell in pairs if isinstance(cell.raw, Counted)]:
         return Cell(total, Counted(total, counts[0].noun, [key for count in counts for key in count.keys]))
     return Cell(total, Counted(total, noun, [line.row.key for line, cell in pairs if cell.value is not None]))

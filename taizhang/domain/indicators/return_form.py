@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from functools import cache
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 from django.utils.functional import cached_property
 
@@ -25,7 +25,6 @@ ADMITTED_FACTS = ("sex", "minority", "age", "schooling", "occupation")
 FACTS = ("movement", "standing", "floating", "joined", *ADMITTED_FACTS, "kind", "category")
 ADMITTED_PREFIX = "new_"
 ADMITTED_APPENDED = 2  # all their columns came into the workbook together
-FactValue: TypeAlias = str | int  # days as 2018-05-31, which compare like days
 Numbers = Mapping[str, Mapping[str, int]]  # by the path of an organisation, by the code of a column
 
 
@@ -61,12 +60,6 @@ class ReturnColumn:
     def is_unknown(self) -> bool:
         """Whether it counts those who fit no other column of its fact."""
         return UNKNOWN in self.values
-
-    def holds(self, value: FactValue) -> bool:
-        """Check whether a value belongs here."""
-        if self.values or value == UNKNOWN:
-            return value in self.values
-        return (self.least is None or value >= self.least) and (self.most is None or value <= self.most)
 
 
 @dataclass(frozen=True, slots=True)

@@ -10,7 +10,8 @@ from taizhang.domain.filling.columns import list_alternatives, name_choice
 from taizhang.domain.filling.dialogue import YES
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.parts import ASKED, FORMULA, Column, Part
-from taizhang.domain.filling.sources.counts import AND, DURING, SHARE
+from taizhang.domain.filling.sources.counts import list_conditions
+from taizhang.domain.indicators.terms import AND, DIVISORS, DURING, PER, SHARE
 from taizhang.kernel.filling.layout import CELLS, ROWS
 from taizhang.kernel.filling.structure import FormSheet
 from taizhang.kernel.tables.corrections import IMPORT, SKIP, make_key
@@ -90,11 +91,11 @@ def _list_groups(kind: RowKind, column: Column) -> Iterator[tuple[str, Labels]]:
 
 
 def _list_narrowings(kind: RowKind, code: str) -> Labels:
-    """List a count with one more condition, with a period of its own, or as a share."""
-    measure = kind.counts.measures.get(code.partition(AND)[0]) if kind.is_place else None
-    if measure is None:
+    """List a count with one more condition, with a period of its own, as a share, or as a mean."""
+    source = kind.find(code)
+    if source is None or source.term is None:
         return {}
-    additions = [condition.code for condition in kind.counts.conditions.list_offered(measure.subject)]
-    additions += [*(DURING + time for time in TIMES), *([] if SHARE in code else [SHARE])]
-    sources = filter(None, (kind.find(code + AND + addition) for addition in additions))
-    return {source.code: source.label for source in sources}
+    additions = [condition.code for condition in list_conditions(source.term.subject)]
+    additions += [*(DURING + time for time in TIMES), SHARE, *(PER + divisor for divisor in DIVISORS)]
+    sources = (kind.find(code + AND + addition) for addition in additions if addition not in code.split(AND))
+    return {source.code: source.label for source in sources if source}

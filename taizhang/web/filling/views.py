@@ -6,6 +6,7 @@ from uuid import UUID
 from django.conf import settings
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.actions import answer_form, preview_form, save_answers, upload_form, write_form
@@ -18,6 +19,7 @@ from taizhang.web.filling.examples import load_examples, write_example
 from taizhang.web.filling.forms import UploadForm, read_page_answers, read_typed_cells
 from taizhang.web.filling.lookups import get_clerk, get_number, get_upload
 from taizhang.web.filling.shown import show_filling
+from taizhang.web.indicators.rows import render_rows
 from taizhang.web.reports.views.verification import render_counted_rows
 from taizhang.web.ui.http import download_response, is_htmx, refusal_sentence, return_refusal, see_other
 from taizhang.web.ui.lists.exports import XLSX_TYPE
@@ -97,8 +99,13 @@ def form_removal(request: PageRequest, key: UUID) -> HttpResponse:
 def number_rows(request: PageRequest, key: UUID, column: int, line: str) -> HttpResponseBase:
     """List the records behind a number."""
     run = get_upload(request, key)
-    filled, cell, counted = get_number(preview_form(run=run, clerk=get_clerk(request)), column, line)
+    filling = preview_form(run=run, clerk=get_clerk(request))
+    filled, cell, counted = get_number(filling, column, line)
+    if counted.number:
+        trail = [
+            (gettext("Fill a form from above"), reverse("filling:list")),
+            (run.file_name, reverse("filling:form", args=[key])),
+        ]
+        return render_rows(request, filling.catalogue.counts.calculation, counted.number, trail)
     cited = CountedNumber(show_cell(filled, cell), filled.slot.title, counted.noun, tuple(set(counted.keys)))
-    context = {"run": run, "source": filled.source}
-    by_present_details = filled.source is not None and filled.source.by_present_details
-    return render_counted_rows(request, cited, "filling/number.html", context, by_present_details=by_present_details)
+    return render_counted_rows(request, cited, "filling/number.html", {"run": run, "source": filled.source})

@@ -2,7 +2,8 @@
 
 from taizhang.domain.filling.actions import answer_form, write_form
 from taizhang.domain.filling.context import Clerk
-from tests.factories.filling import read_rows, upload
+from taizhang.domain.indicators.query import format_days
+from tests.factories.filling import blank_form, read_rows, upload
 from tests.factories.orgs import NOW
 from tests.web.district import actor
 
@@ -32,3 +33,13 @@ class Desk:
 
     def rows(self, because=None):
         return read_rows(self.write(because))
+
+
+def fill_terms(clerk, organization, days, codes):
+    """Fill a form about one organisation, and return the cell of each term: money in yuan, and a rate as a fraction."""
+    headings = {f"栏{number}": code for number, code in enumerate(codes)}
+    answers = {"organization": organization.code, "period": format_days(days), "rows": "office"}
+    for heading, code in headings.items():
+        answers |= {f"source:{heading}": code, f"unit:{heading}": "元"}
+    filling = answer_form(run=upload(blank_form(["单位", *headings], [()]), clerk.by), answers=answers, clerk=clerk)
+    return {column.choice: column.cells[0].value for _part, column in filling.columns[1:]}

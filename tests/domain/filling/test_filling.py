@@ -167,6 +167,7 @@ def test_every_offered_source_can_be_read(town):
     gathering(town)
     log_row(entry(register(), town.street))
     catalogue = Desk(town.district_officer, blank_form(), {"period": "2018-M05"}).filling.catalogue
+    catalogue.counts.load(catalogue.kinds["office"].sources.values())
     values = {
         (kind.code, code): source.read(kind.load()[0])
         for kind in map(catalogue.kinds.get, ("office", "members", "gatherings", "register.investment-projects"))

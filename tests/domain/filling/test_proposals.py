@@ -2,8 +2,8 @@
 
 import pytest
 
-from taizhang.domain.filling.phrases import Phrases
 from taizhang.domain.filling.proposals import Proposer
+from taizhang.domain.indicators.reading.reader import Reader
 from tests.domain.filling.clerks import Desk
 from tests.factories.filling import blank_form
 from tests.factories.registers import register
@@ -13,7 +13,7 @@ CERTAIN = {
     "branches": {
         "党员总数（人）": "members",
         "党员数（女）": "members+female",
-        "正式党员 其中：女": "members+formal+female",
+        "正式党员 其中：女": "members+female+formal",
         "年龄结构 35岁（含）以下": "members+age:-35",
         "60周岁以上（不含60岁）": "members+age:61-",
         "36—45岁": "members+age:36-45",
@@ -24,11 +24,15 @@ CERTAIN = {
         "上年底党员数": "members.before+in:year",
         "本年减少 死亡": "members.died+in:year",
         "“三会一课”次数 党课": "gatherings.held+L04",
+        "增加党员数": "members.added",
         "党员平均年龄": "members.age",
         "本年发展党员": "members.recruited+in:year",
         "党组织数 其中党支部": "organizations.branches",
         "支委会次数 十一月": "gatherings.held+L02+in:M11",
         "党支部书记情况 出生年月": "secretary.born_on",
+        "实收党费（万元）": "dues.paid",
+        "人均学时（学时）": "study.mean",
+        "主题党日出席率": "gatherings.attendance+L05",
         "省重点项目数": "register.investment-projects.key_provincial",
     },
     "members": {
@@ -46,9 +50,12 @@ CERTAIN = {
 }
 DOUBTFUL = {
     "branches": (
-        *("是否召开组织生活会", "委员年龄", "党员学历", "党费收缴", "党委", "增加党员数", "主题党日开展情况"),
+        *("是否召开组织生活会", "委员年龄", "党员学历", "党费收缴", "党委", "主题党日开展情况"),
         *("35岁以下", "大专以上", "高中", "党员数（不含预备）", "困难党员", "应参会党员数 党员数", "村干部 女"),
         *(
+            "女党员（%）",
+            "党课（人）",
+            "本月省重点项目数",
             "人数",
             "性别",
             "男女比例",
@@ -68,7 +75,7 @@ def test_known_headings_are_certain_and_all_others_are_not(town):
     register()
     catalogue = Desk(town.street_officer, blank_form()).filling.catalogue
     for kind, certain in CERTAIN.items():
-        proposer = Proposer(catalogue.kinds[kind], Phrases(catalogue.counts))
+        proposer = Proposer(catalogue.kinds[kind], Reader(catalogue.counts.indicators))
         expected = certain | dict.fromkeys(DOUBTFUL[kind], "")
         assert {heading: proposer.propose(heading.split()).certain for heading in expected} == expected
 
@@ -119,5 +126,5 @@ def test_a_kind_of_organisation_gets_no_name_where_its_number_may_be_meant(town)
     assert list(desk.questions) == ["rows"]
     assert desk.answer({"rows": "streets"}).questions == {
         "source:党支部": ["organizations.branches", "organization", "typed", "-"],
-        "source:社区": ["community", "typed", "-"],
+        "source:社区": ["organizations.all+org_community", "community", "typed", "-"],
     }

@@ -1,153 +1,131 @@
-"""Counts with conditions. The code `members+female+age:-35+share` joins a measure and what narrows it."""
+"""The terms of the catalogue of indicators as sources, and its conditions as tests of single rows."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
-from functools import partial
+from dataclasses import replace
+from functools import cache, partial
+from uuid import UUID
 
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
-from taizhang.core.language import in_words
-from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
-from taizhang.domain.filling.sources.conditions import Condition, Conditions, has_present_details, meets_all
-from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, divide
-from taizhang.domain.indicators.movements import find_roster_start
-from taizhang.kernel import period_kind
+from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, find_kind
+from taizhang.domain.indicators.access import find_scope
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.conditions import Condition
+from taizhang.domain.indicators.definitions import Subject
+from taizhang.domain.indicators.frames import Days, Viewer, describe_days
+from taizhang.domain.indicators.numbers import UNDECIDED
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.query import name_days
+from taizhang.domain.indicators.terms import AND, Term
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.filling.fitting import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Span
 
-AND, SHARE, DURING = "+", "share", "in:"
-RUNNING = {"month": period_kind.Kind.MONTH, "quarter": period_kind.Kind.QUARTER, "year": period_kind.Kind.YEAR}
-NO_RECORDS = Missing(N_("The period has not begun, or lies before the first records."))
-
-
-@dataclass(frozen=True, slots=True)
-class Measure:
-    """A number about an organisation and all below it: `find` gets its rows by path and period."""
-
-    code: str
-    label: str
-    definition: str
-    find: Callable[[str, Period], Sequence[Row]]
-    calculate: Callable[[Sequence[Row]], Counted | Missing]
-    permissions: tuple[Permission, ...]
-    subject: str = ""  # of the conditions that can narrow it
-    words: tuple[str, ...] = ()
-    kind: Kind = Kind.NUMBER
-    is_added: bool = True
-    is_dated: bool = False  # whether it covers a period, rather than a day
-
-
-@dataclass(frozen=True, slots=True)
-class Count:
-    """A measure of the rows that meet some conditions, or their share of all rows."""
-
-    measure: Measure
-    conditions: Sequence[Condition]
-    period: Period
-    is_share: bool
-
-    def calculate(self, places: Sequence[Row]) -> Counted | Missing:
-        """Calculate it for organisations of which none is below another."""
-        rows = [row for place in places for row in self.measure.find(place.path, self.period)]
-        if not self.conditions:
-            return self.measure.calculate(rows)
-        results = [meets_all(self.conditions, row) for row in rows]
-        part = self.measure.calculate([row for row, is_met in zip(rows, results, strict=True) if is_met])
-        whole = self.measure.calculate(rows) if self.is_share else None
-        if isinstance(part, Missing):
-            return part
-        if isinstance(whole, Counted):
-            part = part._replace(value=divide(int(part.value or 0), int(whole.value or 0)))
-        return part._replace(unknown=results.count(None))
+# The indicators that count the rows which a form can list.
+ALL_MEMBERS = "members"
+ALL_GATHERINGS = "gatherings.held"
+ALL_ORGANIZATIONS = "organizations.all"
+ANY_RECORD = "any_record"  # A list of gatherings also has the paperwork, which a count leaves out.
+TOO_LATE = Missing(N_("The period begins after the day of the form."))
 
 
 class Counts:
-    """Builds the source of a count from its code."""
+    """The numbers of one form, which share one calculation."""
 
-    def __init__(self, context: Context, measures: Mapping[str, Measure], conditions: Conditions) -> None:
-        self.context, self.measures, self.conditions = context, measures, conditions
-        self._first_day = find_roster_start()
+    def __init__(self, context: Context) -> None:
+        self.context = context
+        self.indicators = Catalogue(context.known_on)
+        viewer = Viewer(context.clerk.account, context.clerk.by.on, context.known_on)
+        self.calculation = Calculation(viewer, context.office, by_place=True)
+        self.find = cache(self._build_source)
+        self._refusals: dict[str, Missing] = {}
 
-    def find(self, code: str) -> Source | None:
-        """Return the source of a code; None if its parts are unknown or do not fit together."""
-        name, *parts = code.split(AND)
-        times = [part.removeprefix(DURING) for part in parts if part.startswith(DURING)]
-        tests = [part for part in parts if part != SHARE and not part.startswith(DURING)]
-        measure, is_share = self.measures.get(name), SHARE in parts
-        conditions = self.find_conditions(tests, measure.subject) if measure else None
-        if measure is None or conditions is None or len(times) > measure.is_dated:
-            return None
-        if is_share and not (conditions and measure.is_added):
-            return None
-        period = self._find_period(times[0]) if times else self.context.period
-        if times and period is None:
-            return None
-        count = Count(measure, conditions, period or Period.of_year(self.context.day.year), is_share)
-        return self._build_source(code, count, period)
+    def group_sources(self) -> Mapping[str, list[Source]]:
+        """Return the indicators that a page offers, by the labels of their subjects."""
+        groups = defaultdict[str, list[Source]](list)
+        for subject in self.indicators:
+            codes = list(subject.named)
+            for name in subject.named.keys() & {ALL_MEMBERS, ALL_GATHERINGS}:
+                codes += [name + AND + condition.code for condition in list_conditions(subject)]
+            if find_scope(self.calculation.viewer, subject):
+                groups[str(subject.label)] += filter(None, map(self.find, codes))
+        return groups
 
-    def find_conditions(self, codes: Sequence[str], subject: str) -> list[Condition] | None:
-        """Return the conditions of some codes; None unless each is about another fact of this subject."""
-        conditions = [condition for condition in map(self.conditions.find, codes) if condition]
-        facts = {condition.fact for condition in conditions if condition.subject == subject}
-        return conditions if len(facts) == len(codes) else None
+    def may_read(self, source: Source) -> bool:
+        """Check whether the clerk may see any source for the whole office."""
+        return self.calculation.access.may_see(source.term) if source.term else self.context.may(*source.permissions)
 
-    def _find_period(self, code: str) -> Period | None:
-        """Read `month` as the month of the form's day, `M05` as May of its year, and `2018-M05` as it is."""
-        day = min(self.context.day, self.context.period.last) if self.context.period else self.context.day
-        if code in RUNNING:
-            return Period.containing(day, RUNNING[code])
+    def load(self, sources: Iterable[Source]) -> None:
+        """Calculate the counts among some sources together. One whose subject refuses the days stops no other."""
+        wanted = {source.code: self._plan(source.term) for source in sources if source.term and not source.lacks_period}
         with suppress(Refused):
-            return Period.parse(code if code[:1].isdigit() else f"{day.year}-{code}")
-        return None
+            self.calculation.load(wanted.values())
+        for code, pair in wanted.items():
+            try:
+                self.calculation.load([pair])
+            except Refused as refusal:
+                self._refusals[code] = Missing(refusal.sentence(gettext))
 
-    def _build_source(self, code: str, count: Count, period: Period | None) -> Source:
-        measure = count.measure
-        labels = [measure.label, *(condition.label for condition in count.conditions)]
-        labels += [in_words(count.period)] if DURING in code else []
-        labels += [gettext("Share of all")] if count.is_share else []
-        is_recorded = self._first_day <= count.period.last and count.period.first <= self.context.known_on
-        combine = count.calculate if is_recorded or not measure.is_dated else lambda _rows: NO_RECORDS
+    def test_rows(self, term: Term) -> Mapping[UUID, bool | None]:
+        """Return True for the rows that a term counts, and None for those that lack a detail to decide it."""
+        number = self.calculation.read(*self._plan(self.indicators.find(term.code + AND + ANY_RECORD) or term))
+        undecided = number.list_rows(UNDECIDED) if number.unknown else []
+        return {**{row.key: None for row in undecided}, **{row.key: True for row in number.list_rows()}}
+
+    def _plan(self, term: Term) -> tuple[Term, Days]:
+        """Return a term without its own period, and its days. These end with an earlier day that the form is about."""
+        day = self.context.day
+        days = term.find_days(self.context.period or Span(day, day), day)
+        if term.subject.is_stock and not term.during and not days.first <= day <= days.last:
+            days = Span(day, day)
+        if days.first <= day < min(days.last, self.context.known_on):
+            days = name_days(Span(days.first, day))
+        return replace(term, during=""), days
+
+    def _build_source(self, code: str) -> Source | None:
+        """Return the source of a code; None if its parts are unknown or do not fit together."""
+        try:
+            term = self.indicators.parse(code)
+            plain, days = self._plan(term)
+        except Refused:
+            return None
+        combine = partial(self._read, code, plain, days)
+        lacks_period = not (term.subject.is_stock or term.during or self.context.period)
+        tally = term.indicator.part
         return Source(
             code,
-            " · ".join(labels),
-            self._define(count, period),
-            partial(_read_one, combine),
-            Kind.RATE if count.is_share else measure.kind,
-            permissions=measure.permissions,
-            is_added=measure.is_added and not count.is_share,
+            term.label,
+            term.definition if lacks_period else f"{term.definition} {self._describe_days(term, days)}",
+            lambda row: combine([row]),
+            find_kind(term.unit)[0],
+            is_added=not (term.is_ratio or tally.distinct or tally.extreme),
             combine=combine,
-            lacks_period=measure.is_dated and period is None,
-            caution=self._warn(period) if measure.is_dated and period else "",
-            by_present_details=has_present_details(count.conditions),
+            lacks_period=lacks_period,
+            term=term,
         )
 
-    def _warn(self, period: Period) -> str:
-        text = gettext("The records begin on {day}, so {period} is counted only from that day.")
-        is_partial = period.first < self._first_day <= period.last
-        return text.format(day=date_format(self._first_day), period=in_words(period)) if is_partial else ""
+    def _describe_days(self, term: Term, days: Days) -> str:
+        if term.subject.is_stock:
+            return gettext("Counted on {day}.").format(day=date_format(min(days.last, self.context.day)))
+        return gettext("Period: {period}.").format(period=describe_days(days))
 
-    def _define(self, count: Count, period: Period | None) -> str:
-        sentences = [count.measure.definition]
-        if count.conditions:
-            words = gettext(", ").join(condition.label for condition in count.conditions)
-            sentences.append(gettext("Only: {conditions}.").format(conditions=words))
-        if count.is_share:
-            sentences.append(gettext("Divided by the same number without conditions."))
-        if not count.measure.is_dated:
-            sentences.append(gettext("Counted on {day}.").format(day=date_format(self.context.day)))
-        elif period:
-            sentences.append(gettext("Period: {period}.").format(period=in_words(period)))
-        return " ".join(sentences)
+    def _read(self, code: str, term: Term, days: Days, places: Sequence[Row]) -> Counted | Missing:
+        """Read the number of some organisations together. A rate stays exact, since its cell decides the decimals."""
+        if code in self._refusals:
+            return self._refusals[code]
+        if self.context.day < days.first <= self.context.known_on:
+            return TOO_LATE
+        number = self.calculation.read(term, days, Area.of(*(place.path for place in places)))
+        value = number.value if term.unit.is_rate else number.rounded
+        return Counted(value and value * find_kind(term.unit)[1], term.subject.noun, (), number=number)
 
 
-def count_rows(noun: str, rows: Sequence[Row]) -> Counted:
-    """Count rows of a model."""
-    return Counted(len(rows), noun, [row.key for row in rows])
-
-
-def _read_one(combine: Callable[[Sequence[Row]], Counted | Missing], row: Row) -> Counted | Missing:
-    return combine([row])
+def list_conditions(subject: Subject) -> Iterator[Condition]:
+    """Yield the conditions of a subject that a page offers."""
+    for dimension in subject.dimensions:
+        if dimension.values or dimension.groups:
+            yield from dimension.conditions.values()

@@ -18,13 +18,11 @@ from taizhang.domain.access.visibility import PRESENT_DETAILS
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.source import Masked, Missing, Row, Source, find_headings
 from taizhang.domain.filling.words import get_sign
-from taizhang.domain.orgs.absences import is_absent
 from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.imports.masking import HIDDEN
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Person, Post
-from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Sex, Standing
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind
@@ -33,7 +31,7 @@ from taizhang.kernel.tables.values import KnownDay
 
 SEXES = {sex.value: sex.label for sex in (Sex.MALE, Sex.FEMALE)}
 STANDINGS = dict(Standing.choices)
-MEMBER_COLUMNS = ("pk", "org_path", "organization_id", "standing", "group__name", "is_floating", "is_lost")
+MEMBER_COLUMNS = ("pk", "org_path", "organization_id", "standing", "group__name")
 OUT_OF_SCOPE = Missing(N_("The person is outside your permissions."))
 VIEW = (Permission.PEOPLE_VIEW,)
 
@@ -66,8 +64,6 @@ class Member(NamedTuple):
     organization_id: UUID
     standing: str
     group: str | None
-    is_floating: bool
-    is_lost: bool
 
 
 class People:
@@ -79,7 +75,7 @@ class People:
     @cached_property
     def members(self) -> list[Row]:
         """The members on the day, by branch and name."""
-        return load_members(find_members(self.context.office.path, self.context.day), self.context.day)
+        return load_members(self.context.office.path, self.context.day)
 
     @cached_property
     def posts(self) -> list[Post]:
@@ -174,15 +170,10 @@ class People:
         return posts[0].starts_on if posts else ""
 
 
-def find_members(path: str, on: date) -> Any:
-    """Find the memberships at or below a path on a day, with their places."""
-    return Membership.objects.on(on).placed(on).under(path).order_by()
-
-
-def load_members(memberships: QuerySet[Any], on: date) -> list[Row]:
-    """Load placed memberships as rows."""
-    absences = {"is_floating": is_absent(AbsenceKind.FLOATING, on), "is_lost": is_absent(AbsenceKind.LOST_CONTACT, on)}
-    ordered = memberships.annotate(**absences).order_by("organization__code", "person__sort_key", "person_id")
+def load_members(path: str, on: date) -> list[Row]:
+    """Load the memberships at or below a path on a day as rows."""
+    memberships = Membership.objects.on(on).placed(on).under(path)
+    ordered: QuerySet[Any] = memberships.order_by("organization__code", "person__sort_key", "person_id")
     rows = []
     for values in ordered.values_list(*MEMBER_COLUMNS, *(f"person__{name}" for name in Details._fields)):
         key, path, *membership = values[: len(MEMBER_COLUMNS)]

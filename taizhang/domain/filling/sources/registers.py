@@ -1,6 +1,6 @@
-"""The entries of a register as rows, its fields and steps as sources, and its measures."""
+"""The entries of a register as rows, and its fields and steps as sources."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from decimal import Decimal
@@ -13,7 +13,6 @@ from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.filling.sources.counts import Measure
 from taizhang.domain.filling.sources.people import OUT_OF_SCOPE, Details, People, load_details
 from taizhang.domain.filling.sources.source import (
     Counted,
@@ -23,29 +22,26 @@ from taizhang.domain.filling.sources.source import (
     Source,
     Written,
     find_headings,
-    group_by_place,
+    find_kind,
 )
 from taizhang.domain.filling.words import list_words, normalize_heading
-from taizhang.domain.registers.calculation import EntryState, calculate_measure, iterate_states
+from taizhang.domain.registers.calculation import EntryState, iterate_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import NUMBERS, PROTECTED, REFERENCES, FieldDefinition
 from taizhang.domain.registers.definitions.register import Aggregate, MeasureDefinition, RegisterDefinition
 from taizhang.domain.registers.imports.columns import STEP, list_columns
-from taizhang.domain.registers.measures import INCALCULABLE, find_entries, is_skipped, list_measured_cells
+from taizhang.domain.registers.indicators.scales import find_field_scale
+from taizhang.domain.registers.indicators.subjects import NOUN
+from taizhang.domain.registers.measures import find_entries
 from taizhang.domain.registers.past import annotate_past
 from taizhang.domain.registers.quantities import (
-    Quantity,
-    find_measured_quantity,
     find_quantity,
     is_added,
     label_without_unit,
 )
 from taizhang.domain.registers.queries import ZH, find_names
-from taizhang.domain.registers.report_fields import NOUN
 from taizhang.domain.registers.sealing import find_sealed_versions
-from taizhang.domain.registers.units import find_factor, find_own_size
 from taizhang.domain.registers.written import find_misfit
-from taizhang.kernel import trees
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.identity import mask_numbers
@@ -53,11 +49,6 @@ from taizhang.kernel.tables.values import KnownDay
 
 ONE = Decimal(1)
 KINDS = {FieldType.DAY: Kind.DAY, FieldType.MONTH: Kind.DAY, FieldType.FLAG: Kind.FLAG, FieldType.CHOICE: Kind.CHOICE}
-QUANTITIES = {
-    Quantity.YUAN: (Kind.MONEY, ONE),
-    Quantity.PERCENT: (Kind.RATE, Decimal("0.01")),
-    Quantity.SHARE: (Kind.RATE, ONE),
-}
 NOT_CALCULATED = Missing(N_("The register cannot calculate this number."))
 
 
@@ -87,28 +78,6 @@ class RegisterSources:
         for source in self._people.list_sources(self._find_person) if self.definition.of_person else ():
             if taken.isdisjoint(map(normalize_heading, source.headings)):
                 yield replace(source, read=lambda row: row.name) if source.code == "name" else source
-
-    def list_measures(self) -> Iterator[Measure]:
-        """Yield the measures that are one number."""
-        definition = gettext("A measure of the register “{title}”, with all organisations below.")
-        for code, measure in self.definition.measures.items():
-            if measure.aggregate is not Aggregate.RANGE:
-                kind, factor = self._find_measured_kind(measure)
-                yield Measure(
-                    f"register.{self.definition.code}.{code}",
-                    f"{self.title} · {in_words(measure.label)}",
-                    definition.format(title=self.title),
-                    lambda path, _period: self._by_place[trees.label(path)],
-                    partial(self._measure, measure, factor),
-                    self.permissions,
-                    words=(measure.label.zh,),
-                    kind=kind,
-                    is_added=measure.aggregate in (Aggregate.COUNT, Aggregate.SUM),
-                )
-
-    @cached_property
-    def _by_place(self) -> Mapping[str, list[Row]]:
-        return group_by_place(self.rows)
 
     @cached_property
     def _names(self) -> Mapping[str, str]:
@@ -185,34 +154,14 @@ class RegisterSources:
         value = _read_field(field, factor, row.item, self._names if field.type in REFERENCES else {})
         return mask_numbers(value) if self.is_sealed and isinstance(value, str) else value
 
-    def _find_measured_kind(self, measure: MeasureDefinition) -> tuple[Kind, Decimal]:
-        field = self.definition.fields.get(str(measure.of.term.value)) if measure.of else None
-        if field:
-            return _find_kind(field, self.definition)
-        return QUANTITIES.get(find_measured_quantity(measure, self.definition), (Kind.NUMBER, ONE))
-
-    def _measure(self, measure: MeasureDefinition, factor: Decimal, rows: Sequence[Row]) -> Counted | Missing:
-        try:
-            counted = [row for row in rows if measure.where is None or measure.where.holds(row.item)]
-            value = calculate_measure(measure, (row.item for row in counted))
-        except INCALCULABLE:
-            return NOT_CALCULATED
-        cells = list_measured_cells(self.definition, measure)
-        skipped = sum(is_skipped(measure, cells, row.item) for row in rows)
-        return Counted(
-            value * factor if isinstance(value, Decimal) else None, NOUN, [row.key for row in counted], skipped
-        )
-
 
 def _find_kind(field: FieldDefinition, definition: RegisterDefinition) -> tuple[Kind, Decimal]:
     """Return what a field holds, and the factor that turns its numbers into yuan, shares or single things."""
     if field.type not in NUMBERS:
         return KINDS.get(field.type, Kind.TEXT), ONE
-    quantity = Quantity.YUAN if field.type is FieldType.MONEY else find_quantity(field, definition)
-    if quantity in QUANTITIES:
-        return QUANTITIES[quantity]
-    yuan = find_factor(field.unit or field.label.zh)
-    return (Kind.MONEY, yuan) if yuan else (Kind.NUMBER, find_own_size(field))
+    scale = find_field_scale(field, definition)
+    kind, size = find_kind(scale.unit)
+    return kind, scale.factor * size
 
 
 def _read_field(field: FieldDefinition, factor: Decimal, state: EntryState, names: Mapping[str, str]) -> Any:

@@ -9,8 +9,15 @@ from uuid import UUID
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.words import list_import_headings, list_words
+from taizhang.domain.indicators import units
+from taizhang.domain.indicators.numbers import Number
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.indicators.unit import Unit
+from taizhang.domain.registers.units import find_size
 from taizhang.kernel import trees
 from taizhang.kernel.filling.fitting import Kind
+
+UNIT_KINDS = {units.RATE.code: Kind.RATE, units.YUAN.code: Kind.MONEY}
 
 
 class Row(NamedTuple):
@@ -29,6 +36,7 @@ class Counted(NamedTuple):
     noun: str  # the model of the rows, as reports name it
     keys: Sequence[UUID]
     unknown: int = 0
+    number: Number | None = None  # that of an indicator, which has its own rows and notes instead
 
 
 class Masked(NamedTuple):
@@ -68,8 +76,7 @@ class Source:
     is_added: bool = False  # whether its total is the sum of its cells
     combine: Callable[[Sequence[Row]], Any] | None = None  # its total otherwise
     lacks_period: bool = False
-    by_present_details: bool = False  # whether a count selects members by their schooling or occupation
-    caution: str = ""  # a note for whoever uses it
+    term: Term | None = None  # if it is an indicator
 
 
 def find_headings(code: str, table: str = "", key: str = "") -> dict[str, Any]:
@@ -81,6 +88,13 @@ def find_headings(code: str, table: str = "", key: str = "") -> dict[str, Any]:
     }
 
 
+def find_kind(unit: Unit) -> tuple[Kind, Decimal]:
+    """Return what the values of a unit are, and the factor that turns a unit such as 万户 into single things."""
+    if unit.code in UNIT_KINDS:
+        return UNIT_KINDS[unit.code], Decimal(1)
+    return Kind.NUMBER, find_size(str(unit.word)) or Decimal(1)
+
+
 def group_by_place(rows: Iterable[Row]) -> Mapping[str, list[Row]]:
     """Return the rows at or below each organisation, by its label."""
     groups = defaultdict[str, list[Row]](list)
@@ -88,11 +102,6 @@ def group_by_place(rows: Iterable[Row]) -> Mapping[str, list[Row]]:
         for label in row.path.strip("/").split("/"):
             groups[label].append(row)
     return groups
-
-
-def divide(part: int, whole: int) -> Decimal | None:
-    """Return a rate; None if there is no whole, which is not the same as zero."""
-    return Decimal(part) / whole if whole else None
 
 
 def keep_highest(rows: Sequence[Row]) -> list[Row]:

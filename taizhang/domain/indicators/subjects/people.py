@@ -221,7 +221,7 @@ def _build_posts() -> Dimension:
     ]
     groups = [
         Condition("committee", _("on a committee"), partial(_match_posts, COMMITTEE_POSTS)),
-        Condition("own_committee", _("with a post in the organisation itself"), _match_own_posts),
+        Condition("own_committee", _("on the organisation's own committee"), _match_own_posts),
     ]
     return build_dimension("post", _("Post in the Party"), values, groups, overlaps=True)
 
@@ -231,7 +231,8 @@ def _match_posts(kinds: tuple[PostKind, ...], frame: Frame) -> Q:
 
 
 def _match_own_posts(frame: Frame) -> Q:
-    return Q(person__in=Post.objects.on(frame.day).filter(organization__label=trees.label(frame.path)).values("person"))
+    posts = Post.objects.on(frame.day).filter(organization__label=trees.label(frame.path), kind__in=COMMITTEE_POSTS)
+    return Q(person__in=posts.values("person"))
 
 
 def _build_absence(code: str, label: StrOrPromise, kind: AbsenceKind) -> Dimension:
