@@ -13,13 +13,13 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.visibility import WHOLE_TREE, Visibility
+from taizhang.domain.indicators.frames import Days
 from taizhang.domain.orgs.imports.directory import Directory
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.periods import Period
 
 
 @dataclass(frozen=True, slots=True)
@@ -67,7 +67,7 @@ class Context:
     office: Placement  # on the day
     day: date
     known_on: date
-    period: Period | None
+    period: Days | None
     looked_at: list[Entry] = field(default_factory=list)  # sealed entries that the form shows
 
     @cached_property

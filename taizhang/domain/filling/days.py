@@ -1,7 +1,6 @@
 """Settle the day and the period of a form: as the user says, else as its title says, else by asking."""
 
 from collections.abc import Sequence
-from contextlib import suppress
 from datetime import date
 
 from django.utils.formats import date_format
@@ -11,19 +10,19 @@ from taizhang.core.language import in_words
 from taizhang.domain.duties.corrections import Aspect, describe_correction
 from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.filling.context import Clerk, Context
-from taizhang.domain.filling.dialogue import Dialogue, Question
-from taizhang.domain.filling.words import get_pattern
+from taizhang.domain.filling.dialogue import Dialogue, Question, list_some
+from taizhang.domain.filling.times import NamedTimes, read_times
+from taizhang.domain.indicators.frames import Days
 from taizhang.domain.indicators.movements import find_roster_start
+from taizhang.domain.indicators.parameters import read_days
 from taizhang.domain.orgs.names import not_standing
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.filling.structure import FormSheet
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.period_words import read_period
-from taizhang.kernel.periods import Period, Span, days_in_month
-from taizhang.kernel.tables.corrections import Role
+from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.tables.corrections import SKIP, make_key
 from taizhang.kernel.tables.values import read_exact_day
-from taizhang.kernel.tables.vocabulary import plain_word
 
 OFFERED_KINDS = (Kind.MONTH, Kind.QUARTER, Kind.HALF, Kind.YEAR)
 
@@ -32,16 +31,12 @@ def build_context(sheets: Sequence[FormSheet], dialogue: Dialogue, clerk: Clerk)
     """Return the office, the day and the period. A period that has ended is counted on its last day."""
     today, office = clerk.by.on, clerk.get_office(dialogue.get("organization"))
     first = min(today, max(find_roster_start(), find_nearest_place(office.organization_id, date.min).starts_on))
-    period = read_period(dialogue.get("period")) if dialogue.get("period") else None
+    period = read_days(dialogue.get("period"), today) if dialogue.get("period") else None
     known_on = read_exact_day(dialogue.get("day"), today) if dialogue.get("day") else today
-    titled = _find_titled_period(sheets)
-    if dialogue.get("day"):
-        day = known_on
-    elif period:
-        day = _find_closing_day(period, today)
-    else:
-        named = _find_titled_day(sheets) or (_find_closing_day(titled, today) if titled else today)
-        day = _accept_named_day(named, first, today, dialogue)
+    shown = [form for form in sheets if form.tables or form.cells or not _is_left(form, dialogue)]
+    named = read_times(shown, today)
+    titled = named.period if all(doubt.time for doubt in named.doubts) else None
+    day = known_on if dialogue.get("day") else _choose_day(named, period, Span(first, today), dialogue)
     _require_recorded(day, first, today)
     if period:
         _require_recorded(_find_closing_day(period, known_on), first, known_on)
@@ -70,8 +65,27 @@ def ask_period(context: Context, dialogue: Dialogue) -> None:
         dialogue.ask(Question("period", gettext("Which period does this form cover?"), options))
 
 
-def _find_closing_day(period: Period, today: date) -> date:
-    return today if period.contains(today) else period.last
+def _is_left(form: FormSheet, dialogue: Dialogue) -> bool:
+    return form.sheet.hidden or dialogue.get(make_key("table", form.sheet)) == SKIP
+
+
+def _find_closing_day(period: Days, today: date) -> date:
+    return today if period.first <= today <= period.last else period.last
+
+
+def _choose_day(named: NamedTimes, chosen: Days | None, recorded: Span, dialogue: Dialogue) -> date:
+    """Return the day that the form names; a chosen period replaces it only if it lies outside that period."""
+    today = recorded.last
+    day = named.day or (_find_closing_day(named.period, today) if named.period else today)
+    if named.doubts:
+        days = (*(doubt.time.span.last for doubt in named.doubts if doubt.time), day, today)
+        options = {str(option): date_format(option) for option in days if recorded.first <= option <= today}
+        text = gettext("The form says “{words}”. As of which day should it be filled? You can also enter another day.")
+        dialogue.ask(Question("day", text.format(words=list_some(doubt.clause for doubt in named.doubts)), options))
+        return today
+    if chosen and not (named.day and chosen.first <= named.day <= chosen.last):
+        return _find_closing_day(chosen, today)
+    return _accept_named_day(day, recorded.first, today, dialogue)
 
 
 def _accept_named_day(named: date, first: date, today: date, dialogue: Dialogue) -> date:
@@ -94,26 +108,3 @@ def _require_recorded(day: date, first: date, last: date) -> None:
             first=first,
             last=last,
         )
-
-
-def _find_titled_period(sheets: Sequence[FormSheet]) -> Period | None:
-    """Return the period that the titles name, if they name exactly one and all of it can be read."""
-    pattern = get_pattern("titled_period")
-    titles = get_pattern("titled_day").sub("", "\n".join(plain_word(sheet.title) for sheet in sheets))
-    named = set(pattern.findall(titles))
-    with suppress(Refused):
-        period = read_period(named.pop()) if len(named) == 1 else None
-        if period and not (period.kind is Kind.YEAR and get_pattern("shorter_period").search(titles)):
-            return period
-    return None
-
-
-def _find_titled_day(sheets: Sequence[FormSheet]) -> date | None:
-    """Return the day that a title or a note names, as in 截至2018年3月底."""
-    rows = (form.sheet.rows[row - 1] for form in sheets for row, role in form.roles.items() if role is not Role.DATA)
-    text = "\n".join(plain_word(cell) for cells in rows for cell in cells if isinstance(cell, str))
-    if match := get_pattern("titled_day").search(text):
-        year, month = int(match[1]), int(match[2] or 12)
-        with suppress(ValueError):
-            return date(year, month, int(match[3] or days_in_month(year, month)))
-    return None

@@ -9,6 +9,7 @@ from taizhang.domain.filling.columns import name_choice
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Part
 from taizhang.domain.filling.uploads import load_draft
+from taizhang.domain.indicators.query import format_days
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.filling.fitting import show_value
 from taizhang.kernel.tables.corrections import name_column
@@ -24,7 +25,7 @@ def summarize(run: ImportRun, filling: Filling) -> dict[str, Any]:
     return {
         "organization": context.office.organization.code,
         "day": context.day.isoformat(),
-        "period": str(context.period or ""),
+        "period": format_days(context.period) if context.period else "",
         "ready": filling.is_ready,
         "rows": filling.row_count,
         "tables": [_summarize_table(part) for part in filling.parts if part.table],

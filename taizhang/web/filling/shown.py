@@ -14,6 +14,8 @@ from taizhang.domain.filling.parts import ASKED, TYPED
 from taizhang.domain.filling.proposals import drop_groups
 from taizhang.domain.filling.summary import list_samples
 from taizhang.domain.filling.uploads import Draft, load_draft
+from taizhang.domain.indicators.frames import describe_days
+from taizhang.domain.indicators.query import format_days
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.filling.structure import Slot
@@ -21,7 +23,6 @@ from taizhang.web.filling.chips import SourceChips
 from taizhang.web.filling.drawing import describe_input, draw_form
 from taizhang.web.filling.forms import REQUESTED_MENU
 from taizhang.web.orgs.imports.shown import MOST_BUTTONS, read_opened
-from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.pages import PageRequest
 
 MOST_QUESTIONS = 30  # open ones on the page; the others follow as these are answered
@@ -42,7 +43,8 @@ def show_filling(request: PageRequest, run: ImportRun, filling: Filling) -> dict
         "sheets": sheets,
         "opened": [f"{table}-{row}" for table, row in opened],
         "sources": list(_list_sources(filling, chips)),
-        "periods": [("", "—"), *((str(period), format_period(period)) for period in periods)],
+        "period": describe_days(context.period) if context.period else "",
+        "periods": [("", "—"), *((format_days(period), describe_days(period)) for period in periods)],
         "may_reveal": bool(filling.masked_columns) and context.may(Permission.PEOPLE_REVEAL),
         "asking_url": _link_new_form(filling) if context.may(Permission.FORMS_ISSUE) else "",
     }

@@ -1,0 +1,112 @@
+"""Find the day and the period that the titles and notes of a form name. What is not read completely is asked."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+from typing import NamedTuple
+
+from taizhang.domain.filling.words import get_pattern
+from taizhang.domain.indicators.frames import Days
+from taizhang.domain.indicators.query import name_days
+from taizhang.kernel.asking.periods import Form, PeriodReader, Time
+from taizhang.kernel.filling.structure import FormSheet
+from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.tables.cells import filled, shown_text
+from taizhang.kernel.tables.corrections import Role
+from taizhang.kernel.tables.vocabulary import plain_word
+
+READ = "_"  # replaces a word for time that has been read
+MOST_NOTE_CELLS = 2  # a left-out row with more is an example
+
+
+class Mention(NamedTuple):
+    """A word for time in its clause. Without a `time` it could not be read."""
+
+    clause: str
+    time: Time | None
+    is_binding: bool  # whether it certainly says what the form is about
+
+
+class NamedTimes(NamedTuple):
+    """What a form says about its time, and the mentions that leave a doubt."""
+
+    day: date | None
+    period: Days | None
+    doubts: Sequence[Mention]
+
+
+def read_times(sheets: Sequence[FormSheet], today: date) -> NamedTimes:
+    """Read the cut-off day and the period, each only if the sheets agree on it."""
+    mentions = [mention for form in sheets for mention in _list_mentions(form, today)]
+    binding = [mention.time for mention in mentions if mention.time and mention.is_binding]
+    days = {time.span.last for time in binding if _is_cutoff(time)}
+    spans = {time.span for time in binding if not _is_cutoff(time)}
+    spans -= {span for span in spans for inner in spans if inner != span and inner in span}
+    if len(days) > 1 or len(spans) > 1:
+        return NamedTimes(None, None, mentions)
+    day = min(days, default=None)
+    period = name_days(spans.pop()) if spans else None
+    if _is_part_of_year(period, sheets):
+        period = None
+        mentions = [mention._replace(is_binding=False) for mention in mentions]
+    closing = day or min(period.last if period else today, today)
+    return NamedTimes(day, period, [mention for mention in mentions if not _agrees(mention, closing)])
+
+
+def _is_cutoff(time: Time) -> bool:
+    return time.form in (Form.UNTIL, Form.END) or time.span.first == time.span.last
+
+
+def _is_part_of_year(period: Days | None, sheets: Sequence[FormSheet]) -> bool:
+    """Check for a title such as 2018年月报表, which names a year but is about a part of it."""
+    is_year = period is not None and period == Period.of_year(period.first.year)
+    titles = (get_pattern("cutoff").split(plain_word(form.title))[0] for form in sheets)
+    return is_year and any(map(get_pattern("shorter_period").search, titles))
+
+
+def _agrees(mention: Mention, day: date) -> bool:
+    time = mention.time
+    if time is None:
+        return False
+    return mention.is_binding or (time.span.last == day if _is_cutoff(time) else Span(day, day) in time.span)
+
+
+def _list_mentions(form: FormSheet, today: date) -> Iterator[Mention]:
+    title = plain_word(form.title)
+    for clause, role in dict.fromkeys(_list_clauses(form)):
+        times, rest = _scan(clause, PeriodReader(f"{clause};{title}", today, lean=-1))
+        is_alone = role is Role.TITLE and not any(map(str.isalnum, rest))
+        is_binding = bool(clause in title or is_alone or get_pattern("cutoff").search(clause))
+        if get_pattern("time_word").search(rest):
+            yield Mention(clause, None, is_binding)
+        for time in times:
+            yield Mention(clause, None if time.form in (Form.START, Form.BEFORE) else time, is_binding)
+
+
+def _list_clauses(form: FormSheet) -> Iterator[tuple[str, Role]]:
+    """Yield the clauses of titles and notes, except those about deadlines, and any other that names a cut-off."""
+    title = plain_word(form.title)
+    for row, role in form.roles.items():
+        cells = () if role is Role.DATA else filled(form.sheet.rows[row - 1])
+        texts = [plain_word(shown_text(cell)) for _column, cell in cells]
+        is_prose = role is Role.TITLE or (role is Role.LEFT_OUT and len(texts) <= MOST_NOTE_CELLS)
+        text = get_pattern("other_day").sub(";", ";".join(texts).replace(":;", ":"))
+        for clause in get_pattern("clause").findall(text):
+            is_other = clause not in title and get_pattern("other_matter").search(clause)
+            if get_pattern("cutoff").search(clause) or (is_prose and not is_other):
+                yield clause, role
+
+
+def _scan(clause: str, reader: PeriodReader) -> tuple[list[Time], str]:
+    """Return the times in a clause, taking the longest words first, and the text that is left."""
+    times = []
+    rest = ""
+    start = 0
+    while start < len(clause):
+        is_in_number = start > 0 and get_pattern("numerals").match(clause, start - 1)
+        matches = {end: meaning.value for end, meaning in reader.match(start) if isinstance(meaning.value, Time)}
+        end = start if is_in_number else max(matches, default=start)
+        if end > start and not get_pattern("personal_day").match(clause, end):
+            times.append(matches[end])
+        rest += READ if end > start else clause[start]
+        start = max(end, start + 1)
+    return times, rest
