@@ -5,6 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches
 
+from django.utils import translation
+
 from taizhang.domain.filling.catalogue import IS, MEMBERS, TICK, RowKind
 from taizhang.domain.filling.words import (
     get_pattern,
@@ -16,6 +18,8 @@ from taizhang.domain.filling.words import (
 )
 from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.domain.indicators.terms import AND, DURING, SHARE, Term
+from taizhang.domain.registers.indicators.subjects import PREFIX as REGISTER
+from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.tables.vocabulary import BRACKETS, plain_heading, plain_word
 
@@ -119,7 +123,7 @@ class Proposer:
         ):
             narrowed = (AND.join((whole, *code.split(AND)[1:])) for code in codes if AND in code)
             return Proposal(self._keep_known([*narrowed, *codes]))
-        return Proposal(codes, _wants_number(parts, fitting[0]))
+        return Proposal(codes, _wants_number(parts, fitting[0]) and _is_definite("".join(headings), fitting[0]))
 
     def _suggest(self, words: Sequence[str]) -> Iterator[str]:
         """Yield what the lowest heading would mean without its brackets, and the similar labels of a register.
@@ -162,11 +166,22 @@ def _fits_unit(parts: Sequence[str], term: Term) -> bool:
 
 
 def _wants_number(parts: Sequence[str], term: Term) -> bool:
-    """Check that a heading asks for no name or description, and leaves neither its whole nor its time open."""
+    """Check that a heading asks for no name or description."""
     heading = plain_word("".join(parts))
+    is_number = term.code.startswith((MEMBERS, REGISTER)) or get_pattern("numeric").search(heading)
+    return bool(is_number) and not get_pattern("wordy").search(strip_asides(heading))
+
+
+def _is_definite(heading: str, term: Term) -> bool:
+    """Check that a heading leaves neither its matter, its whole nor its time open. A form may be about anything."""
     if term.is_share and sum(not part.is_of_whole for part in term.filters) > 1:
         return False
-    if term.subject.is_stock and term.during and not get_pattern("closing").search(heading):
+    if term.subject.is_stock and term.during:
         return False  # 本月签约项目 are not all that have been signed by then.
-    is_number = term.code.startswith((MEMBERS, "register.")) or get_pattern("numeric").search(heading)
-    return bool(is_number) and not get_pattern("wordy").search(strip_asides(heading))
+    if not (term.subject.is_stock or term.during) and get_sign("cumulative") in heading:
+        return False
+    if term.code.startswith(REGISTER):
+        with translation.override(DOCUMENT_LANGUAGE):
+            words = (str(term.subject.label), *term.indicator.words)
+        return any(strip_asides(word) in heading for word in words)
+    return not get_pattern("vague").fullmatch(heading)

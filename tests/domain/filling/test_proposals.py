@@ -33,6 +33,7 @@ CERTAIN = {
         "实收党费（万元）": "dues.paid",
         "人均学时（学时）": "study.mean",
         "主题党日出席率": "gatherings.attendance+L05",
+        "重大产业项目 总投资（万元）": "register.investment-projects.field.investment",
         "省重点项目数": "register.investment-projects.key_provincial",
     },
     "members": {
@@ -51,6 +52,7 @@ CERTAIN = {
 DOUBTFUL = {
     "branches": (
         *("是否召开组织生活会", "委员年龄", "党员学历", "党费收缴", "党委", "主题党日开展情况"),
+        *("存在问题", "完成率", "优秀党员人数", "总投资（万元）", "项目数", "累计活动次数"),
         *("35岁以下", "大专以上", "高中", "党员数（不含预备）", "困难党员", "应参会党员数 党员数", "村干部 女"),
         *(
             "女党员（%）",
