@@ -43,6 +43,7 @@ VARIANTS = (("learning:hours", "S"), ("scores:below", "O"), ("scores:below", "S"
 # Where headings stand: the first and the last row, and then the first and the last column.
 FIRST_ROW, BELOW_TITLE, IN_EXAMPLE = (1, 1), (2, 2), (3, 3)
 HEADING_CELLS = {
+    "indicators:table": (3, 3),
     "registers:workbook": BELOW_TITLE,
     "statistics:workbook": (2, 4),
     "paper:sheets": (2, None, 1, 2),  # a form, with the key and the label of a field in each row

@@ -220,6 +220,16 @@ imports_template of post:
   en:
     党组织书记名册: [党组织, 姓名, 党内职务, 手机号码, 公民身份号码, 任职日期]
     填写说明: [党组织, 姓名, 党内职务, 手机号码, 公民身份号码, 任职日期]
+indicators:rows:
+  zh-hans:
+    党员数: [记录, 组织]
+  en:
+    Number of members: [Record, Organisation]
+indicators:table:
+  zh-hans:
+    党员数: [组织, 党员数（人）]
+  en:
+    Number of members: [Organisation, Number of members (people)]
 inspections:plans:
   zh-hans:
     检查计划: [检查内容, 检查单位, 年度, 依据, 到访, 走访]

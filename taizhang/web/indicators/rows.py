@@ -16,6 +16,7 @@ from taizhang.kernel.origins import Origin
 from taizhang.web.indicators.addresses import RowAddresses, build_table_url
 from taizhang.web.indicators.labels import describe_time, format_amount, name_role
 from taizhang.web.indicators.row_lists import RowList
+from taizhang.web.ui.lists.export_names import ExportNames
 from taizhang.web.ui.lists.exports import MOST, print_response, workbook_response
 from taizhang.web.ui.lists.layout import Layout
 from taizhang.web.ui.lists.names import find_distinct_names
@@ -76,5 +77,5 @@ def _export(request: PageRequest, listed: RowList, table: Table, name: str, scop
         return print_response(request, table, listed.name(listed.rows[: MOST + 1]), name, [(scope, "")], withheld)
     note = " ".join(filter(None, (withheld, get_lock_note(request))))
     return workbook_response(
-        table, listed.name(listed.rows), f"{name} · {scope}", Origin(name, request.path), note=note
+        table, listed.name(listed.rows), f"{name} · {scope}", Origin(name, request.path), ExportNames(sheet=name), note
     )
