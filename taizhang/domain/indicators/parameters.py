@@ -13,6 +13,7 @@ from taizhang.domain.indicators.access import Access
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.frames import Days, Viewer
 from taizhang.domain.indicators.query import UNTIL, Query, parse_days
+from taizhang.domain.indicators.reading.reader import LONGEST_TEXT, Reader
 from taizhang.domain.indicators.supplied import find_supplied
 from taizhang.domain.indicators.terms import AND, Term
 from taizhang.domain.orgs.models import Placement
@@ -52,6 +53,8 @@ class Parameters:
         """Read those of an address, and fill in the defaults. `since` and `until` may stand for the period."""
         texts = defaultdict(str, {name: values[-1].strip() for name, values in lists.items() if values})
         indicators = tuple(filter(None, map(str.strip, lists.get("i", ()))))
+        if indicators and texts["table"]:
+            raise Refused(N_("Name either indicators or a supplied table, not both."), code="indicators.table")
         table = "" if indicators else texts["table"] or default_table
         supplied = find_supplied(table) if table else None
         period = texts["since"] + UNTIL + texts["until"] if texts["since"] or texts["until"] else texts["period"]
@@ -91,8 +94,9 @@ def read_term(text: str, catalogue: Catalogue) -> Term:
     if term := catalogue.find(code):
         return term
     readings = [term for term in catalogue.list_terms() if term.label.casefold() == text.casefold()]
-    if not readings:
-        return catalogue.parse(code)
+    if not readings and CODE.match(text):
+        return catalogue.parse(code)  # This refuses it, and names the part that is wrong.
+    readings = readings or _read_words(text, Reader(catalogue))
     if len(readings) > 1:
         raise Refused(
             N_("“{words}” could mean: {several}."),
@@ -103,3 +107,21 @@ def read_term(text: str, catalogue: Catalogue) -> Term:
             readings={term.code: term.label for term in readings},
         )
     return readings[0]
+
+
+def _read_words(text: str, reader: Reader) -> list[Term]:
+    """List the readings of some words as one column, or refuse with the reason why there is none."""
+    if readings := reader.read_terms([text]):
+        return readings
+    if refusal := reader.read_question(text, {}).refusal:
+        raise refusal
+    pieces = reader.list_unknown([text])
+    unknown = "".join(pieces) if "".join(pieces) in text else pieces
+    raise Refused(
+        N_("“{words}” is not understood as part of an indicator.")
+        if unknown
+        else N_("“{words}” does not name one indicator."),
+        N_("Name one indicator, or choose it from the list. Set the place, the period and the grouping separately."),
+        code="indicators.words",
+        words=unknown or text[:LONGEST_TEXT],
+    )

@@ -29,6 +29,7 @@ BAD = {
     "i=members&organization=410103": "410103",
     "i=dues.owing+female": "欠交",
     "i=members&by=units": "单位",
+    "i=members&table=life": "只能指定其中一种",
     "table=nothing": "nothing",
 }
 
@@ -94,6 +95,11 @@ def test_bad_input_names_its_cause_and_gives_no_number(life, signed_in):
         assert response.status_code in (404, 422), query
         assert cause in response.text.partition('role="alert"')[2].partition("</main>")[0], query
         assert "/indicators/rows/" not in response.text
+
+
+def test_a_part_of_a_name_offers_the_indicators_that_contain_it(cast, signed_in):
+    page = signed_in("secretary").get(f"{HELD}&add=党费").text
+    assert parse_qs(urlsplit(find_link(page, "实收党费")).query)["i"] == ["gatherings.held", "dues.paid"]
 
 
 def test_a_table_beyond_the_limit_is_refused_also_as_a_file(cast, signed_in, monkeypatch):

@@ -17,6 +17,7 @@ export function enhance(header) {
   });
   document.addEventListener("click", (event) => {
     if (!event.target.closest(MENUS.join())) closeMenus();
+    for (const menu of document.querySelectorAll("[data-alone][open]")) menu.open = menu.contains(event.target);
   });
 }
 
