@@ -23,7 +23,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.actions.entries import post_missed_duties
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.measures import life_records
+from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
@@ -210,5 +210,5 @@ def test_records_known_later_are_not_counted_earlier(db):
 
     branch = records.branch()
     branch.approved("L05", id=uuid4())
-    assert life_records(date(2018, 5, 15)) == 0
-    assert life_records(date(2018, 5, 16)) == 1
+    assert SOURCES["life.records"].value(date(2018, 5, 15), "/") == 0
+    assert SOURCES["life.records"].value(date(2018, 5, 16), "/") == 1

@@ -85,8 +85,15 @@ class ListingCalculation(Calculation):
 def list_keys(number: Number, role: str) -> tuple[UUID, ...]:
     """List the keys of the rows of a number's part or whole, in any order."""
     sums = number.column.sums[role]
-    if isinstance(sums, ListedSums) and number.column.has_begun:
+    if not number.column.has_begun:
+        return ()
+    if isinstance(sums, ListedSums):
         return tuple(map(itemgetter(KEY), sums.list_rows(number.area)))
+    selection = number.column.selections[role]
+    source = selection.source
+    takes_all = not (selection.checks or selection.is_unknown or selection.tally.distinct or selection.tally.extreme)
+    if source.subject.load and source.subject.adds_up and takes_all and number.area == Area.of(source.frame.path):
+        return tuple(line.key for line in source.load() if line.find_amount(selection.tally.name) is not None)
     return tuple(row.key for row in number.list_rows(role))
 
 

@@ -13,37 +13,16 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.trees import ROOT
 
+NOT_GATHERED = ("dues", "nothing")  # what the records of requirements ask for which nobody comes together
 THEME_DAY = "L05"  # 主题党日（党员活动日）
 DUAL_LIFE = "L09"  # 双重组织生活
 
 
-def gatherings(on: date, path: str = ROOT) -> ActivityQuerySet:
-    """Gatherings of the year up to a day, recorded as at least one institution of Party life.
-
-    Each gathering counts once, however many institutions it was; those returned or withdrawn do not count.
-    """
-    return _of_year(on, path).filter(institutions__overlap=list_life_codes(on))
-
-
 def list_life_codes(on: date) -> list[str]:
-    """List the codes of the institutions of the pack in force, except the study group of a committee."""
+    """List the institutions in force for which members gather, except the study group of a committee."""
     pack = find_pack(on)
-    return [rule.code for rule in pack.institutions if rule.attendees != STUDY_GROUP] if pack else []
-
-
-def life_records(on: date, path: str = ROOT) -> int:
-    """Count these gatherings."""
-    return gatherings(on, path).count()
-
-
-def find_red_themed(on: date, path: str = ROOT) -> ActivityQuerySet:
-    """Find the year's gatherings with a theme that the pack in force marks as red (红色主题)."""
-    return _of_year(on, path).filter(theme__in=list_red_themes(on))
-
-
-def count_red_themed(on: date, path: str = ROOT) -> int:
-    """Count these gatherings."""
-    return find_red_themed(on, path).count()
+    rules = pack.institutions if pack else ()
+    return [rule.code for rule in rules if rule.attendees != STUDY_GROUP and rule.asks not in NOT_GATHERED]
 
 
 def list_red_themes(on: date) -> list[str]:

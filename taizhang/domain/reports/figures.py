@@ -20,12 +20,12 @@ from taizhang.domain.duties import measures as duties
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.duties.packfile.sections import read_wording
 from taizhang.domain.inspections.supervision import queries
-from taizhang.domain.inspections.visits.queries import count_visit_kinds, find_visits_of_year
 from taizhang.domain.orgs import measures as orgs
 from taizhang.domain.orgs.kinds import Kind, district_codes
 from taizhang.domain.records import measures as records
 from taizhang.domain.reports import schedule
 from taizhang.domain.reports.figure_source import Source, Value
+from taizhang.domain.reports.figure_terms import build_count_source, count_visit_kinds, name_life_term, select_rows
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.trees import ROOT
 
@@ -53,13 +53,13 @@ SOURCES: dict[str, Source] = {
     "supervision.coverage_gaps": Source(queries.count_coverage_gaps, queries.find_uncovered),
     "activity_day.members": Source(records.activity_day_members, records.theme_days),
     "activity_day.months_without_theme": Source(records.months_without_theme, records.theme_days),
-    "activities.red_theme": Source(records.count_red_themed, records.find_red_themed),
+    "activities.red_theme": build_count_source(lambda _on: "gatherings.held+red_theme+any_record"),
     "life.dual_cadres": Source(records.count_dual_cadres, records.dual_life),
-    "inspections.kinds": Source(count_visit_kinds, find_visits_of_year),
+    "inspections.kinds": Source(count_visit_kinds, partial(select_rows, "visits.made")),
     "standards.categories": Source(
         lambda on, _path: duties.standards_categories(on), lambda on, _path: duties.standards(on)
     ),
-    "life.records": Source(records.life_records, records.gatherings),
+    "life.records": build_count_source(name_life_term),
     "documents.issued": Source(schedule.count_policies, schedule.find_issued_policies),
     "targets.key_items": Source(schedule.count_key_items, schedule.find_issued_items),
     "rhythm.weekly_bulletins": Source(

@@ -6,7 +6,8 @@ import pytest
 
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import send_back_record
-from taizhang.domain.records.measures import activity_day_members, life_records, months_without_theme
+from taizhang.domain.records.measures import activity_day_members, months_without_theme
+from taizhang.domain.reports.figures import SOURCES
 from tests.factories import duties, records
 from tests.factories.records import DAY, EVENING
 
@@ -26,7 +27,7 @@ def test_a_gathering_counts_once_however_much_it_was():
     branch = records.branch(3)
     branch.submit("L05", "L04", "L01")
     branch.submit("L04", held_on=date(2018, 5, 3))
-    assert life_records(LAST) == 2
+    assert SOURCES["life.records"].value(LAST, "/") == 2
 
 
 def test_what_was_returned_or_not_known_yet_does_not_count():
@@ -35,7 +36,7 @@ def test_what_was_returned_or_not_known_yet_does_not_count():
     send_back_record(submission_id=returned.submission_id, because="人数有误", by=branch.reviewer)
     later = branch.recorder.later(EVENING + timedelta(days=10))
     submit_record(entry=branch.entry("L04"), by=later)
-    assert (life_records(date(2018, 5, 25)), life_records(LAST)) == (0, 1)
+    assert (SOURCES["life.records"].value(date(2018, 5, 25), "/"), SOURCES["life.records"].value(LAST, "/")) == (0, 1)
 
 
 def test_the_least_month_of_the_activity_day():

@@ -13,7 +13,7 @@ from taizhang.domain.duties.packfile.pack import build_pack
 from taizhang.domain.orgs.actions.posts import PostEntry, appoint_people
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.actions.reviews import approve_records
-from taizhang.domain.records.measures import life_records
+from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.periods import Period
 from tests.factories import duties
 from tests.factories.orgs import SEED
@@ -37,4 +37,4 @@ def test_a_session_meets_the_duty_of_its_committee_and_is_no_organisational_life
     result = approve_records(submission_ids=[session.submission_id], by=actor(cast.district_officer))
     assert (session.expected, session.present, session.attended) == (2, 1, 2)
     assert (result.met, result.points) == (1, 0)
-    assert (life_institutions(LAST), life_records(LAST)) == (19, 0)
+    assert (life_institutions(LAST), SOURCES["life.records"].value(LAST, "/")) == (19, 0)

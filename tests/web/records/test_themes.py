@@ -8,9 +8,9 @@ import pytest
 
 from taizhang.domain.duties.packfile.pack import PackRefused, build_pack
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.records.measures import count_red_themed
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.queries import calculate_digests
+from taizhang.domain.reports.figures import SOURCES
 from tests.web.api.programs import new, program_of
 from tests.web.district import gathering
 from tests.web.records.test_form import NEW, typed
@@ -30,7 +30,10 @@ def test_it_is_entered_shown_filtered_exported_and_counted(signed_in, cast):
     for query, theme, served in (("red=on", "二七革命精神", 120), ("theme=service", "志愿服务和结对帮扶", None)):
         book = openpyxl.load_workbook(BytesIO(secretary.get(f"/records/?{query}&format=xlsx").getvalue()))
         assert [row[-2:] for row in book.active.values] == [("活动主题", "服务群众人次"), (theme, served)]
-    assert (count_red_themed(DAY), count_red_themed(date(2018, 3, 31))) == (1, 0)
+    assert (
+        SOURCES["activities.red_theme"].value(DAY, "/"),
+        SOURCES["activities.red_theme"].value(date(2018, 3, 31), "/"),
+    ) == (1, 0)
 
 
 def test_an_unknown_theme_or_an_impossible_number_is_refused_and_nothing_is_lost(signed_in, cast):

@@ -15,10 +15,10 @@ from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_wor
 from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
 from taizhang.domain.indicators.frames import Frame
 from taizhang.domain.indicators.subjects import programme
+from taizhang.domain.records.measures import NOT_GATHERED
 from taizhang.domain.records.models import Activity, Decision
 from taizhang.kernel.workflow import State
 
-NOT_GATHERED = ("dues", "nothing")  # what the records of requirements ask for which nobody comes together
 WAITING = (Remark("gatherings.waiting", _("Gatherings that await review and are included: {number}.")),)
 EXPECTED = Tally("expected", amount="expected")
 PRESENT = Tally("present", amount="present")

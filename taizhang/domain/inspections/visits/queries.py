@@ -1,11 +1,10 @@
-"""Find visits by year and kind, who may know of one, and the checklist it uses."""
+"""Find who may know of a visit, and the checklist it uses."""
 
 from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef, Q, Value
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, OuterRef, Q
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
@@ -13,22 +12,8 @@ from taizhang.domain.access.policy import Scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packfile.checklists import Checklist
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.inspections.models import Assignment, RoundKind, Visit, secret
-from taizhang.domain.inspections.visits.models import VisitQuerySet
+from taizhang.domain.inspections.models import Assignment, Visit, secret
 from taizhang.domain.orgs.names import placement
-from taizhang.kernel.trees import ROOT
-
-
-def find_visits_of_year(on: date, path: str = ROOT) -> VisitQuerySet:
-    """Visits made in the year until a day."""
-    visits: VisitQuerySet = Visit.objects.made().filter(visits_on__year=on.year, visits_on__lte=on)
-    return visits.within(path, on)
-
-
-def count_visit_kinds(on: date, path: str = ROOT) -> int:
-    """Count the kinds of visits made in the year until a day; separate visits are regular."""
-    kind = Coalesce("round__kind", Value(RoundKind.REGULAR.value))
-    return find_visits_of_year(on, path).order_by().values_list(kind).distinct().count()
 
 
 def visible_to(account: Account, *, on: date) -> Q:
