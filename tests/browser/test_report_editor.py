@@ -30,6 +30,14 @@ def compose(page: Page, pinyin: str, characters: str) -> None:
     session.send("Input.insertText", {"text": characters})
 
 
+def insert_indicator(page: Page, name: str) -> None:
+    page.locator(".tz-inserts summary", has_text="更多指标").click()
+    expect(page.locator("#terms summary").first).to_be_visible()
+    page.get_by_label("指标名称").fill(name)
+    page.get_by_role("button", name="查找指标").click()
+    page.get_by_role("button", name=name).click()
+
+
 def test_an_author_types_in_the_report_itself(district, live: str, page: Page):
     author = district.street_officer
     report = draft_report(
@@ -55,6 +63,7 @@ def test_an_author_types_in_the_report_itself(district, live: str, page: Page):
     page.keyboard.press("End")
     page.keyboard.press("Control+v")
     expect(problems.get_by_role("link")).to_have_count(2)
+    insert_indicator(page, "女党员占比")
     assert violations(page) == []
     page.get_by_role("button", name="核稿").first.click()
     expect(page.get_by_text("文字已")).to_be_visible()
@@ -63,7 +72,7 @@ def test_an_author_types_in_the_report_itself(district, live: str, page: Page):
     assert report.passed_to_id
     after = wording_as_text(report_wording(report)).splitlines()
     assert [line for line in after if line not in before] == [
-        "逾期{{duties.overdue}}次。" * 2,
+        "逾期{{duties.overdue}}次。" * 2 + "{{members+female+share}}",
         "<b>补课</b>｛｛duties.met｝｝",
         "【制度事项·已完成】",
         "［表：按制度统计］",

@@ -13,6 +13,7 @@ from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.actions.assessments import add_missing_seals
 from taizhang.domain.duties.late_changes import Effect, listen_for_late_changes
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.orgs.actions.endings import readmit_member
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
@@ -32,6 +33,7 @@ from taizhang.domain.records.actions.reviews import send_back_record, undo_appro
 from taizhang.domain.records.entry import DecisionEntry, RecordEntry
 from taizhang.domain.registers.actions.entries import remove_entry, restore_entry
 from taizhang.domain.reports.actions.reports import draft_report
+from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.files import find_differences
 from taizhang.domain.reviews.models import Submission
@@ -44,7 +46,6 @@ from taizhang.modules.dues.actions import payments, remittances
 from taizhang.modules.dues.year_ledger import YearLedger
 from taizhang.modules.learning.actions import home_lessons
 from taizhang.modules.learning.entries import HomeLessonEntry
-from taizhang.modules.learning.reports import count_study
 from taizhang.web.orgs.figures import OrganizationFigures
 from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
@@ -166,9 +167,10 @@ def test_a_report_counts_the_study_of_a_locked_year_as_it_was_at_the_lock(town):
         home_lessons.record_home_lesson(person=town.plain, entry=entry, by=town.by)
     remove_entry(entry=town.course.entry, because="重复登记", by=town.by)
     place = placement(town.top, YEAR.last)
-    locked = count_study(Scope(place, YEAR, Seal.objects.get().limit(LOCKED_ON)))
+    [locked] = FieldReader(Scope(place, YEAR, Seal.objects.get().limit(LOCKED_ON), written_on=LOCKED_ON)).lines("study")
     assert (locked["met"].text, locked["trained"].text) == ("0", "1")
-    assert count_study(Scope(place, YEAR, LOCKED_ON))["met"].text == "1"
+    with_late = Viewer(None, LOCKED_ON, LOCKED_ON, ignores_locks=True)
+    assert FieldReader(Scope(place, YEAR, LOCKED_ON, user=with_late)).one("study.met").text == "1"
 
 
 def test_a_course_that_was_removed_after_the_locked_year_can_be_restored(town):

@@ -10,7 +10,8 @@ from taizhang.domain.duties.actions.waivers import explain_duties
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
-from taizhang.domain.reports.fields.offices import all_duties, count_gatherings, duties_by_month
+from taizhang.domain.reports.fields.catalogue import FieldReader
+from taizhang.domain.reports.fields.offices import duties_by_month
 from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.typesetting.charts import COLOURS, chart_to_svg
 from taizhang.kernel.periods import Period
@@ -47,7 +48,7 @@ def build_scope(cast, period: str) -> Scope:
 
 
 def report(cast, period: str, *parts: str) -> tuple[int, ...]:
-    fields = all_duties(build_scope(cast, period))
+    [fields] = FieldReader(build_scope(cast, period)).lines("duties")
     return tuple(int(fields[part].text) for part in parts)
 
 
@@ -75,7 +76,7 @@ def test_the_running_month_is_counted_alike_everywhere(office, cast):
 
 
 def test_gatherings_and_lights_are_counted_alike_everywhere(office, cast):
-    held = (int(count_gatherings(build_scope(cast, "2018-M05"))["held"].text),)
+    held = (int(FieldReader(build_scope(cast, "2018-M05")).one("gatherings.held").text),)
     assert read(office, "/wall/", r"5月的活动，已登记(\d+)场") == held
     assert read(office, "/figures/?section=life", r"记录的组织生活有 (\d+) 场") == held
     green = read(office, "/wall/", r"(\d+)个是绿灯")
@@ -86,4 +87,4 @@ def test_the_chart_of_a_report_has_green_bars_with_the_values_of_its_text(office
     scope = build_scope(cast, "2018-M05")
     drawing = chart_to_svg(duties_by_month(scope)["completion"].option)
     assert f'fill="{COLOURS["@done"]}"' in drawing
-    assert f">{float(all_duties(scope)['rate'].text.rstrip('%')):g}</text>" in drawing
+    assert f">{float(FieldReader(scope).one('duties.rate').text.rstrip('%')):g}</text>" in drawing

@@ -14,6 +14,7 @@ from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import Result
 from taizhang.domain.assessments.schemefile.file import from_content
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry
 from taizhang.domain.orgs.actions.placements import (
     close_organization,
@@ -125,7 +126,7 @@ def test_a_late_entry_shows_in_a_locked_month_only_on_request():
     assert (read_words(client, address), book()) == (page, document)
     assert f"{address}&on=2018-05-31" in list_links(client, address)
     assert "补录的党课" in read_main(client, read_table(client, f"{address}&on=2018-05-31")["*"][0].url)
-    assert "补录的党课" in repr(book(with_late=True))
+    assert "补录的党课" in repr(book(user=Viewer(None, DAY, DAY, ignores_locks=True)))
 
 
 def test_a_past_month_keeps_the_names_of_its_own_rule_pack(settings):

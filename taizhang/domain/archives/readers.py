@@ -18,6 +18,7 @@ class Reader:
     """The permissions of one person on a day. An operator, who has no `scopes`, holds all."""
 
     scopes: dict[Permission, policy.Scope] | None
+    account: Account | None = None
 
     @classmethod
     def of(cls, by: Actor) -> Self:
@@ -29,7 +30,7 @@ class Reader:
     @classmethod
     def of_account(cls, account: Account, on: date) -> Self:
         """Load the rights of an account on a day."""
-        return cls({permission: policy.scope(account, permission, on=on) for permission in Permission})
+        return cls({permission: policy.scope(account, permission, on=on) for permission in Permission}, account)
 
     def holds(self, permission: Permission, path: str) -> bool:
         """Check whether the permission covers a path of any day."""

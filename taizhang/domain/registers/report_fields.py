@@ -11,7 +11,12 @@ from taizhang.core.cache import per_request
 from taizhang.domain.registers.definitions.register import MeasureDefinition
 from taizhang.domain.registers.measures import count_skipped, find_counted_entries, measure_register
 from taizhang.domain.registers.models import Register
-from taizhang.domain.reports.fields.scope import CountedNumber, FieldGroup, FieldValue, Scope
+from taizhang.domain.reports.fields.scope import (
+    CountedNumber,
+    FieldGroup,
+    FieldValue,
+    Scope,
+)
 
 NAME = "register"
 NOTHING = "—"  # in place of a number that cannot be calculated
@@ -45,7 +50,10 @@ class RegisterParts(Mapping[str, tuple[str, str]]):
 
 
 class RegisterNumbers(Mapping[str, FieldValue]):
-    """The measures of registers in the scope of a document; each is calculated when it is named."""
+    """The measures of registers in the scope of a document; each is calculated when it is named.
+
+    Unlike their indicators, they have the unit of the register's page, which existing templates write after them.
+    """
 
     def __init__(self, scope: Scope) -> None:
         self._scope, self._parts = scope, RegisterParts()

@@ -16,13 +16,16 @@ from django.utils import timezone
 from django.utils.translation import override
 
 from taizhang import packs
+from taizhang.core.actor import Actor
 from taizhang.core.yaml_cursor import Cursor, read_file
 from taizhang.core.yaml_syntax import FileRefused
+from taizhang.domain.access.models import Account, Key
 from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.duties.corrections import describe_corrected_view, describe_correction
 from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.duties.packfile.sections import read_wording as words_of
 from taizhang.domain.duties.seals import find_seal
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.inspections.models import Letter
 from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.orgs.models import Membership, Organization, Placement
@@ -196,15 +199,29 @@ def build_scope(organization: Organization, period: Period, on: date, kind: Docu
     return Scope(place, period, find_known_day(place.path, period, on), written_on=on)
 
 
+def find_writer(by: Actor) -> Viewer:
+    """Find the rights with which an actor quotes indicators. A program has only those that its key opens."""
+    if by.person_id is None:
+        return Viewer(None, by.on, by.on)
+    account = Account.objects.filter(person=by.person_id).first() or Account(is_active=False)
+    if by.key:  # An actor names the key, and several may have one name: only what all of them open is allowed.
+        keys = list(Key.objects.in_force(by.on).filter(account__person=by.person_id, name=by.key))
+        offices = {key.organization_id for key in keys}
+        shared = set.intersection(*(set(key.permissions) for key in keys)) if len(offices) == 1 else set()
+        account.key = Key(permissions=sorted(shared), organization_id=next(iter(offices), None))
+    return Viewer(account, by.on, by.on)
+
+
 def compose_document(kind: DocumentKind, wording: Wording, scope: Scope) -> tuple[Document, FilledWording]:
     """Build the document, without number, and its citations."""
-    filled = fill_wording(wording, FieldReader(scope))
+    filled = fill_wording(wording, FieldReader(scope, withholds=scope.of is not Subject.OFFICE))
+    blocks = (*filled.blocks, Paragraph((filled.coverage,))) if filled.coverage else filled.blocks
     issuer = scope.place
     written_on = scope.written_on or scope.on
     if scope.of is Subject.OFFICE and not issuer.holds(written_on):  # an office signs with its present name
         issuer = find_nearest_place(issuer.organization_id, written_on)
     mark = kind.mark.replace("{office}", issuer.short_name).replace("{name}", issuer.name)
-    document = Document(kind.form, mark, filled.title, filled.blocks, addressees=kind.addressees, signed_by=issuer.name)
+    document = Document(kind.form, mark, filled.title, blocks, addressees=kind.addressees, signed_by=issuer.name)
     return document, filled
 
 
@@ -220,9 +237,7 @@ def build_citations(report: Report, filled: FilledWording) -> list[Citation]:
 
 def fingerprint(content: Any, cited: list[Citation], as_of: datetime) -> str:
     """SHA-256 over what is printed and what every number counted: the code by which a report is recognised."""
-    numbers = [
-        [citation.key, citation.text, citation.noun, sha256(bytes(citation.rows)).hexdigest()] for citation in cited
-    ]
+    numbers = [[citation.key, citation.text, citation.noun, citation.digest] for citation in cited]
     data = [content, sorted(numbers), as_of.isoformat()]
     return sha256(json.dumps(data, ensure_ascii=False, sort_keys=True).encode()).hexdigest()
 
@@ -306,18 +321,18 @@ def compose_printout(
     on: date,
     about: UUID | None = None,
     *,
-    with_late: bool = False,
+    user: Viewer | None = None,
 ) -> Document:
     """Build a document of what is known on a day; `about` is its gathering or person, if it has one.
 
     Names, members and rules are those of the gathering's day, or of the end of the period. The printout of a
-    locked period leaves out what became known after the lock, unless it is asked for `with_late`.
+    locked period leaves out what became known after the lock, unless its `user` ignores locks.
     """
     held_on = Activity.objects.get(pk=str(about)).held_on if kind.of is Subject.GATHERING else None
     place = find_nearest_place(organization.pk, held_on or min(period.last, on))
     seal = find_seal(place.path, period) if kind.of in (Subject.ORGANIZATION, Subject.MEMBER) else None
-    is_later = bool(seal and with_late and on >= timezone.localdate(seal.at))
-    scope = Scope(place, period, seal.limit(on) if seal and not is_later else on, kind.of, about, held_on)
+    is_later = bool(seal and user and user.ignores_locks and on >= timezone.localdate(seal.at))
+    scope = Scope(place, period, seal.limit(on) if seal and not is_later else on, kind.of, about, held_on, user=user)
     document, _filled = compose_document(kind, apply_template(kind, place, on).wording, scope)
     if seal:
         with override(DOCUMENT_LANGUAGE):

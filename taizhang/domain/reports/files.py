@@ -3,9 +3,8 @@
 from __future__ import annotations
 
 import json
-import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from hashlib import sha256
@@ -17,19 +16,21 @@ from django.conf import settings
 from django.utils.timezone import localdate
 
 from taizhang.core.cache import cached_as
+from taizhang.domain.access.models import Account
 from taizhang.domain.duties.seals import find_seal
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.records.actions.evidence import require_unaltered
 from taizhang.domain.records.evidence import store
 from taizhang.domain.reports.documents import build_scope, find_kind, report_wording
 from taizhang.domain.reports.fields.catalogue import FieldReader
-from taizhang.domain.reports.fields.scope import CountedNumber
+from taizhang.domain.reports.fields.counts import WITHHELD
+from taizhang.domain.reports.fields.scope import NO_VALUE, CountedNumber
 from taizhang.domain.reports.models import Citation, Report, ReportFile, ReportQuerySet, packed, parts
 from taizhang.domain.reports.pdf_reader import find_pdf_code, hash_pdf_pages
 from taizhang.domain.reports.typesetting.document import (
     Document,
     Form,
-    Number,
     Paragraph,
     Picture,
     Table,
@@ -37,7 +38,7 @@ from taizhang.domain.reports.typesetting.document import (
 )
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, require_file_type, typeset
 from taizhang.domain.reports.word_file import find_word_code, hash_word_content
-from taizhang.domain.reports.wording import fill_wording
+from taizhang.domain.reports.wording import fill_wording, list_cited_keys, strip_line
 from taizhang.kernel.archives import is_archive
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
@@ -47,7 +48,6 @@ CODE_SIZE = 36  # mm, with its margin
 QUIET_ZONE = 4  # light modules around a QR code: ISO/IEC 18004
 GROUP = 4  # characters of a code in one group
 PRINTED_CODE = 4 * GROUP  # characters of a code that stand on paper
-LINE_NUMBER = re.compile(r"\[\d+\]")
 LARGEST_REPORT = 20 * 1024 * 1024  # bytes of a list that is read
 
 
@@ -66,7 +66,7 @@ def build_proof_sheet(report: Report) -> Document:
             code="reports.unsigned",
         )
     document: Document = unpack_document(report.content)
-    cited, printed = _list_cited(report, document), set(_cited_numbers(document))
+    cited, printed = _list_cited(report, document), set(list_cited_keys(document.blocks))
     listed = _number_table([citation for citation in cited if citation.key in printed or citation.rows])
     blocks = (_proof_note(report, cited), *([listed] if listed.rows else []), _code_block(report))
     head = Document(Form.BULLETIN, document.mark, PROOF_TITLE, blocks, document.number)
@@ -75,16 +75,8 @@ def build_proof_sheet(report: Report) -> Document:
 
 def _list_cited(report: Report, document: Document) -> list[Citation]:
     """List the numbers of a report in reading order; those that are not printed come last."""
-    order = {key: place for place, key in enumerate(_cited_numbers(document))}
+    order = {key: place for place, key in enumerate(list_cited_keys(document.blocks))}
     return sorted(report.citations.all(), key=lambda citation: order.get(citation.key, len(order)))
-
-
-def _cited_numbers(document: Document) -> Iterator[str]:
-    """Yield the cited numbers of a document in reading order."""
-    for block in document.blocks:
-        cells = [block.runs] if isinstance(block, Paragraph) else []
-        cells += [cell for row in block.rows for cell in row] if isinstance(block, Table) else []
-        yield from (run.citation for runs in cells for run in runs if isinstance(run, Number))
 
 
 def _proof_note(report: Report, cited: Sequence[Citation]) -> Paragraph:
@@ -112,7 +104,7 @@ def _proof_note(report: Report, cited: Sequence[Citation]) -> Paragraph:
 def _number_table(cited: Sequence[Citation]) -> Table:
     """Build the table of the numbers in sentences; those in tables have headings and are in the attachment."""
     rows = tuple(
-        ((citation.what,), (citation.text,), (f"{citation.count:,}",), (digest_rows(citation)[:8],))
+        ((citation.what,), (citation.text,), (f"{citation.count:,}",), (citation.digest[:8],))
         for citation in cited
         if "[" not in citation.key
     )
@@ -128,17 +120,12 @@ def _proof_data(report: Report, cited: Sequence[Citation]) -> str:
             "what": citation.what,
             "noun": citation.noun,
             "rows": citation.count,
-            "sha256": digest_rows(citation),
+            "sha256": citation.digest,
         }
         for citation in cited
     ]
     data = {"code": report.code, "period": report.period, "as_of": report.as_of.isoformat(), "numbers": numbers}
     return json.dumps(data, ensure_ascii=False, sort_keys=True)
-
-
-def digest_rows(one: Citation) -> str:
-    """SHA-256 of the identifiers that a number counted, sixteen bytes each, sorted."""
-    return sha256(bytes(one.rows)).hexdigest()
 
 
 def _code_block(report: Report) -> Picture | Paragraph:
@@ -240,41 +227,43 @@ def find_code(file: bytes) -> str:
     return find_word_code(file) if is_archive(file) else find_pdf_code(file)
 
 
-def find_differences(report: Report, on: date) -> Sequence[NumberDifference]:
-    """Find the numbers of a report that the records of a day would change."""
-    form = find_kind(report.kind)
-    scope = build_scope(report.organization, Period.parse(report.period), on, form)
+def find_differences(report: Report, on: date, account: Account | None = None) -> Sequence[NumberDifference]:
+    """Find the numbers of a report that the records of a day would change, of those that an account may calculate."""
+    scope = build_scope(report.organization, Period.parse(report.period), on, find_kind(report.kind))
+    reader = FieldReader(replace(scope, about=report.pk, user=Viewer(account, on, on)), withholds=True)
+    filled = fill_wording(report_wording(report), reader)
     today = defaultdict[tuple[str, str], list[CountedNumber]](list)
-    for key, number in fill_wording(
-        report_wording(report), FieldReader(replace(scope, about=report.pk))
-    ).citations.items():
-        today[_field(key), number.what].append(number)
+    for key, number in filled.citations.items():
+        today[_identify(key, number.what)].append(number)
     differences = []
     for citation in report.citations.order_by("id"):
-        remaining = today[_field(citation.key), citation.what]
+        remaining = today[_identify(citation.key, citation.what)]
         now = remaining.pop(0) if remaining else None
         text, rows = (now.text, packed(now.rows)) if now else ("", b"")
-        if text != citation.text or rows != bytes(citation.rows):
+        is_withheld = text == WITHHELD or citation.key.startswith(filled.withheld_tables)
+        reads_alike = text == citation.text or (text in NO_VALUE and citation.text in NO_VALUE)
+        if not is_withheld and not (reads_alike and rows == bytes(citation.rows)):
             differences.append(_difference(citation, text, rows))
     unprinted = (number for numbers in today.values() for number in numbers if number.rows)
     return differences + [NumberDifference(number.what, "", number.text, 0, len(number.rows)) for number in unprinted]
 
 
-def count_changed_numbers(report: Report, on: date) -> int:
+def count_changed_numbers(report: Report, on: date, account: Account | None = None) -> int:
     """Count these numbers, cached until the next action; all have changed if the report can no longer be written."""
 
     def count() -> int:
         try:
-            return len(find_differences(report, on))
+            return len(find_differences(report, on, account))
         except Refused:
             return report.citations.count()
 
-    return cached_as(("changed numbers", report.pk, report.as_of, on), count)
+    rights = (account.pk, account.key.pk if account.key else None) if account else None
+    return cached_as(("changed numbers", report.pk, report.as_of, on, rights), count)
 
 
-def _field(key: str) -> str:
-    """Return the field of a number without its line: a new unit moves the lines below it."""
-    return LINE_NUMBER.sub("", key)
+def _identify(key: str, what: str) -> tuple[str, str]:
+    """Identify a number by its field and, in a line that repeats, by its name."""
+    return strip_line(key), "" if strip_line(key) == key else what[:200]
 
 
 def _difference(citation: Citation, text: str, rows: bytes) -> NumberDifference:

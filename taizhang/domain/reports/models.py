@@ -20,6 +20,7 @@ from taizhang.kernel import trees
 from taizhang.kernel.ids import uuid7
 
 BYTES = 16  # of an identifier
+PRIVATE_NOUN = "private"  # of rows that tell more than their number, such as the members who owe dues
 PlacedTemplate: TypeAlias = "WithAnnotations[Template, PlaceColumns]"
 
 
@@ -173,6 +174,16 @@ class Citation(BaseModel):
         """How many rows it counted."""
         return len(self.rows) // BYTES
 
+    @property
+    def is_private(self) -> bool:
+        """Whether its rows need another permission than its number."""
+        return self.noun == PRIVATE_NOUN
+
+    @property
+    def digest(self) -> str:
+        """The SHA-256 of its rows. Private rows have none, because trying a branch's members would reveal them."""
+        return "" if self.is_private else sha256(bytes(self.rows)).hexdigest()
+
 
 def parts(rows: bytes) -> list[bytes]:
     """Split stored identifiers of rows, sixteen bytes each."""
@@ -181,7 +192,7 @@ def parts(rows: bytes) -> list[bytes]:
 
 def packed(keys: Iterable[UUID]) -> bytes:
     """Pack identifiers for storage: sorted, so that the same rows are the same bytes."""
-    return b"".join(sorted(key.bytes for key in keys))
+    return b"".join([number.to_bytes(BYTES) for number in sorted([key.int for key in keys])])
 
 
 class KeyItem(BaseModel):

@@ -5,10 +5,24 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
+from hashlib import sha256
 from itertools import pairwise, takewhile
 
-from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader, require_field
-from taizhang.domain.reports.fields.scope import NUMBER_PATTERN, CountedNumber, FieldValue, FieldValues, Subject
+from django.utils.translation import override
+
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader, find_group, require_field
+from taizhang.domain.reports.fields.counts import WITHHELD, cite, describe_coverage
+from taizhang.domain.reports.fields.scope import (
+    DOCUMENT_LANGUAGE,
+    NO_VALUE,
+    NUMBER_PATTERN,
+    CountedNumber,
+    FieldValue,
+    FieldValues,
+    Subject,
+)
+from taizhang.domain.reports.fields.tables import find_parameters, name_table
 from taizhang.domain.reports.typesetting.document import (
     Block,
     Chart,
@@ -28,7 +42,10 @@ HEADING_PATTERNS = tuple(
 )
 OPTIONAL_HINT = re.compile(r"（选填[：:][^{}]*）")  # stands for a paragraph that may stay empty, and is never printed
 IF_ANY = "（如有）"  # begins a paragraph that is printed only if one of its numbers counts something
-SILENT_AT_ZERO = re.compile(r"\.waived$|^(movements|organizations)\.")  # of these, “，免办0次” tells nothing
+SILENT_AT_ZERO = re.compile(r"\.waived$|^(movements|organizations)\.\w+$")  # of these, “，免办0项” tells nothing
+UNIT_WORD = re.compile(r"^(人次|学时|[项次个名人场元分岁])(?=[，。；、]|$)")
+LINE_NUMBER = re.compile(r"\[\d+\]")
+LONGEST_KEY = 80  # of a citation
 CLAUSE_START, CLAUSE_END = re.compile(r"，[^，。；：（）]*$"), re.compile(r"[项次个名](?=[，。；])")
 TABLE_MARKER = re.compile(r"【表[：:]\s*(\S(?:.*\S)?)\s*】")  # the editor's script uses it too
 
@@ -48,16 +65,18 @@ class FilledWording:
     title: str
     blocks: tuple[Block, ...]
     citations: dict[str, CountedNumber]
+    coverage: str  # what its numbers cover, if the wording leaves something unsaid
+    withheld_tables: tuple[str, ...]  # the beginnings of the keys that they would have
 
 
-def check_wording(wording: Wording, of: Subject) -> None:
+def check_wording(wording: Wording, of: Subject, catalogue: Catalogue | None = None) -> None:
     """Refuse a wording with a missing brace, an unknown field, or two groups that repeat in one line."""
-    for text in (wording.title, *(text for block in wording.blocks for text in _lines_of(block))):
+    for text in _list_lines(wording):
         _require_closed(text)
         for name in FIELD.findall(text):
-            require_field(name, of)
-        repeated_group(text)
-    if group := repeated_group(wording.title):
+            require_field(name, of, catalogue)
+        repeated_group(text, of)
+    if group := repeated_group(wording.title, of):
         raise Refused(
             N_("“{group}” is listed one by one, so it cannot appear in the title."),
             N_("Put it in its own paragraph."),
@@ -79,10 +98,10 @@ def _require_closed(text: str) -> None:
         )
 
 
-def repeated_group(text: str) -> str:
+def repeated_group(text: str, of: Subject) -> str:
     """Return the group that makes a line repeat, or an empty text."""
     names = FIELD.findall(text)
-    groups = sorted({name.partition(".")[0] for name in names if FIELD_GROUPS[name.partition(".")[0]].many})
+    groups = sorted({name.partition(".")[0] for name in names if _repeats(name, of)})
     if len(groups) > 1:
         raise Refused(
             N_("One line uses {groups}, which each repeat separately."),
@@ -93,12 +112,40 @@ def repeated_group(text: str) -> str:
     return groups[0] if groups else ""
 
 
+def list_fields(wording: Wording) -> list[str]:
+    """List the fields that a wording names, each once."""
+    return list(dict.fromkeys(field for text in _list_lines(wording) for field in FIELD.findall(text)))
+
+
+def build_key(field: str) -> str:
+    """Return the key under which the number of a field is cited."""
+    return field if len(field) <= LONGEST_KEY else sha256(field.encode()).hexdigest()
+
+
+def strip_line(key: str) -> str:
+    """Return the key of a number without its line: a new unit moves the lines below it."""
+    return LINE_NUMBER.sub("", key)
+
+
+def list_cited_keys(blocks: Iterable[Block]) -> Iterator[str]:
+    """Yield the keys of the printed numbers in reading order."""
+    for block in blocks:
+        cells = [block.runs] if isinstance(block, Paragraph) else []
+        cells += [cell for row in block.rows for cell in row] if isinstance(block, Table) else []
+        yield from (run.citation for runs in cells for run in runs if isinstance(run, Number))
+
+
 def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
     """Fill in the numbers of a scope."""
-    check_wording(wording, fields.of)
-    writer = _Writer(fields)
-    blocks = drop_empty_headings(wording.blocks, [tuple(writer.block(block)) for block in wording.blocks])
-    return FilledWording(plain_text(writer.runs(wording.title, {}, "")), blocks, writer.citations)
+    with override(DOCUMENT_LANGUAGE):
+        check_wording(wording, fields.of, fields.catalogue)
+        fields.load(list_fields(wording))
+        writer = _Writer(fields)
+        blocks = drop_empty_headings(wording.blocks, [tuple(writer.block(block)) for block in wording.blocks])
+        title = plain_text(writer.runs(wording.title, {}, ""))
+        printed = [writer.citations[key] for key in list_cited_keys(blocks)]
+        coverage = describe_coverage(printed, fields.of, has_tables=any(map(find_parameters, wording.blocks)))
+        return FilledWording(title, blocks, writer.citations, coverage, tuple(writer.withheld_tables))
 
 
 def drop_empty_headings(written: Sequence[Block], filled: Sequence[tuple[Block, ...]]) -> tuple[Block, ...]:
@@ -144,16 +191,28 @@ class _Writer:
     def __init__(self, fields: FieldReader) -> None:
         self.fields = fields
         self.citations: dict[str, CountedNumber] = {}
+        self.withheld_tables: list[str] = []
 
     def block(self, block: Block) -> Iterator[Block]:
         """Yield a block, repeated as needed."""
-        if isinstance(block, Table):
+        if isinstance(block, Table) and find_parameters(block):
+            yield from self._indicators(block)
+        elif isinstance(block, Table):
             rows = tuple(row for written in block.rows for row in self._rows(written))
             yield from [replace(block, rows=rows, numeric=_find_numeric_columns(rows))] if rows else []
         elif isinstance(block, Paragraph):
             yield from self._paragraphs(block)
         else:
             yield block
+
+    def _indicators(self, block: Table) -> Iterator[Block]:
+        parameters = find_parameters(block)
+        if table := self.fields.read_table(parameters):
+            self.citations |= {key: replace(cite(number, what), noted=None) for key, what, number in table.list_cells()}
+            yield from table.list_blocks(block.caption)
+        else:
+            self.withheld_tables.append(name_table(parameters))
+            yield Paragraph((block.caption + WITHHELD,))
 
     def _paragraphs(self, block: Paragraph) -> Iterator[Block]:
         text = block.text
@@ -169,11 +228,10 @@ class _Writer:
             if not self._counts_something(text):
                 return
         for line, place in self._repeated(text):
-            yield Paragraph(_drop_zero_clauses(self.runs(text, line, place)), block.level)
+            yield Paragraph(_drop_units(_drop_zero_clauses(self.runs(text, line, place))), block.level)
 
     def _counts_something(self, text: str) -> bool:
-        fields = (field.partition(".") for field in FIELD.findall(text))
-        values = (line[name] for group, _dot, name in fields for line in self.fields.lines(group))
+        values = (self._read(field, line) for line, _place in self._repeated(text) for field in FIELD.findall(text))
         return any(isinstance(value, CountedNumber) and value.rows for value in values)
 
     def _rows(self, row: tuple[tuple[Run, ...], ...]) -> Iterator[tuple[tuple[Run, ...], ...]]:
@@ -181,7 +239,7 @@ class _Writer:
             yield tuple(self.runs(plain_text(cell), line, place) for cell in row)
 
     def _repeated(self, text: str) -> Iterable[tuple[FieldValues, str]]:
-        group = repeated_group(text)
+        group = repeated_group(text, self.fields.of)
         if not group:
             return [({}, "")]
         return [(values, f"{group}[{number}]") for number, values in enumerate(self.fields.lines(group), 1)]
@@ -193,10 +251,12 @@ class _Writer:
             if part % 2 == 0:
                 found.append(piece)
                 continue
-            group, _dot, name = piece.partition(".")
-            value = line[name] if FIELD_GROUPS[group].many else self.fields.one(piece)
-            found.append(self._cited(value, f"{place}.{name}" if place else piece))
+            key = f"{place}.{piece.partition('.')[2]}" if _repeats(piece, self.fields.of) else build_key(piece)
+            found.append(self._cited(self._read(piece, line), key))
         return tuple(run for run in found if run != "")
+
+    def _read(self, field: str, line: FieldValues) -> FieldValue:
+        return line[field.partition(".")[2]] if _repeats(field, self.fields.of) else self.fields.one(field)
 
     def _cited(self, value: FieldValue, key: str) -> Run:
         if isinstance(value, CountedNumber):
@@ -216,12 +276,28 @@ def _drop_zero_clauses(runs: tuple[Run, ...]) -> tuple[Run, ...]:
     kept = list(runs)
     for position in range(1, len(kept) - 1):
         before, number, after = kept[position - 1 : position + 2]
-        is_zero = isinstance(number, Number) and number.text == "0" and SILENT_AT_ZERO.search(number.citation)
+        is_zero = (
+            isinstance(number, Number) and number.text in ("0", *NO_VALUE) and SILENT_AT_ZERO.search(number.citation)
+        )
         if is_zero and isinstance(before, str) and isinstance(after, str):
             start, end = CLAUSE_START.search(before), CLAUSE_END.match(after)
             if start and end:
                 kept[position - 1 : position + 2] = before[: start.start()], "", after[end.end() :]
     return tuple(run for run in kept if run != "")
+
+
+def _drop_units(runs: tuple[Run, ...]) -> tuple[Run, ...]:
+    """Leave out the unit after a number that has no value."""
+    kept = list(runs)
+    for position, (number, after) in enumerate(pairwise(runs), 1):
+        if isinstance(number, Number) and number.text in NO_VALUE and isinstance(after, str):
+            kept[position] = UNIT_WORD.sub("", after)
+    return tuple(kept)
+
+
+def _repeats(field: str, of: Subject) -> bool:
+    group = find_group(field, of)
+    return group is not None and group.many
 
 
 def _find_numeric_columns(rows: Sequence[tuple[tuple[Run, ...], ...]]) -> frozenset[int]:
@@ -232,11 +308,13 @@ def _find_numeric_columns(rows: Sequence[tuple[tuple[Run, ...], ...]]) -> frozen
     )
 
 
-def _lines_of(block: Block) -> Iterator[str]:
-    if isinstance(block, Paragraph):
-        yield block.text
-    elif isinstance(block, Table):
-        yield from ("".join(map(plain_text, row)) for row in block.rows)
+def _list_lines(wording: Wording) -> Iterator[str]:
+    yield wording.title
+    for block in wording.blocks:
+        if isinstance(block, Paragraph):
+            yield block.text
+        elif isinstance(block, Table) and not find_parameters(block):
+            yield from ("".join(map(plain_text, row)) for row in block.rows)
 
 
 def parse_paragraph(text: str) -> Paragraph:

@@ -116,23 +116,6 @@ def list_standings(
     }
 
 
-def check_hours(path: str, on: date, known_on: date | None = None) -> dict[str, bool]:
-    """Check for each membership at or below a path that owes hours whether they are reached."""
-    rule = find_hours_rule(on)
-    branches = list_standings(path, rule, on, known_on, date(on.year, 1, 1)) if rule else {}
-    people = (
-        {key: person for owed in _load_targets(path, rule.norm, on).values() for key, person, _owed in owed}
-        if rule
-        else {}
-    )
-    return {
-        people[key]: outcome is Outcome.MET
-        for standings in branches.values()
-        for key, outcome, _minutes in standings
-        if outcome is not Outcome.NOT_APPLICABLE
-    }
-
-
 def find_records_version() -> str:
     """Return the hash of the last audit entry that may have changed a standing record; their tables are not tracked."""
     entries = AuditEntry.objects.filter(verb__startswith="records.").exclude(verb="records.approve")

@@ -11,23 +11,28 @@ from django.urls import reverse
 from django.utils import timezone
 
 from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.documents import find_hints, find_kind, report_wording
 from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader
+from taizhang.domain.reports.fields.counts import NOTE_START
 from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reports.fields.tables import find_parameters
 from taizhang.domain.reports.models import Citation, Report
 from taizhang.domain.reports.typesetting.document import Block, Chart, Document, Number, Paragraph, Run, Table
 from taizhang.domain.reports.wording import (
     HEADING_PATTERNS,
     TABLE_MARKER,
     Wording,
+    build_key,
     is_optional,
     parse_paragraph,
+    strip_line,
     table_marker,
     wording_as_text,
 )
 from taizhang.kernel.periods import Period
-from taizhang.web.reports.field_names import list_field_names, name_fields
+from taizhang.web.reports.field_names import NAMED_TERM, list_field_names, name_fields
 
 NAME = re.compile(r"(〖[^〖〗]+〗)")
 HEADING_GROUPS = ("period", "office")  # known without a query
@@ -46,8 +51,9 @@ class Chip:
 
     @property
     def label(self) -> str:
-        """The name without its brackets."""
-        return self.name[1:-1]
+        """The name without its brackets, and without the code of a term."""
+        term = NAMED_TERM.fullmatch(self.name)
+        return term[1] if term else self.name[1:-1]
 
 
 @dataclass(frozen=True, slots=True)
@@ -66,7 +72,7 @@ class Figure:
 
     name: str
     label: str
-    block: Block | None = None
+    blocks: Sequence[Block] = ()
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +83,7 @@ class Editor:
     lines: Sequence[Line | Figure]
     chips: Mapping[str, Sequence[Chip]]
     figures: Sequence[Figure]
+    coverage: str  # the note that is printed after the text
     heading_patterns: Sequence[str] = tuple(pattern.pattern for pattern in HEADING_PATTERNS)
     table_pattern: str = TABLE_MARKER.pattern
 
@@ -84,7 +91,8 @@ class Editor:
 def build_texts(report: Report) -> dict[str, str]:
     """Return the title and text of a report as its form holds them."""
     wording = report_wording(report)
-    return {"title": name_fields(wording.title), "text": name_fields(wording_as_text(wording))}
+    catalogue = Catalogue(timezone.localdate(report.as_of))
+    return {"title": name_fields(wording.title, catalogue), "text": name_fields(wording_as_text(wording), catalogue)}
 
 
 def find_report_tables(report: Report) -> list[Table]:
@@ -104,16 +112,21 @@ class EditorBuilder:
         self.citations = {citation.key: citation for citation in citations}
         self.paragraphs = [block for block in document.blocks if isinstance(block, Paragraph)]
         self.hints = find_hints(find_kind(report.kind).wording)
+        self.catalogue = Catalogue(timezone.localdate(report.as_of))
         self.chips = self._build_chips(report)
         self.figures = {figure.name: figure for figure in _list_figures(report, document)}
 
     def build(self, title: str, text: str) -> Editor:
         """Lay out a title and a text, stored or just typed."""
-        lines = [self._build_line(line.strip()) for line in name_fields(text).splitlines() if line.strip()]
+        named = name_fields(text, self.catalogue)
+        lines = [self._build_line(line.strip()) for line in named.splitlines() if line.strip()]
         groups: dict[str, list[Chip]] = {}
         for chip in self.chips.values():
             groups.setdefault(chip.group, []).append(chip)
-        return Editor(Line(self._split(name_fields(title))), lines or [Line()], groups, list(self.figures.values()))
+        last = self.paragraphs[-1].text if self.paragraphs else ""
+        coverage = last if last.startswith(NOTE_START) and last not in text else ""
+        heading = Line(self._split(name_fields(title, self.catalogue)))
+        return Editor(heading, lines or [Line()], groups, list(self.figures.values()), coverage)
 
     def _build_chips(self, report: Report) -> dict[str, Chip]:
         values: dict[str, Run] = dict(_read_headings(report))
@@ -136,11 +149,18 @@ class EditorBuilder:
         printed = [block for block in self.paragraphs if block.level == paragraph.level and _fits(parts, block.runs)]
         if printed:
             parts = tuple(self._fill_part(part, run) for part, run in zip(parts, printed[0].runs, strict=True))
-        repeats = any(isinstance(part, Chip) and FIELD_GROUPS[part.group].many for part in parts)
+        repeats = any(isinstance(part, Chip) and part.group and FIELD_GROUPS[part.group].many for part in parts)
         return Line((number, *parts), paragraph.level, repeats=tuple(printed[1:]) if repeats else ())
 
     def _split(self, text: str) -> tuple[str | Chip, ...]:
-        return tuple(self.chips.get(piece, piece) for piece in NAME.split(text) if piece)
+        return tuple(self.chips.get(piece) or self._read_term(piece) for piece in NAME.split(text) if piece)
+
+    def _read_term(self, piece: str) -> str | Chip:
+        term = NAMED_TERM.fullmatch(piece)
+        if term is None:
+            return piece
+        citation = self.citations.get(build_key(term[2]))
+        return self._fill(Chip(piece, term[2], ""), Number(citation.text, citation.key) if citation else "")
 
     def _fill_part(self, part: str | Chip, run: Run) -> str | Chip:
         return self._fill(part, run) if isinstance(part, Chip) and not part.value else part
@@ -162,13 +182,22 @@ def _read_headings(report: Report) -> Iterator[tuple[str, str]]:
 
 
 def _list_figures(report: Report, document: Document) -> Iterator[Figure]:
-    tables = {block.caption: block for block in document.blocks if isinstance(block, Table)}
     for table in find_report_tables(report):
-        yield Figure(table_marker(table.caption), table.caption, tables.get(table.caption))
-    chart = next((block for block in document.blocks if isinstance(block, Chart)), None)
+        yield Figure(table_marker(table.caption), table.caption, _find_printed(table, document))
+    charts = [block for block in document.blocks if isinstance(block, Chart)]
     names = list_field_names()
     for part, (label, _en) in FIELD_GROUPS[CHART_GROUP].parts.items():
-        yield Figure(names[f"{CHART_GROUP}.{part}"], label, chart)
+        yield Figure(names[f"{CHART_GROUP}.{part}"], label, charts[:1])
+
+
+def _find_printed(table: Table, document: Document) -> Sequence[Block]:
+    """Find what a table of the wording became. One of indicators runs up to the paragraph of its notes."""
+    blocks = document.blocks
+    for first, block in enumerate(blocks):
+        if isinstance(block, Table) and block.caption == table.caption:
+            paragraphs = (place for place in range(first, len(blocks)) if isinstance(blocks[place], Paragraph))
+            return blocks[first : next(paragraphs) + 1] if find_parameters(table) else [block]
+    return ()
 
 
 def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:
@@ -179,4 +208,4 @@ def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:
 def _is_printed_as(part: str | Chip, run: Run) -> bool:
     if isinstance(part, str):
         return part == run
-    return isinstance(run, str) or re.sub(r"\[\d+]", "", run.citation) == part.field
+    return isinstance(run, str) or strip_line(run.citation) == build_key(part.field)

@@ -4,13 +4,19 @@ import re
 from collections import Counter
 from collections.abc import Mapping
 
+from django.utils.translation import override
+
 from taizhang.core.cache import per_request
-from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, find_groups
-from taizhang.domain.reports.fields.scope import Subject
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, TERM_GROUP, TERM_PREFIX, find_groups
+from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, Subject
 from taizhang.domain.reports.wording import FIELD
 from taizhang.kernel.errors import N_, Refused
 
 NAMED_FIELD = re.compile(r"〖([^〖〗·]+)·([^〖〗]+)〗")
+NAMED_TERM = re.compile(rf"〖{TERM_GROUP}·([^〖〗｜]+)｜([^〖〗{{}}]+)〗")  # with its label and its field
+RESERVED = re.compile("[〖〗｜{}]")
 
 
 @per_request
@@ -30,10 +36,31 @@ def list_named_fields() -> Mapping[str, str]:
     return {name: field for field, name in list_field_names().items()}
 
 
-def name_fields(text: str) -> str:
+def write_term(term: Term) -> str:
+    """Return the field of a term: its code, with a prefix if a supplied field of that name means something else."""
+    name, _dot, part = term.code.partition(".")
+    group = FIELD_GROUPS.get(name)
+    is_taken = group is not None and part in group.parts and group.terms.get(part) != term.code
+    return TERM_PREFIX + term.code if is_taken else term.code
+
+
+def name_term(term: Term, field: str) -> str:
+    """Return the name of a term. There are too many to list, so the name carries the field."""
+    with override(DOCUMENT_LANGUAGE):
+        return f"〖{TERM_GROUP}·{RESERVED.sub('', term.label)}｜{field}〗"
+
+
+def name_fields(text: str, catalogue: Catalogue) -> str:
     """Replace the fields of a text with their names; an unknown one stays."""
     names = list_field_names()
-    return FIELD.sub(lambda match: names.get(match[1], match[0]), text)
+
+    def name(match: re.Match[str]) -> str:
+        if match[1] in names:
+            return names[match[1]]
+        term = catalogue.find(match[1].removeprefix(TERM_PREFIX))
+        return name_term(term, match[1]) if term else match[0]
+
+    return FIELD.sub(name, text)
 
 
 def read_field_names(text: str) -> str:
@@ -45,6 +72,8 @@ def read_field_names(text: str) -> str:
 def _read_name(match: re.Match[str], fields: Mapping[str, str]) -> str:
     if match[0] in fields:
         return "{{" + fields[match[0]] + "}}"
+    if term := NAMED_TERM.fullmatch(match[0]):
+        return "{{" + term[2] + "}}"
     alike = [name for name in fields if name.startswith(f"〖{match[1]}·")]
     raise Refused(
         N_("There is no document field called “{field}”."),

@@ -64,6 +64,17 @@ class WordingForm(forms.Form):
     )
 
 
+class TableForm(forms.Form):
+    """Into which draft a table goes, and under which title."""
+
+    report = forms.ChoiceField(label=_("Draft to insert it into"))
+    caption = forms.CharField(label=_("Title of the table"), max_length=60)
+
+    def __init__(self, *given: Any, drafts: list[tuple[str, str]], **more: Any) -> None:
+        super().__init__(*given, **more)
+        self.fields["report"].choices = drafts  # type: ignore[attr-defined]  # the stubs know no choice there
+
+
 class HandoverForm(forms.Form):
     """To whom a report is passed."""
 

@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from taizhang.web.reports.views import drafts, moves, printouts, reports, templates, verification
+from taizhang.web.reports.views import drafts, indicators, moves, printouts, reports, templates, verification
 
 app_name = "reports"
 ONE = "reports/<uuid:key>/"
@@ -11,6 +11,8 @@ PRINTOUT = "printouts/<str:kind>.<str:ending>"
 urlpatterns = [
     path("reports/", reports.report_list, name="list"),
     path("reports/new/", drafts.report_create, name="new"),
+    path("reports/indicators/", indicators.term_list, name="terms"),
+    path("reports/tables/new/", indicators.table_insertion, name="new_table"),
     path("reports/verification/", verification.file_verification, name="verification"),
     path("reports/code/<str:code>/", verification.code_detail, name="code"),
     path("reports/templates/", templates.template_list, name="templates"),

@@ -2,7 +2,18 @@
 
 from collections.abc import Iterator
 
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.reports.fields.catalogue import TERM_PREFIX, FieldReader
+from taizhang.domain.reports.fields.scope import CountedNumber, Scope
 from taizhang.domain.reports.typesetting.document import Block, Document, Paragraph, Table, plain_text
+from taizhang.domain.reports.wording import build_key, fill_wording, parse_wording
+
+
+def quote_terms(codes, place, period, today, account=None) -> dict[str, CountedNumber]:
+    """Fill a report's wording that names some terms, and return its numbers by their codes."""
+    wording = parse_wording("情况", "\n".join("{{" + TERM_PREFIX + code + "}}" for code in codes), [])
+    filled = fill_wording(wording, FieldReader(Scope(place, period, today, user=Viewer(account, today, today))))
+    return {code: filled.citations[build_key(TERM_PREFIX + code)] for code in codes}
 
 
 def list_texts(document: Document) -> Iterator[str]:

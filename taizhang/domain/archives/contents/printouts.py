@@ -12,6 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.parts import NOT_PERMITTED, Folder, Item, Omission
 from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.records.models import Activity, ActivityQuerySet, PlacedActivity
 from taizhang.domain.reports.documents import compose_printout, find_kind
 from taizhang.domain.reports.fields.printouts import SEPARATOR
@@ -57,7 +58,8 @@ def _find_last_day(folder: Folder) -> date:
 
 
 def _typeset_printout(folder: Folder, kind: str, name: str) -> Item:
-    document = compose_printout(find_kind(kind), folder.place.organization, folder.year, folder.on)
+    user = Viewer(folder.reader.account, folder.on, folder.on)
+    document = compose_printout(find_kind(kind), folder.place.organization, folder.year, folder.on, user=user)
     remark = gettext("PDF/A. Members as of {day}.").format(day=format_day(_find_last_day(folder)))
     return Item(f"{name}.pdf", typeset(document, "pdf", made_on=folder.on), remark)
 
@@ -79,7 +81,10 @@ def _bind(folder: Folder, records: Sequence[PlacedActivity]) -> Item:
 
 def _compose_minutes(folder: Folder, record: PlacedActivity, known_on: date) -> Annex:
     """Compose the minutes of one gathering, with its rolls and with what a later reader should know of the record."""
-    minutes = compose_printout(find_kind("minutes"), folder.place.organization, folder.year, folder.on, record.pk)
+    user = Viewer(folder.reader.account, folder.on, folder.on)
+    minutes = compose_printout(
+        find_kind("minutes"), folder.place.organization, folder.year, folder.on, record.pk, user=user
+    )
     lines = [roll.label + gettext(": ") + SEPARATOR.join(roll.names) for roll in minutes.rolls]
     if record.submission.state != State.APPROVED:
         lines.append(gettext("(This record had not been reviewed when the archive was made.)"))

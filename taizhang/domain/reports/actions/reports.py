@@ -26,6 +26,7 @@ from taizhang.domain.reports.documents import (
     compose_document,
     find_hints,
     find_kind,
+    find_writer,
     fingerprint,
     pack_wording,
     refuse_burdens,
@@ -204,7 +205,7 @@ def fill_report(report: Report, wording: Wording, by: Actor, *, same_hand: bool 
     """Fill the wording with current numbers and save both; its author may not check it."""
     form = find_kind(report.kind)
     scope = build_scope(report.organization, Period.parse(report.period), by.on, form)
-    document, filled = compose_document(form, wording, replace(scope, about=report.pk))
+    document, filled = compose_document(form, wording, replace(scope, about=report.pk, user=find_writer(by)))
     refuse_burdens(filled, form)
     report.title, report.as_of = document.title[:200], by.at
     report.wording, report.content = pack_wording(wording), pack_document(document)

@@ -10,8 +10,10 @@ from django.db.models import Max
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.reports.documents import DocumentKind, pack_wording, refuse_burdens
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.reports.documents import DocumentKind, find_writer, pack_wording, refuse_burdens
 from taizhang.domain.reports.fields.catalogue import SampleReader
+from taizhang.domain.reports.fields.scope import Scope
 from taizhang.domain.reports.models import Template
 from taizhang.domain.reports.wording import Wording, fill_wording
 from taizhang.kernel.errors import N_, Refused
@@ -23,7 +25,8 @@ def upload_template(
     *, kind: DocumentKind, office: Organization, wording: Wording, id: UUID | None = None, by: Actor
 ) -> Template:
     """Save a wording as the next version; refuse it if it gives no document."""
-    refuse_burdens(fill_wording(wording, SampleReader(kind.of)), kind)
+    scope = Scope(find_nearest_place(office.pk, by.on), kind.due(by.on), by.on, kind.of, user=find_writer(by))
+    refuse_burdens(fill_wording(wording, SampleReader(scope)), kind)
     return add_template_version(kind=kind.code, office=office, wording=pack_wording(wording), id=id, by=by)
 
 

@@ -2,9 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cache
 
+from taizhang.domain.indicators.access import Access
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.listings import ListingCalculation
+from taizhang.domain.indicators.tables import build_table
+from taizhang.domain.indicators.terms import AND
+from taizhang.domain.reports.fields.counts import WITHHELD, CountedGroup, cite
 from taizhang.domain.reports.fields.headings import read_office, read_period
 from taizhang.domain.reports.fields.office_groups import (
     ASSESSMENT_FIELDS,
@@ -15,10 +22,20 @@ from taizhang.domain.reports.fields.office_groups import (
     YEAR_FIELDS,
 )
 from taizhang.domain.reports.fields.printout_groups import MEMBER_FIELDS, MINUTES_FIELDS, ROSTER_FIELDS
-from taizhang.domain.reports.fields.scope import FieldGroup, FieldValue, FieldValues, Scope, Subject
+from taizhang.domain.reports.fields.scope import (
+    CountedNumber,
+    FieldGroup,
+    FieldValue,
+    FieldValues,
+    Scope,
+    Subject,
+)
+from taizhang.domain.reports.fields.tables import PrintedTable, name_table, read_query
 from taizhang.domain.reports.typesetting.document import Chart
 from taizhang.kernel.errors import N_, Refused
 
+TERM_GROUP = "指标"  # what the editor calls the group of all terms
+TERM_PREFIX = "indicator:"  # before the code of a term that a supplied field has as its name
 FIELD_GROUPS: dict[str, FieldGroup] = {
     "period": FieldGroup(
         "期间",
@@ -58,12 +75,23 @@ def find_groups(of: Subject) -> Mapping[str, FieldGroup]:
     return {name: group for name, group in FIELD_GROUPS.items() if group.of in (None, of)}
 
 
-def require_field(field: str, of: Subject) -> None:
-    """Refuse a name that is no field of such documents, with those of its group or the groups there are."""
+def find_group(field: str, of: Subject) -> FieldGroup | None:
+    """Find the group of a supplied field; None for any other name, which may be the code of a term."""
     name, _dot, part = field.partition(".")
     group = find_groups(of).get(name)
-    if group is not None and part in group.parts:
+    return group if group and part in group.parts else None
+
+
+def require_field(field: str, of: Subject, catalogue: Catalogue | None = None) -> None:
+    """Refuse a name that is neither a field of such documents nor a term of a catalogue."""
+    if find_group(field, of):
         return
+    code = field.removeprefix(TERM_PREFIX)
+    if catalogue and catalogue.find(code.partition(AND)[0]):
+        catalogue.parse(code)
+        return
+    name = field.partition(".")[0]
+    group = find_groups(of).get(name)
     raise Refused(
         N_("There is no document field called “{field}”."),
         N_("Choose one of: {known}."),
@@ -74,30 +102,83 @@ def require_field(field: str, of: Subject) -> None:
 
 
 class FieldReader:
-    """The values of one scope, each group computed when it is first named."""
+    """The values of one scope. A term that its user may not see is refused or, if it `withholds`, left out."""
 
-    def __init__(self, scope: Scope) -> None:
-        self.scope, self.of = scope, scope.of
+    def __init__(self, scope: Scope, *, withholds: bool = False) -> None:
+        self.scope = scope
+        self.of = scope.of
+        self.catalogue = scope.catalogue
+        self._withholds = withholds
         self._groups: dict[str, Sequence[FieldValues]] = {}
+        self._terms: dict[str, CountedNumber] = {}
+
+    def load(self, fields: Iterable[str]) -> None:
+        """Calculate the fields of a wording together, so that each subject is queried once."""
+        parts = defaultdict[str, set[str]](set)
+        terms = []
+        for field in fields:
+            name, _dot, part = field.partition(".")
+            if (group := find_group(field, self.of)) is None:
+                terms.append(field)
+            elif group.terms:
+                parts[name].add(part)
+        self._count_groups(parts)
+        self._count_terms(terms)
 
     def one(self, field: str) -> FieldValue:
-        """Return a non-repeating field's value."""
+        """Return the value of a term that was loaded, or of a field that does not repeat."""
         name, _dot, part = field.partition(".")
-        return self.lines(name)[0][part]
+        return self._terms.get(field) or self.lines(name)[0][part]
 
     def lines(self, name: str) -> Sequence[FieldValues]:
         """Return a group's lines; one that does not repeat has one."""
-        if name not in self._groups:
-            loaded = FIELD_GROUPS[name].load(self.scope)
+        group = FIELD_GROUPS[name]
+        if name not in self._groups and group.load:
+            loaded = group.load(self.scope)
             self._groups[name] = [loaded] if isinstance(loaded, Mapping) else loaded
+        elif name not in self._groups:
+            self._count_groups({name: group.parts})
         return self._groups[name]
+
+    def read_table(self, parameters: str) -> PrintedTable | None:
+        """Calculate a table of indicators; None if it is withheld."""
+        query = read_query(parameters, self.scope)
+        try:
+            table = build_table(query, self.scope.viewer, calculate=ListingCalculation)
+        except Refused as refusal:
+            if self._withholds and refusal.code == "indicators.forbidden":
+                return None
+            raise
+        return PrintedTable(table, name_table(parameters))
+
+    def _count_groups(self, parts: Mapping[str, Collection[str]]) -> None:
+        groups = {name: CountedGroup(FIELD_GROUPS[name], named, self.scope) for name, named in parts.items()}
+        self.scope.calculation.load(wanted for group in groups.values() for wanted in group.list_wanted())
+        self._groups |= {name: list(group.read_lines()) for name, group in groups.items()}
+
+    def _count_terms(self, fields: Iterable[str]) -> None:
+        calculation = ListingCalculation(self.scope.viewer, self.scope.place)
+        wanted = {}
+        for field in fields:
+            term = self.catalogue.parse(field.removeprefix(TERM_PREFIX))
+            if self._withholds and not calculation.access.may_see(term):
+                self._terms[field] = CountedNumber(WITHHELD, term.label, "", ())
+            else:
+                wanted[field] = (term, self.scope.find_days(term))
+        calculation.load(wanted.values())
+        self._terms |= {field: cite(calculation.read(*pair)) for field, pair in wanted.items()}
 
 
 class SampleReader(FieldReader):
     """Sample values for trying a wording before any data fill it: a character each, or an empty chart."""
 
-    def __init__(self, of: Subject) -> None:
-        self.of = of
+    def load(self, fields: Iterable[str]) -> None:
+        """Refuse a term that the user may not see, since nobody of the office could then begin a document."""
+        access = Access(self.scope.viewer, self.scope.place)
+        for field in fields:
+            if find_group(field, self.of) is None:
+                access.require(self.catalogue.parse(field.removeprefix(TERM_PREFIX)))
+                self._terms[field] = CountedNumber("0", "", "", ())
 
     def lines(self, name: str) -> Sequence[FieldValues]:
         """Return a sample line."""

@@ -3,42 +3,66 @@
 from __future__ import annotations
 
 from taizhang.domain.reports.fields.offices import (
-    DUTY_PARTS,
-    all_duties,
     assessment_summary,
     best_results,
-    count_findings,
-    count_gatherings,
-    count_visits,
-    duties_by_category,
-    duties_by_institution,
     duties_by_month,
-    duties_by_unit,
     findings_by_clause,
     key_items,
     latest_gatherings,
+    list_categories,
     list_findings,
+    list_institutions,
+    list_units,
     results_by_grade,
 )
-from taizhang.domain.reports.fields.scope import FieldGroup
-from taizhang.domain.reports.fields.years import (
-    MOVEMENT_PARTS,
-    ORGANIZATION_PARTS,
-    compare_with_previous,
-    count_movements,
-    count_organizations,
-)
+from taizhang.domain.reports.fields.scope import FieldGroup, build_counted_group, repeat_group
+from taizhang.domain.reports.fields.years import compare_with_previous
 
-NAMED_DUTY_PARTS = {"name": ("名称", "name"), **DUTY_PARTS}
+DUTY_PARTS = {
+    "owed": ("应完成", "owed"),
+    "met": ("已完成", "met"),
+    "waiting": ("待审核", "awaiting review"),
+    "unrecorded": ("未记录", "not recorded"),
+    "rate": ("完成率", "completion"),
+    "on_time": ("按期完成", "met in time"),
+    "on_time_rate": ("按期率", "met in time, rate"),
+    "overdue": ("逾期未完成", "overdue"),
+    "waived": ("免办", "waived"),
+}
+ORGANIZATION_PARTS = {
+    "all": ("合计", "all"),
+    "committees": ("党委", "committees"),
+    "general": ("党总支", "general branches"),
+    "branches": ("党支部", "branches"),
+    "added": ("新建或划入", "founded or moved in"),
+    "gone": ("撤并或划出", "closed, merged or moved out"),
+}
+MOVEMENT_PARTS = {
+    "recruited": ("发展党员", "admitted"),
+    "moved_in": ("转入", "transferred in"),
+    "restored": ("恢复党籍", "restored"),
+    "entered": ("补录", "entered from a roster"),
+    "moved_out": ("转出", "transferred out"),
+    "died": ("去世", "died"),
+    "left_party": ("出党", "left the Party"),
+    "suspended": ("停止党籍", "suspended"),
+    "unstated": ("其他减少", "left without a ground"),
+}
+DUTY_LINES = {
+    "institutions": ("各项制度", "institutions", list_institutions),
+    "categories": ("四类组织", "categories", list_categories),
+    "units": ("下级单位", "units below", list_units),
+}
 DUTY_FIELDS = {
-    "duties": FieldGroup("制度事项", "duties", DUTY_PARTS, all_duties),
-    "institutions": FieldGroup("各项制度", "institutions", NAMED_DUTY_PARTS, duties_by_institution, many=True),
-    "categories": FieldGroup("四类组织", "categories", NAMED_DUTY_PARTS, duties_by_category, many=True),
-    "units": FieldGroup("下级单位", "units below", NAMED_DUTY_PARTS, duties_by_unit, many=True),
+    "duties": build_counted_group("制度事项", "duties", DUTY_PARTS, "duties.{}"),
+    **{
+        name: repeat_group(build_counted_group(zh, en, DUTY_PARTS, "duties.{}"), split, "owed", "waived")
+        for name, (zh, en, split) in DUTY_LINES.items()
+    },
     "charts": FieldGroup("图表", "charts", {"completion": ("各月完成率", "completion by month")}, duties_by_month),
 }
 GATHERING_FIELDS = {
-    "gatherings": FieldGroup(
+    "gatherings": build_counted_group(
         "开展活动",
         "gatherings",
         {
@@ -47,7 +71,7 @@ GATHERING_FIELDS = {
             "present": ("到会人次", "attendances"),
             "attendance": ("到会率", "attendance"),
         },
-        count_gatherings,
+        "gatherings.{}",
     ),
     "latest": FieldGroup(
         "近期活动",
@@ -83,7 +107,7 @@ ASSESSMENT_FIELDS = {
     ),
 }
 SUPERVISION_FIELDS = {
-    "visits": FieldGroup(
+    "visits": build_counted_group(
         "督导检查",
         "visits",
         {
@@ -93,9 +117,9 @@ SUPERVISION_FIELDS = {
             "random": ("随机抽查", "at random"),
             "unannounced": ("走访暗查", "unannounced"),
         },
-        count_visits,
+        "visits.{}",
     ),
-    "findings": FieldGroup(
+    "findings": build_counted_group(
         "发现问题",
         "findings",
         {
@@ -103,8 +127,9 @@ SUPERVISION_FIELDS = {
             "closed": ("已销号", "put right"),
             "open": ("正在整改", "being put right"),
             "overdue": ("超期未销号", "overdue"),
+            "rate": ("整改率", "rate of rectification"),
         },
-        count_findings,
+        "findings.{}",
     ),
     "clauses": FieldGroup(
         "问题涉及的制度",
@@ -130,8 +155,12 @@ SUPERVISION_FIELDS = {
     ),
 }
 YEAR_FIELDS = {
-    "organizations": FieldGroup("下辖党组织", "organisations below", ORGANIZATION_PARTS, count_organizations),
-    "movements": FieldGroup("党员变动", "changes of members", MOVEMENT_PARTS, count_movements),
+    "organizations": build_counted_group(
+        "下辖党组织", "organisations below", ORGANIZATION_PARTS, "organizations.{}+below"
+    ),
+    "movements": build_counted_group(
+        "党员变动", "changes of members", MOVEMENT_PARTS, "members.{}", unstated="members.left"
+    ),
     "comparison": FieldGroup(
         "与上期比较",
         "comparison with the period before",

@@ -1,116 +1,69 @@
-"""Calculate the fields of office reports: duties, gatherings, results, supervision and key items."""
+"""Read the lines and lists of office reports: units, gatherings, results, findings and key items."""
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from datetime import date, datetime
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
 from itertools import groupby
 from typing import Any
-from uuid import UUID
 
-from django.db.models import Q
-from django.db.models.functions import TruncDate
+from django.db.models import F
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.models import Assessment, Result, ResultQuerySet
 from taizhang.domain.assessments.schemes import load_scheme_file
-from taizhang.domain.duties.measures import trend
-from taizhang.domain.inspections.findings.models import FindingQuerySet
-from taizhang.domain.inspections.models import Finding, RoundKind, Visit
+from taizhang.domain.indicators.calculation import Calculation
+from taizhang.domain.indicators.conditions import EITHER
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.return_form import load_return_form
+from taizhang.domain.indicators.subjects.programme import list_requirements
+from taizhang.domain.indicators.terms import AMONG
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.past_places import find_children_during
-from taizhang.domain.records.models import Activity, ActivityQuerySet
+from taizhang.domain.reports.fields.counts import cite, count_terms
 from taizhang.domain.reports.fields.scope import (
-    DOCUMENT_LANGUAGE,
-    CountedNumber,
     FieldValues,
-    ReportedDuty,
+    Portion,
     Scope,
-    count_rows,
-    rate_of_rows,
 )
 from taizhang.domain.reports.models import KeyItem
 from taizhang.domain.reports.typesetting.document import Chart
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.measures import Measure
-from taizhang.kernel.periods import Span
-from taizhang.kernel.trees import above, parent, rebased, step_below
-from taizhang.kernel.workflow import State
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.trees import above, parent, step_below
 
-DUTY_NOUN = "duty"
-DUTY_PARTS = {
-    "owed": ("应完成", "owed"),
-    "met": ("已完成", "met"),
-    "rate": ("完成率", "completion"),
-    "on_time": ("按期完成", "met in time"),
-    "on_time_rate": ("按期率", "met in time, rate"),
-    "overdue": ("逾期未完成", "overdue"),
-    "waived": ("免办", "waived"),
-}
-ACTIVITY_NOUN = "activity"
 MOST_LATEST = 5  # gatherings listed by title
-RESULT_NOUN = "result"
-VISIT_NOUN, FINDING_NOUN = "visit", "finding"
-_CLOSED = ("rectification__submission__state", "rectification__submission__decided_at")
-VISIT_KINDS = {RoundKind.REGULAR: "定期督查", RoundKind.RANDOM: "随机抽查", RoundKind.UNANNOUNCED: "走访暗查"}
 
 
-def duty_numbers(found: Iterable[ReportedDuty], whose: str) -> dict[str, CountedNumber]:
-    """Calculate duty statistics."""
-    found = tuple(found)
-    counting = [duty for duty in found if not duty.waived]
-    keys = [duty.key for duty in counting]
-    done, in_time = [duty.key for duty in counting if duty.done], [duty.key for duty in counting if duty.in_time]
-    what = {name: f"{whose}：{zh}" for name, (zh, _en) in DUTY_PARTS.items()}
-    return {
-        "owed": count_rows(what["owed"], DUTY_NOUN, keys),
-        "met": count_rows(what["met"], DUTY_NOUN, done),
-        "rate": rate_of_rows(what["rate"], DUTY_NOUN, len(done), keys),
-        "on_time": count_rows(what["on_time"], DUTY_NOUN, in_time),
-        "on_time_rate": rate_of_rows(what["on_time_rate"], DUTY_NOUN, len(in_time), keys),
-        "overdue": count_rows(what["overdue"], DUTY_NOUN, [duty.key for duty in counting if duty.overdue]),
-        "waived": count_rows(what["waived"], DUTY_NOUN, [duty.key for duty in found if duty.waived]),
-    }
+def list_institutions(scope: Scope) -> list[Portion]:
+    """List the institutions of the rule pack."""
+    return [Portion(rule.name.zh, rule.code) for rule in scope.pack.institutions] if scope.pack else []
 
 
-def all_duties(scope: Scope) -> FieldValues:
-    """All duties together."""
-    return duty_numbers(scope.duties, "制度事项")
+def list_categories(scope: Scope) -> list[Portion]:
+    """List its categories of organisations."""
+    columns = load_return_form().columns.values()
+    codes = {min(column.values): column.code for column in columns if column.fact == "category"}
+    return [Portion(category.name.zh, codes[category.code]) for category in scope.pack.categories] if scope.pack else []
 
 
-def duties_by_institution(scope: Scope) -> Sequence[FieldValues]:
-    """Return a line for each institution with duties."""
-    names = {rule.code: rule.name.zh for rule in scope.pack.institutions} if scope.pack else {}
-    return _duty_lines(scope, names, lambda duty: duty.institution)
-
-
-def duties_by_category(scope: Scope) -> Sequence[FieldValues]:
-    """Return a line for each category of organisations with duties."""
-    names = {category.code: category.name.zh for category in scope.pack.categories} if scope.pack else {}
-    return _duty_lines(scope, names, lambda duty: duty.category)
-
-
-def duties_by_unit(scope: Scope) -> Sequence[FieldValues]:
-    """Return a line for each organisation directly below with duties, in tree order."""
-    path, days = scope.place.path, Span(min(scope.period.first, scope.tree_on), scope.tree_on)
-    names = {step: child.short_name for step, child in find_children_during(scope.place, days).items()}
-    return _duty_lines(scope, names, lambda duty: step_below(rebased(duty.path, path), path))
-
-
-def _duty_lines(scope: Scope, names: Mapping[str, str], key: Callable[[ReportedDuty], str]) -> Sequence[FieldValues]:
-    """Return the numbers of each named group that has any, in name order."""
-    groups: defaultdict[str, list[ReportedDuty]] = defaultdict(list)
-    for duty in scope.duties:
-        groups[key(duty)].append(duty)
-    return [{"name": name, **duty_numbers(groups[code], name)} for code, name in names.items() if code in groups]
+def list_units(scope: Scope) -> list[Portion]:
+    """List the organisations directly below, in tree order."""
+    children = find_children_during(scope.place, Span(min(scope.period.first, scope.tree_on), scope.tree_on))
+    return [Portion(child.short_name, area=Area.of(path)) for path, child in children.items()]
 
 
 def duties_by_month(scope: Scope) -> FieldValues:
-    """Completion by month of the year up to the end of the period, as a chart."""
+    """Draw the completion of each month of the year up to the end of the period."""
     last = scope.period.last
-    months = trend(scope.place.path, last.year, on=scope.on, due_so_far=False)
-    shares = {f"{month.number}月": each.met.share for month, each in months.items() if month.first <= last}
+    months = [month for month in Period.of_year(last.year).split(Kind.MONTH) if month.first <= min(last, scope.on)]
+    rate = scope.catalogue.parse("duties.rate")
+    rate = replace(rate, indicator=replace(rate.indicator, remarks=(), basis=None))  # A bar has no notes.
+    calculation = Calculation(scope.calculation.viewer, scope.place)
+    calculation.load((rate, month) for month in months)
+    rates = {f"{month.number}月": calculation.read(rate, month).rounded for month in months}
+    shares = {name: None if value is None else float(value) for name, value in rates.items()}
     bars = {"type": "bar", "barMaxWidth": 36, "color": "@done", "label": {"show": True, "position": "top"}}
     option = {
         "grid": {"top": 28, "bottom": 28, "left": 12, "right": 12},
@@ -118,37 +71,16 @@ def duties_by_month(scope: Scope) -> FieldValues:
         "yAxis": {"type": "value", "max": 100, "show": False},
         "series": [{**bars, "data": list(shares.values())}],
     }
-    return {"completion": Chart(option, "本年各月组织生活完成率（%）")}
-
-
-def count_gatherings(scope: Scope) -> FieldValues:
-    """Count the submitted gatherings, and who came of those expected."""
-    columns = find_gatherings(scope).with_state(scope.on).values_list("pk", "known_state", "present", "expected")
-    found = list(columns.order_by("held_on", "pk"))
-    keys = tuple(key for key, *_rest in found)
-    came = Measure(sum(row[2] for row in found), sum(row[3] for row in found))
-    return {
-        "held": count_rows("开展活动", ACTIVITY_NOUN, keys),
-        "approved": count_rows(
-            "开展活动：审核通过", ACTIVITY_NOUN, (row[0] for row in found if row[1] == State.APPROVED)
-        ),
-        "present": CountedNumber(f"{came.numerator:,}", "到会人次", ACTIVITY_NOUN, keys),
-        "attendance": CountedNumber(came.percent(DOCUMENT_LANGUAGE), "到会率", ACTIVITY_NOUN, keys),
-    }
+    return {"completion": Chart(option, "本年各月任务完成率（%）")}
 
 
 def latest_gatherings(scope: Scope) -> Sequence[FieldValues]:
     """Return the last approved gatherings, one of each organisation."""
-    rows = find_gatherings(scope).filter(Q(known_state=State.APPROVED)).order_by("-held_on", "-pk")
+    rows = _select_counted(scope, "gatherings.approved").order_by("-held_on", "-pk")
     lines: dict[object, FieldValues] = {}
     for row in rows.values_list("organization_id", "held_on", "org_name", "title")[: MOST_LATEST * 10]:
         lines.setdefault(row[0], {"day": f"{row[1].month}月{row[1].day}日", "organization": row[2], "title": row[3]})
     return list(lines.values())[:MOST_LATEST]
-
-
-def find_gatherings(scope: Scope) -> ActivityQuerySet:
-    """Find the gatherings of the period, by their organisation's place then."""
-    return Activity.objects.standing_on(scope.on).in_period(scope.period).within(scope.place.path, scope.on)
 
 
 def assessment_summary(scope: Scope) -> FieldValues:
@@ -162,10 +94,10 @@ def assessment_summary(scope: Scope) -> FieldValues:
             office=scope.place.short_name,
             period=scope.period,
         )
-    results = {row.organization_id: row.pk for one in reversed(assessments) for row in _standing_results(one, scope)}
+    [judged] = count_terms(scope, [scope.catalogue.parse("scores.judged").narrow(_name_condition(*assessments))])
     return {
         "scheme": "》《".join(assessment.scheme.title_zh for assessment in assessments),
-        "judged": count_rows("参加考核", RESULT_NOUN, results.values()),
+        "judged": cite(judged, "参加考核"),
     }
 
 
@@ -173,14 +105,20 @@ def results_by_grade(scope: Scope) -> Sequence[FieldValues]:
     """Count each grade's results, scheme by scheme and the best first."""
     lines: list[FieldValues] = []
     for assessment, prefix in _name_assessments(scope):
-        rows = _standing_results(assessment, scope)
-        keys = [row.pk for row in rows]
-        for band in load_scheme_file(assessment.scheme).scheme.bands if keys else ():
-            result_ids, name = [row.pk for row in rows if row.grade == band.code], prefix + band.name.zh
-            count = count_rows(f"考核等次：{name}", RESULT_NOUN, result_ids)
-            share = rate_of_rows(f"考核等次：{name}，占比", RESULT_NOUN, len(result_ids), keys)
-            lines.append({"name": name, "count": count, "share": share})
+        judged = scope.catalogue.parse("scores.judged").narrow(AMONG + _name_condition(assessment))
+        codes = {value.words: value.code for dimension in judged.subject.dimensions for value in dimension.values}
+        names = [band.name.zh for band in load_scheme_file(assessment.scheme).scheme.bands]
+        counts = [judged.narrow(codes[name,]) for name in names]
+        shares = count_terms(scope, [replace(term, is_share=True) for term in counts])
+        for name, count, share in zip(names, count_terms(scope, counts), shares, strict=True):
+            if share.whole:
+                what = f"考核等次：{prefix}{name}"
+                lines.append({"name": prefix + name, "count": cite(count, what), "share": cite(share, f"{what}，占比")})
     return lines
+
+
+def _name_condition(*assessments: Assessment) -> str:
+    return EITHER.join(f"assessment:{assessment.pk.hex}" for assessment in assessments)
 
 
 def best_results(scope: Scope) -> Sequence[FieldValues]:
@@ -238,80 +176,38 @@ def _standing_results(assessment: Assessment, scope: Scope) -> ResultQuerySet:
     return rows.filter(path__startswith=scope.place.path).order_by("path")
 
 
-def count_visits(scope: Scope) -> FieldValues:
-    """Visits that were made and concluded, by their kind, and how many organisations they reached."""
-    visits = Visit.objects.made().in_period(scope.period).filter(visits_on__lte=scope.on)
-    rows = visits.within(scope.place.path, scope.on).select_related("round").order_by("visits_on", "pk")
-    found = [(row.pk, row.kind, row.organization_id) for row in rows]
-    of_kind = {
-        kind.value: count_rows(f"督导：{name}", VISIT_NOUN, (key for key, its, _organization in found if its is kind))
-        for kind, name in VISIT_KINDS.items()
-    }
-    first: dict[UUID, UUID] = {organization: key for key, _kind, organization in reversed(found)}
-    return {
-        "made": count_rows("督导", VISIT_NOUN, (key for key, *_rest in found)),
-        "organizations": count_rows("督导：覆盖组织", VISIT_NOUN, first.values()),
-        **of_kind,
-    }
-
-
-def count_findings(scope: Scope) -> FieldValues:
-    """Count the findings of the period, and how many are resolved."""
-    rows = list(_standing_findings(scope).values_list("pk", "rectification__due_on", *_CLOSED))
-    closed = {key for key, _due, state, at in rows if _was_accepted(state, at, scope.on)}
-    return {
-        "found": count_rows("发现问题", FINDING_NOUN, (row[0] for row in rows)),
-        "closed": count_rows("发现问题：已整改销号", FINDING_NOUN, closed),
-        "open": count_rows("发现问题：正在整改", FINDING_NOUN, (row[0] for row in rows if row[0] not in closed)),
-        "overdue": count_rows(
-            "发现问题：超期未销号", FINDING_NOUN, (row[0] for row in rows if row[0] not in closed and row[1] < scope.on)
-        ),
-    }
-
-
 def findings_by_clause(scope: Scope) -> Sequence[FieldValues]:
     """Count each institution's findings, the most frequent first."""
-    names = {rule.code: rule.name.zh for rule in scope.pack.institutions} if scope.pack else {}
-    found: defaultdict[str, list[UUID]] = defaultdict(list)
-    for code, key in _standing_findings(scope).exclude(institution="").values_list("institution", "pk"):
-        found[names.get(code, code)].append(key)
-    often = sorted(found.items(), key=lambda item: -len(item[1]))
-    return [{"name": name, "count": count_rows(f"发现问题：{name}", FINDING_NOUN, keys)} for name, keys in often]
+    found = scope.catalogue.parse("findings.found")
+    rules = list_requirements(scope.catalogue)
+    names = {rule.code: rule.name.zh for rule in (*rules, *(scope.pack.institutions if scope.pack else ()))}
+    numbers = zip(names.values(), count_terms(scope, list(map(found.narrow, names))), strict=True)
+    often = sorted(numbers, key=lambda pair: -pair[1].part)
+    return [{"name": name, "count": cite(number, f"发现问题：{name}")} for name, number in often if number.part]
 
 
 def list_findings(scope: Scope) -> Sequence[FieldValues]:
     """List each finding with its organisation, its deadline and its state."""
-    rows = _standing_findings(scope).select_related("rectification__submission", "rectification__responsible")
-    return [_finding_line(row, scope) for row in rows]
+    rows = _select_counted(scope, "findings.found").annotate(is_accepted=F("is_closed"))
+    ordered = rows.select_related("rectification__responsible").order_by("org_path", "year", "serial")
+    return [_finding_line(row, scope) for row in ordered]
 
 
-def _finding_line(row: Finding, scope: Scope) -> FieldValues:
+def _finding_line(row: Any, scope: Scope) -> FieldValues:
     rectification = row.rectification
-    sent = rectification.submission
-    closed = sent is not None and _was_accepted(sent.state, sent.decided_at, scope.on)
-    late = not closed and rectification.due_on < scope.on
     return {
         "number": row.number,
-        "unit": row.org_short,  # type: ignore[attr-defined]  # placed
+        "unit": row.org_short,
         "words": row.words,
         "measures": rectification.measures,
         "responsible": rectification.responsible.name if rectification.responsible else "",
         "due": f"{rectification.due_on.month}月{rectification.due_on.day}日",
-        "state": "已销号" if closed else "超期" if late else "整改中",
+        "state": "已销号" if row.is_accepted else "超期" if rectification.due_on < scope.on else "整改中",
     }
 
 
-def _standing_findings(scope: Scope) -> FindingQuerySet:
-    """Find what was raised in the period and not withdrawn by the day, by the organisation's place then."""
-    raised = Q(raised_at__lt=end_of_day(min(scope.period.last, scope.on)), raised_at__date__gte=scope.period.first)
-    not_withdrawn = Q(withdrawn_at__isnull=True) | Q(withdrawn_at__gte=end_of_day(scope.on))
-    findings = Finding.objects.filter(raised, not_withdrawn).placed(TruncDate("raised_at")).under(scope.place.path)
-    return findings.order_by("org_path", "year", "serial")
-
-
-def _was_accepted(state: str, at: datetime | None, on: date) -> bool:
-    """Return whether a submission was accepted by the end of a day."""
-    return state == State.APPROVED and at is not None and at < end_of_day(on)
+def _select_counted(scope: Scope, code: str) -> Any:
+    return scope.calculation.select_rows(scope.catalogue.parse(code), scope.period)
 
 
 def key_items(scope: Scope) -> Sequence[FieldValues]:

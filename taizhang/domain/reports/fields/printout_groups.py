@@ -13,12 +13,11 @@ from taizhang.domain.reports.fields.printouts import (
     read_member,
     read_member_points,
     read_members,
-    read_membership,
     read_minutes,
     read_point_entries,
     read_topics,
 )
-from taizhang.domain.reports.fields.scope import FieldGroup, Subject
+from taizhang.domain.reports.fields.scope import FieldGroup, Subject, build_counted_group
 
 MINUTES_FIELDS = {
     "meeting": build_gathering_group(
@@ -65,11 +64,12 @@ MINUTES_FIELDS = {
     ),
 }
 ROSTER_FIELDS = {
-    "membership": FieldGroup(
+    "membership": build_counted_group(
         "党员人数",
         "number of members",
         {"all": ("合计", "all"), "formal": ("正式党员", "formal"), "probationary": ("预备党员", "probationary")},
-        read_membership,
+        "members+{}",
+        all="members",
     ),
     "members": FieldGroup(
         "党员名单",

@@ -18,7 +18,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
 from taizhang.domain.records.attendance import NAME_LIST_LABELS, RecordRequirements
 from taizhang.domain.records.models import Activity, Attendance, Presence
-from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, FieldGroup, FieldValues, Scope, Subject, count_rows
+from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, FieldGroup, FieldValues, Scope, Subject
 from taizhang.domain.reports.typesetting.document import Roll, format_day
 
 SEPARATOR = "、"
@@ -186,19 +186,6 @@ def read_members(scope: Scope) -> Sequence[FieldValues]:
         }
         for number, membership in enumerate(rows.select_related("person").order_by("person__sort_key", "person_id"), 1)
     ]
-
-
-def read_membership(scope: Scope) -> FieldValues:
-    """Count the members at the end of the period."""
-    rows = Membership.objects.on(scope.tree_on).placed(scope.tree_on).under(scope.place.path)
-    found = list(rows.order_by("pk").values_list("pk", "standing"))
-    return {
-        "all": count_rows("党员", "membership", (key for key, _standing in found)),
-        "formal": count_rows("正式党员", "membership", (key for key, one in found if one == Standing.FORMAL)),
-        "probationary": count_rows(
-            "预备党员", "membership", (key for key, one in found if one == Standing.PROBATIONARY)
-        ),
-    }
 
 
 def read_held_activities(scope: Scope) -> Sequence[FieldValues]:

@@ -4,53 +4,29 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from enum import StrEnum
 from typing import NamedTuple, TypeAlias
 from uuid import UUID
 
-from django.db.models import F, Q, Value
-from django.db.models.functions import Least
 from django.utils.functional import cached_property
 
-from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.explanations import accounted_for
-from taizhang.domain.duties.measures import counted_to_date
-from taizhang.domain.duties.models import Duty, met, met_in_time, waived
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.frames import Days, Viewer
+from taizhang.domain.indicators.listings import ListingCalculation
+from taizhang.domain.indicators.numbers import Number
+from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.typesetting.document import Chart
-from taizhang.kernel.measures import Measure
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Period, Span
 
 DOCUMENT_LANGUAGE = "zh-hans"  # of official documents, for every reader
-NUMBER_PATTERN = re.compile(r"[+-]?[\d,.]+(%|/\d+)?|不适用")  # how numbers are written, a rate of nothing among them
-
-
-class ReportedDuty(NamedTuple):
-    """A duty as documents count it; `path` is where its organisation stood when it was due."""
-
-    key: UUID
-    institution: str
-    category: str
-    path: str
-    due_on: date
-    done: bool
-    in_time: bool
-    waived: bool
-    overdue: bool
-
-
-def find_reported_duties(path: str, period: Period, on: date) -> Sequence[ReportedDuty]:
-    """Find institutions' duties of a period at or below a path, as the ledger counts them on a day; one query."""
-    due = Duty.objects.filter(standard__isnull=False).in_period(period).placed(Least(F("due_on"), Value(on)))
-    rows = due.under(path).filter(counted_to_date(period, on, due.under(path))).order_by("due_on", "pk")
-    is_overdue = Q(grace_until__lt=on) & ~met(on) & ~waived(on) & ~accounted_for(on)
-    rows = rows.annotate(done=met(on), in_time=met_in_time(on), off=waived(on), is_overdue=is_overdue)
-    columns = ("pk", "institution", "org_category", "org_path", "due_on", "done", "in_time", "off", "is_overdue")
-    return [ReportedDuty(*row) for row in rows.values_list(*columns)]
+NO_VALUE = ("暂无数据", "不适用")  # how a number without a value is written
+NUMBER_PATTERN = re.compile("|".join((r"[+-]?[\d,.]+(%|/\d+)?", *NO_VALUE)))
 
 
 class Subject(StrEnum):
@@ -76,6 +52,7 @@ class Scope:
     about: UUID | None = None
     held_on: date | None = None
     written_on: date | None = None  # later than `on` in a report about a locked period
+    user: Viewer | None = field(default=None, compare=False)  # who writes or prints it; None for the operator
 
     @property
     def tree_on(self) -> date:
@@ -88,9 +65,25 @@ class Scope:
         return find_pack(self.tree_on)
 
     @cached_property
-    def duties(self) -> Sequence[ReportedDuty]:
-        """The duties due in the period."""
-        return find_reported_duties(self.place.path, self.period, self.on)
+    def viewer(self) -> Viewer:
+        """The user on the day of writing. A calculation finds the lock of each period itself."""
+        on = self.written_on or self.on
+        return replace(self.user, on=on) if self.user else Viewer(None, on, on)
+
+    @cached_property
+    def catalogue(self) -> Catalogue:
+        """The indicators of that day."""
+        return Catalogue(self.viewer.on)
+
+    @cached_property
+    def calculation(self) -> ListingCalculation:
+        """The numbers of the supplied fields, which everybody who may have the document may read."""
+        return ListingCalculation(replace(self.viewer, account=None), self.place, by_place=True)
+
+    def find_days(self, term: Term) -> Days:
+        """Return the days of a term. A printout counts stocks on the day of its lists."""
+        is_earlier = self.of is not Subject.OFFICE and self.tree_on < min(self.period.last, self.on)
+        return Span(self.tree_on, self.tree_on) if is_earlier and term.subject.is_stock else self.period
 
 
 @dataclass(frozen=True, slots=True)
@@ -104,6 +97,15 @@ class CountedNumber:
     what: str
     noun: str
     rows: tuple[UUID, ...]
+    noted: Number | None = field(default=None, compare=False)  # whose notes the document must give with it
+
+
+class Portion(NamedTuple):
+    """What one line of a group counts: the rows that meet a condition, or those of an area."""
+
+    name: str
+    condition: str = ""
+    area: Area | None = None
 
 
 FieldValue: TypeAlias = str | CountedNumber | Chart
@@ -114,25 +116,28 @@ FieldValues: TypeAlias = Mapping[str, FieldValue]
 class FieldGroup:
     """Fields that are computed together: `parts` names each in Chinese and English; `many` repeats its line.
 
+    A group has either a function that will `load` its values, or the code of a term for each number.
     Those `of` a gathering or a member can be named only where the document is about one.
     """
 
     zh: str
     en: str
     parts: Mapping[str, tuple[str, str]]
-    load: Callable[[Scope], FieldValues | Sequence[FieldValues]]
+    load: Callable[[Scope], FieldValues | Sequence[FieldValues]] | None = None
     many: bool = False
     of: Subject | None = None
-    # By part: the permission for listing the counted rows, if being counted tells more than the rows themselves.
-    row_permissions: Mapping[str, Permission] = field(default_factory=dict)
+    terms: Mapping[str, str] = field(default_factory=dict)
+    split: Callable[[Scope], Iterable[Portion]] | None = None  # lists the lines in which its terms repeat
+    shown_if: tuple[str, ...] = ()  # the parts of which one must count something for a line to be printed
 
 
-def count_rows(what: str, noun: str, rows: Iterable[UUID]) -> CountedNumber:
-    """Count rows, with a thousands separator."""
-    found = tuple(rows)
-    return CountedNumber(f"{len(found):,}", what, noun, found)
+def build_counted_group(
+    zh: str, en: str, parts: Mapping[str, tuple[str, str]], pattern: str, **codes: str
+) -> FieldGroup:
+    """Build a group whose terms are a pattern such as `duties.{}` filled with each part, unless `codes` names one."""
+    return FieldGroup(zh, en, parts, terms={part: pattern.format(part) for part in parts} | codes)
 
 
-def rate_of_rows(what: str, noun: str, part: int, whole: Sequence[UUID]) -> CountedNumber:
-    """So many of a whole, in per cent; 不适用 of nothing."""
-    return CountedNumber(Measure(part, len(whole)).percent(DOCUMENT_LANGUAGE), what, noun, tuple(whole))
+def repeat_group(group: FieldGroup, split: Callable[[Scope], Iterable[Portion]], *shown_if: str) -> FieldGroup:
+    """Return such a group with a named line for each portion."""
+    return replace(group, parts={"name": ("名称", "name"), **group.parts}, many=True, split=split, shown_if=shown_if)

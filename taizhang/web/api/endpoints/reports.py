@@ -138,7 +138,9 @@ def report(request: PageRequest, key: UUID) -> Report:
         ],
         people=found.circular.people if found.circular else None,
         corrects=api_address(f"reports/{found.corrects_id}") if found.corrects_id else None,
-        changed_numbers=count_changed_numbers(found, request.today) if found.state in NEXT_PERMISSIONS else None,
+        changed_numbers=count_changed_numbers(found, request.today, request.account)
+        if found.state in NEXT_PERMISSIONS
+        else None,
     )
 
 

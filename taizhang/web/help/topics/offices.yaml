@@ -120,6 +120,17 @@
     - {zh: "方案、办法等制度文件也从“{Draft another}”开始：选“制度文件”，写上标题，文字由人来写。", en: "Policy documents, such as plans and measures, also start with “{Draft another}”. Choose “Policy document” and enter a title. You write the text yourself."}
     - {zh: "收到的文件真不真，用“{Check a file}”核验。", en: "To check whether a file you received is genuine, use “{Check a file}”."}
 
+- code: report-indicators
+  pages: []
+  posts: [office, district_office]
+  question: {zh: "报告里怎样引用其他指标和统计表？", en: "How do I quote other indicators and tables in a report?"}
+  answer:
+    zh: "有权查看的指标都能写进草稿和模板。待审核、未到期等情况，系统会在文末说明。"
+    en: "A draft or a template can quote every indicator that you may see. A note at the end says what awaits review or is not yet due."
+  steps:
+    - {zh: "在草稿旁展开“{All other indicators}”，点选一项，或按名称查找，如女党员占比。", en: "Open “{All other indicators}” beside the draft. Choose one, or search for it by name."}
+    - {zh: "整张表从统计页插入：选好草稿，点“{Insert the table}”。", en: "A whole table comes from the page of statistics: choose the draft, and press “{Insert the table}”."}
+
 - code: yearly-report
   pages: []
   posts: [office, district_office, leader]

@@ -1,5 +1,6 @@
 """Views to draft, edit and correct reports, and to edit key items."""
 
+from urllib.parse import parse_qsl
 from uuid import UUID
 
 from django.contrib import messages
@@ -102,6 +103,8 @@ def _to_draft(request: PageRequest, report: Report, message: str) -> HttpRespons
         show_message(request, message, undo=_redirect_to("removal", report.pk))
     else:
         show_message(request, gettext("“%(title)s” already exists.") % {"title": report.title})
+    if table := request.GET.get("table"):  # The draft was begun in order to insert this.
+        return see_other(reverse("reports:new_table", query=parse_qsl(table)))
     return see_other(_redirect_to("report", report.pk))
 
 

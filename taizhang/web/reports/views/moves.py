@@ -131,7 +131,9 @@ def _as_read(request: PageRequest, report: Report) -> Iterator[Report]:
 
 def _has_unseen_changes(request: PageRequest, report: Report) -> bool:
     """Check whether numbers have changed that are about to be signed, and the user's page did not say so."""
-    return not report.signed and "outdated" not in request.POST and count_changed_numbers(report, request.today) > 0
+    if report.signed or "outdated" in request.POST:
+        return False
+    return count_changed_numbers(report, request.today, request.account) > 0
 
 
 def _show_changes(request: PageRequest, report: Report) -> HttpResponse:

@@ -1,6 +1,7 @@
 """Download printouts of gatherings, members and organisations."""
 
 from contextlib import suppress
+from dataclasses import replace
 from datetime import date
 from typing import Any
 from uuid import UUID
@@ -25,6 +26,7 @@ from taizhang.web.ui.documents import document_response, list_printouts
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
+from taizhang.web.ui.readers import find_viewer
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 PEOPLE_PERMISSION = Permission.PEOPLE_VIEW
@@ -100,8 +102,8 @@ def organization_printout(request: PageRequest, code: str, kind: str, ending: st
     period = _requested_period(request)
     if place.ends_on is not None and place.ends_on < period.first:  # it had ended: print its last year
         period = Period.of_year(place.ends_on.year)
-    with_late = bool(request.GET.get("on"))
-    document = compose_printout(document_kind, place.organization, period, request.on, with_late=with_late)
+    user = replace(find_viewer(request), ignores_locks=bool(request.GET.get("on")))
+    document = compose_printout(document_kind, place.organization, period, request.on, user=user)
     return document_response(request, document, ending)
 
 
@@ -117,7 +119,9 @@ def gathering_printout(request: PageRequest, key: UUID, kind: str, ending: str) 
         )
     year = Period.of_year(activity.held_on.year)
     document_kind = _find_printout_kind(Subject.GATHERING, kind)
-    document = compose_printout(document_kind, activity.organization, year, request.on, activity.pk)
+    document = compose_printout(
+        document_kind, activity.organization, year, request.on, activity.pk, user=find_viewer(request)
+    )
     return document_response(request, document, ending)
 
 
@@ -135,8 +139,8 @@ def member_printout(request: PageRequest, key: UUID, kind: str, ending: str) -> 
     )
     last = memberships.filter(starts_on__lte=year.last).first() or first_or_refuse(memberships, refusal)
     document_kind = _find_printout_kind(Subject.MEMBER, kind)
-    with_late = bool(request.GET.get("on"))
-    document = compose_printout(document_kind, last.organization, year, request.on, person.pk, with_late=with_late)
+    user = replace(find_viewer(request), ignores_locks=bool(request.GET.get("on")))
+    document = compose_printout(document_kind, last.organization, year, request.on, person.pk, user=user)
     return document_response(request, document, ending)
 
 

@@ -19,6 +19,7 @@ from taizhang.domain.assessments.models import Assessment
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.names import first_day
 from taizhang.domain.reports.actions.reports import has_written
+from taizhang.domain.reports.citations import Backlog, find_backlog
 from taizhang.domain.reports.documents import DocumentKind, count_characters, find_kinds
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.files import count_changed_numbers, report_file
@@ -157,6 +158,7 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
     }
     if not report.signed:
         context |= _compare_numbers(request, report, context["numbers"])
+        context["backlog"] = _find_backlog(request, report, context["numbers"])
     if context["may_write"] and report.state in NEXT_PERMISSIONS:
         context |= _build_next_steps(request, report, context["own_hand"])
     if kind and context["may_write"] and context["own_hand"] and _is_with_author(report):
@@ -169,7 +171,7 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
 def build_sheet(report: Report) -> dict[str, Any]:
     """Build the context of a report as it is printed."""
     document: Document = unpack_document(report.content)
-    numbers = list(report.citations.only("report", "key", "text").annotate(size=Length("rows")))
+    numbers = list(report.citations.only("report", "key", "text", "noun").annotate(size=Length("rows")))
     return {
         "report": report,
         "document": document,
@@ -195,7 +197,14 @@ def _compare_numbers(request: PageRequest, report: Report, numbers: list[Any]) -
     """Say whether the numbers have changed since they were counted, or else at which address that is said."""
     if COMPARE not in request.GET and sum(number.size for number in numbers) > MOST_COMPARED_ROWS * BYTES:
         return {"comparison_url": f"{report.get_absolute_url()}?{COMPARE}=1"}
-    return {"is_outdated": count_changed_numbers(report, request.today) > 0}
+    return {"is_outdated": count_changed_numbers(report, request.today, request.account) > 0}
+
+
+def _find_backlog(request: PageRequest, report: Any, numbers: list[Any]) -> Backlog | None:
+    """Find what awaits review, if a placed report states numbers of duties."""
+    if report.org_path and any(number.noun == "duty" for number in numbers):
+        return find_backlog(report.org_path, Period.parse(report.period), request.today)
+    return None
 
 
 def _is_with_author(report: Report) -> bool:

@@ -1,5 +1,6 @@
 """List, upload, try and publish an office's templates."""
 
+from dataclasses import replace
 from typing import Any, NamedTuple
 from urllib.parse import quote
 from uuid import UUID
@@ -33,6 +34,7 @@ from taizhang.web.reports.lookups import WRITE
 from taizhang.web.ui.documents import document_response
 from taizhang.web.ui.http import download_response, refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
+from taizhang.web.ui.readers import find_viewer
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse
 
 
@@ -132,7 +134,8 @@ def compose_trial(request: PageRequest, found: Template) -> Document:
     """Compose the document from a version's text and today's data."""
     kind = find_kind(found.kind)
     office = placement(found.organization_id, request.today)
-    return compose_document(kind, unpack_wording(found.wording), find_trial_scope(kind, office, request.today))[0]
+    scope = replace(find_trial_scope(kind, office, request.today), user=find_viewer(request))
+    return compose_document(kind, unpack_wording(found.wording), scope)[0]
 
 
 def find_own_template(request: PageRequest, key: UUID) -> Template:

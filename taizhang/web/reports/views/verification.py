@@ -28,8 +28,8 @@ from taizhang.domain.orgs.search import matches_words
 from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import find_sealed_versions, name_openly
-from taizhang.domain.reports.fields.catalogue import find_groups
-from taizhang.domain.reports.fields.scope import CountedNumber, Subject
+from taizhang.domain.reports.citations import trace_citation
+from taizhang.domain.reports.fields.scope import CountedNumber
 from taizhang.domain.reports.files import build_proof_sheet, find_by_code, find_differences, report_file, verify_file
 from taizhang.domain.reports.models import Citation
 from taizhang.domain.reports.typesetting.formats import CONTENT_TYPES, typeset
@@ -43,6 +43,7 @@ from taizhang.web.registers.lookups import hide_sealed, note_look
 from taizhang.web.reports import labels
 from taizhang.web.reports.forms import CodeForm, FileForm
 from taizhang.web.reports.lookups import find_report
+from taizhang.web.reports.views.indicators import render_traced_rows
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import download_response, see_other
 from taizhang.web.ui.lists.filters import Filter, condition
@@ -125,7 +126,7 @@ def proof_sheet(request: PageRequest, key: UUID) -> HttpResponse:
 def report_differences(request: PageRequest, key: UUID) -> HttpResponse:
     """Show which numbers of a report would differ by today's records."""
     report = find_report(request, key)
-    context = {"report": report, "differences": find_differences(report, request.today)}
+    context = {"report": report, "differences": find_differences(report, request.today, request.account)}
     return render_page(request, "reports/today.html", context)
 
 
@@ -189,12 +190,20 @@ def number_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
         code="reports.number-gone",
     )
     cited = first_or_refuse(Citation.objects.filter(pk=key), refusal)
-    number = CountedNumber(cited.text, cited.what, cited.noun, tuple(cited.keys))
-    context = {"report": find_report(request, cited.report_id)}
-    name, _dot, part = cited.key.partition(".")
-    group = find_groups(Subject.OFFICE).get(name)
-    permission = group.row_permissions.get(part) if group else None
-    return render_counted_rows(request, number, "reports/number.html", context, permission=permission)
+    report = find_report(request, cited.report_id)
+    traced = trace_citation(report, cited)
+    subject = traced.term.subject if traced else None
+    noun = subject.noun if subject and cited.is_private else cited.noun
+    if traced and (noun not in row_sources() or traced.term.subject.limit_scope):
+        return render_traced_rows(request, report, cited, traced)
+    return render_counted_rows(
+        request,
+        CountedNumber(cited.text, cited.what, noun, tuple(cited.keys)),
+        "reports/number.html",
+        {"report": report},
+        permission=subject.row_permission or subject.permission if subject else None,
+        by_present_details=bool(traced and traced.term.by_present_details),
+    )
 
 
 def render_counted_rows(
@@ -222,7 +231,7 @@ def render_counted_rows(
     if cited.noun == "entry":
         visible = _open_entries(request, visible)
     link = source.link or (lambda row: subject_kind.url.format(key=row.pk))
-    context = {**context, "cited": cited, "hidden": len(cited.rows) - visible.count(), "link": link}
+    context = {**context, "cited": cited, "hidden": len(set(cited.rows)) - visible.count(), "link": link}
     listing = Listing(cited.what, _row_table(request, source), template)
     return render_list(request, listing, RowFilter.from_query(request.GET), visible, context=context)
 

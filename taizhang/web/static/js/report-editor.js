@@ -12,7 +12,8 @@ export function enhance(form) {
   const areas = [...form.querySelectorAll("[data-input]")];
   const body = areas.at(-1);
   const headings = form.dataset.headings.split(" ").map((pattern) => new RegExp(`^${pattern}`));
-  const models = new Map([...document.querySelectorAll("[data-insert]")].map((button) => [button.dataset.insert, button.querySelector("template").content.firstElementChild]));
+  const models = new Map([...form.querySelectorAll("[data-field]")].map((chip) => [chip.dataset.field, chip.cloneNode(true)]));
+  const learn = (button) => models.set(button.dataset.insert, button.querySelector("template").content.firstElementChild);
   const known = (name) => models.get(name)?.cloneNode(true);
   let caret = null;
   let isUnsaved = false;
@@ -54,7 +55,14 @@ export function enhance(form) {
   });
   forAll("[data-insert]", (button) => {
     button.disabled = false;
-    button.addEventListener("click", () => changed(insert(known(button.dataset.insert), caret, body)));
+    learn(button);
+  });
+  // The buttons of indicators arrive later.
+  document.querySelector("[data-inserts]").addEventListener("click", (event) => {
+    const button = event.target.closest("[data-insert]");
+    if (!button) return;
+    learn(button);
+    changed(insert(known(button.dataset.insert), caret, body));
   });
   body.addEventListener("click", (event) => {
     if (!event.target.closest("[data-remove]")) return;

@@ -1,0 +1,95 @@
+"""Read the numbers of a document from the catalogue of indicators, each with the rows that it counted."""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from taizhang.domain.indicators.frames import Days
+from taizhang.domain.indicators.listings import list_keys
+from taizhang.domain.indicators.numbers import PART, WHOLE, Number
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.reports.fields.scope import CountedNumber, FieldGroup, FieldValues, Portion, Scope, Subject
+from taizhang.domain.reports.models import PRIVATE_NOUN
+
+NOTE_START = "统计说明"
+WITHHELD = "（无权查看）"  # in place of a number that the user may not see
+
+
+def cite(number: Number, what: str = "") -> CountedNumber:
+    """Cite a number with its rows; a rate or a share has those of its whole."""
+    subject = number.term.subject
+    noun = PRIVATE_NOUN if subject.row_permission else subject.noun
+    return CountedNumber(number.text, what or number.term.label, noun, list_keys(number, find_role(number)), number)
+
+
+def find_role(number: Number) -> str:
+    """Return which rows of a number are cited."""
+    return PART if number.whole is None or number.term.per else WHOLE
+
+
+def count_terms(scope: Scope, terms: Sequence[Term]) -> list[Number]:
+    """Calculate some terms of supplied fields together."""
+    wanted = [(term, scope.find_days(term)) for term in terms]
+    scope.calculation.load(wanted)
+    return [scope.calculation.read(*pair) for pair in wanted]
+
+
+class CountedGroup:
+    """Some parts of a group whose fields are terms, in each of its lines."""
+
+    def __init__(self, group: FieldGroup, parts: Collection[str], scope: Scope) -> None:
+        self._group = group
+        self._scope = scope
+        needed = {*parts, *group.shown_if}
+        self._terms = {part: scope.catalogue.parse(code) for part, code in group.terms.items() if part in needed}
+        # A line has the notes of its total, so its own remarks are not calculated.
+        self._plain = {
+            part: replace(term, indicator=replace(term.indicator, remarks=())) for part, term in self._terms.items()
+        }
+        self._lines = [(portion, self._narrow(portion)) for portion in group.split(scope)] if group.split else []
+
+    def list_wanted(self) -> Iterator[tuple[Term, Days]]:
+        """Yield what must be calculated."""
+        for terms in (self._terms, *(terms for portion, terms in self._lines if portion.condition)):
+            yield from ((term, self._scope.find_days(term)) for term in terms.values())
+
+    def read_lines(self) -> Iterator[FieldValues]:
+        """Yield its one line, or a line for each portion in which something is counted."""
+        totals = {part: self._read(term) for part, term in self._terms.items()}
+        if not self._group.split:
+            yield {part: cite(number) for part, number in totals.items()}
+        for portion, terms in self._lines:
+            if any(self._read(terms[part], portion).part for part in self._group.shown_if):
+                cited = {
+                    part: cite(self._read(term, portion), f"{portion.name}：{self._group.parts[part][0]}")
+                    for part, term in terms.items()
+                }
+                yield {"name": portion.name, **{part: replace(cited[part], noted=totals[part]) for part in cited}}
+
+    def _narrow(self, portion: Portion) -> dict[str, Term]:
+        if not portion.condition:
+            return self._terms
+        return {part: term.narrow(portion.condition) for part, term in self._plain.items()}
+
+    def _read(self, term: Term, portion: Portion | None = None) -> Number:
+        return self._scope.calculation.read(term, self._scope.find_days(term), portion.area if portion else None)
+
+
+def describe_coverage(printed: Iterable[CountedNumber], of: Subject, *, has_tables: bool) -> str:
+    """Say what the printed numbers cover, except for what the document states itself; empty if nothing is left."""
+    numbers = {cited.noted.term.code: cited.noted for cited in printed if cited.noted}
+    silent = ("locked",) if of is Subject.OFFICE else ("locked", "running")
+    labels = defaultdict[str, dict[str, str]](dict)  # by the kind of note and its text
+    for number in numbers.values():
+        for note in number.notes:
+            if note.kind not in silent and not (note.term and note.term.code in numbers):
+                is_own = note.kind in ("gap", "unknown") or number.term.during or (note.term and note.term.filters)
+                text = f"{number.term.label}：{note.text}" if is_own else note.text
+                labels["" if is_own else note.kind].setdefault(text, str(number.term.subject.label))
+    sentences = "".join(
+        f"{label}：{text}" if kind and len(texts) > 1 else text
+        for kind, texts in labels.items()
+        for text, label in texts.items()
+    )
+    about = "（正文）" if has_tables else ""  # Inserted tables have notes of their own.
+    return sentences and f"{NOTE_START}{about}：{sentences}"

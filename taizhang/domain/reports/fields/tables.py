@@ -1,0 +1,205 @@
+"""Tables of indicators in a document. The wording holds the query, which is calculated whenever it is filled."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from hashlib import sha256
+from math import ceil
+from typing import NamedTuple, TypeAlias
+from urllib.parse import parse_qs, urlencode
+
+from django.utils.translation import override
+
+from taizhang.domain.indicators import tables
+from taizhang.domain.indicators.frames import describe_days
+from taizhang.domain.indicators.numbers import Number
+from taizhang.domain.indicators.parameters import Parameters, read_days
+from taizhang.domain.indicators.places import LEVELS
+from taizhang.domain.indicators.query import LAST_YEAR, PERIODS, Query
+from taizhang.domain.indicators.terms import Term
+from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.past_places import find_nearest_place
+from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, Scope
+from taizhang.domain.reports.typesetting import document
+from taizhang.domain.reports.typesetting.document import Block, Paragraph, Run, Table, format_day, plain_text
+from taizhang.kernel.errors import N_, Refused
+
+QUERY_FIELD = re.compile(r"\{\{table\?([^{}\s]+)\}\}")
+KEY_PREFIX = "table-"
+MOST_NUMBERS = 3_000
+CONTINUED = "（续）"
+NOTHING = "—"
+# Widths are in digits, of which a Chinese character takes two.
+LINE_WIDTH = 72
+LABEL_WIDTH = 14  # that is left for the names of the rows at least
+NARROWEST = 8  # column of numbers
+PADDING = 2
+Cells: TypeAlias = list[tuple[Run, ...]]
+
+
+class TableCell(NamedTuple):
+    """A number of a table, with the key and the name of its citation."""
+
+    key: str
+    what: str
+    number: Number
+
+
+def build_placeholder(query: Query, caption: str) -> Table:
+    """Build the table that stands for a query in a wording."""
+    field = "{{table?" + urlencode(query.list_parameters()) + "}}"
+    return Table(("统计表",), (((field,),),), (1,), caption)
+
+
+def propose_caption(query: Query) -> str:
+    """Name a table after its period and its first indicator."""
+    with override(DOCUMENT_LANGUAGE):
+        return f"{describe_days(query.days)}{query.terms[0].label}{'等指标' if query.terms[1:] else ''}统计表"
+
+
+def find_parameters(block: Block) -> str:
+    """Return the parameters of such a table; an empty text for any other block."""
+    cells = [cell for row in block.rows for cell in row] if isinstance(block, Table) else []
+    match = QUERY_FIELD.fullmatch(plain_text(cells[0])) if len(cells) == 1 else None
+    return match[1] if match else ""
+
+
+def name_table(parameters: str) -> str:
+    """Return the text with which the keys of a table's citations begin."""
+    return KEY_PREFIX + sha256(parameters.encode()).hexdigest()[:12]
+
+
+def read_query(parameters: str, scope: Scope) -> Query:
+    """Read the query of a table; without an organisation or a period, it has those of the document."""
+    asked = Parameters.read({"period": [str(scope.period)], **parse_qs(parameters)})
+    days = read_days(asked.period, scope.viewer.on)
+    organization = Organization.objects.filter(code=asked.organization or scope.place.organization.code).first()
+    if organization is None:
+        raise Refused(
+            N_("A table names the organisation “{name}”, which does not exist."),
+            N_("Take the table out, and insert it again."),
+            code="reports.table-place",
+            name=asked.organization,
+        )
+    place = find_nearest_place(organization.pk, min(days.last, scope.viewer.on))
+    return Query(tuple(map(scope.catalogue.parse, asked.i)), place, days, asked.by, asked.compare)
+
+
+class PrintedTable:
+    """A calculated table, laid out for paper. Without rows of its own, it has a row for each indicator."""
+
+    def __init__(self, table: tables.Table, name: str) -> None:
+        self._table = table
+        self._query = table.query
+        self._name = name
+        self._rows = [*table.rows, table.total, *filter(None, [table.rest])]
+        self._labels = _name_rows(self._rows)
+        self._earlier = "上年同期" if table.query.compare == LAST_YEAR else "上期"
+        if (count := sum(len(row.numbers) + len(row.earlier) for row in self._rows)) > MOST_NUMBERS:
+            raise Refused(
+                N_("The table has {count} numbers, and one in a report can have {most}."),
+                N_("Choose fewer indicators or a smaller organisation."),
+                code="reports.table-too-large",
+                count=count,
+                most=MOST_NUMBERS,
+            )
+
+    def list_cells(self) -> Iterator[TableCell]:
+        """Yield all of its numbers."""
+        for line in range(len(self._rows)):
+            for column in range(len(self._query.terms)):
+                yield from self._list_pair(line, column)
+
+    def list_blocks(self, caption: str) -> Iterator[Block]:
+        """Yield it in as many parts as the width of the page needs, and then one paragraph of notes."""
+        terms = self._query.terms
+        if self._table.rows:
+            counts = range(1, len(terms) + 1)
+            yield from next(
+                parts for count in counts if _fit(parts := self._split(count, caption)) or count == len(terms)
+            )
+        else:
+            heads = ["本期", self._earlier, "增减"] if self._query.compare else ["数值"]
+            rows = [[(_name_term(term),), *self._write(0, column)] for column, term in enumerate(terms)]
+            yield _lay_out(["指标", *heads], rows, caption)
+        yield Paragraph(("".join(self._list_notes()),))
+
+    def _split(self, count: int, caption: str) -> list[Table]:
+        columns = range(len(self._query.terms))
+        size = ceil(len(columns) / count)
+        return [
+            self._build_part(columns[first : first + size], caption + CONTINUED * bool(first))
+            for first in columns[::size]
+        ]
+
+    def _build_part(self, columns: range, caption: str) -> Table:
+        by = self._query.by
+        corner = "单位" if by in LEVELS else "期间" if by in PERIODS else str(self._query.list_groupings()[by])
+        heads = [head for column in columns for head in self._list_heads(self._query.terms[column])]
+        rows = [
+            [(label,), *(cell for column in columns for cell in self._write(line, column))]
+            for line, label in enumerate(self._labels)
+        ]
+        return _lay_out([corner, *heads], rows, caption)
+
+    def _list_heads(self, term: Term) -> list[str]:
+        return [_name_term(term), *([self._earlier, "增减"] if self._query.compare else [])]
+
+    def _list_pair(self, line: int, column: int) -> Iterator[TableCell]:
+        row = self._rows[line]
+        key = f"{self._name}[{line + 1}].{column + 1}"
+        what = f"{self._labels[line]}：{self._query.terms[column].label}"
+        yield TableCell(key, what, row.numbers[column])
+        if row.earlier:
+            yield TableCell(f"{key}-earlier", f"{what}（{self._earlier}）", row.earlier[column])
+
+    def _write(self, line: int, column: int) -> Cells:
+        pair = list(self._list_pair(line, column))
+        cells: Cells = [(document.Number(cell.number.text, cell.key),) for cell in pair]
+        if self._query.compare:
+            now, earlier = (cell.number for cell in pair)
+            change = now.subtract(earlier)
+            cells.append((NOTHING if change is None else now.term.unit.format_change(change),))
+        return cells
+
+    def _list_notes(self) -> Iterator[str]:
+        query = self._query
+        total = self._table.total
+        stock_days = {number.frame.day for number in total.numbers if number.term.subject.is_stock}
+        yield f"注：统计范围为{query.place.short_name}，期间为{describe_days(total.days)}。"
+        if len(stock_days) == 1 and query.by not in PERIODS:
+            yield f"时点数截至{format_day(min(stock_days))}。"
+        if query.compare and any(term.unit.is_rate for term in query.terms):
+            yield "比率的增减为百分点。"
+        if query.by in LEVELS and self._table.rows:
+            yield "按隶属次序排列，不是排名。"
+        yield from (note.text for note in self._table.list_notes())
+
+
+def _name_term(term: Term) -> str:
+    return f"{term.label}（{term.unit.word}）" if str(term.unit.word) else term.label
+
+
+def _name_rows(rows: Sequence[tables.TableRow]) -> list[str]:
+    """Name the rows; organisations that share a short name get their full ones."""
+    uses = Counter(row.label for row in rows)
+    return [row.place.name if row.place and uses[row.label] > 1 else row.label for row in rows]
+
+
+def _lay_out(heads: Sequence[str], rows: Sequence[Cells], caption: str) -> Table:
+    """Build a table whose columns of numbers hold each in one line, and their headings in about three."""
+    label, *numbers = (max(_measure(plain_text(cell)) for cell in cells) for cells in zip(*rows, strict=True))
+    widths = [
+        max(width, min(_measure(head) // 3, LABEL_WIDTH), NARROWEST)
+        for width, head in zip(numbers, heads[1:], strict=True)
+    ]
+    first = min(label, max(LINE_WIDTH - sum(widths), LABEL_WIDTH))
+    return Table(tuple(heads), tuple(map(tuple, rows)), (first, *widths), caption, frozenset(range(1, len(heads))))
+
+
+def _fit(parts: Sequence[Table]) -> bool:
+    return all(sum(part.widths) <= LINE_WIDTH for part in parts)
+
+
+def _measure(text: str) -> int:
+    return PADDING + sum(1 if character.isascii() else 2 for character in text)
