@@ -1,6 +1,7 @@
 """The work of offices: the monthly report, a visit, a finding and its answer, the review meeting."""
 
 import re
+from urllib.parse import urljoin
 
 import pytest
 
@@ -21,6 +22,31 @@ def test_the_monthly_report_is_issued_by_two_people(hand):
     hand.tap("核稿无误，签发并印发")
     hand.expect_text("已印发")
     hand.took_at_most(clicks=4)
+
+
+def test_the_signed_bulletins_are_close_to_the_ledger(hand):
+    hand.become("lijiayan")
+
+    def fetch(address: str):
+        return hand.page.request.get(urljoin(hand.page.url, address))
+
+    checked = 0
+    for kind in ("weekly-bulletin", "monthly-report", "regular-meeting", "quarterly-review"):
+        for line in fetch(f"/api/v1/reports?kind={kind}&state=issued").json()["items"]:
+            owed, met, waiting, unrecorded = read_duties(fetch(line["href"]).json()["text"])
+            assert met + waiting + unrecorded == owed
+            if owed >= 100:
+                page = fetch(f"/indicators/rows/?i=duties.rate&period={line['period']}").text()
+                rate_today = float(re.search(r'<data value="([\d.]+)%"', page)[1])
+                assert 0 <= rate_today - round(100 * met / owed, 1) < 7, line["title"]
+                assert waiting < owed / 10, line["title"]
+                checked += 1
+    assert checked >= 18
+
+
+def read_duties(text: str) -> list[int]:
+    stated = re.search(r"应完成任务(\d+)项，已完成(\d+)项，待审核(\d+)项，未记录(\d+)项", text.replace(",", ""))
+    return [int(number) for number in stated.groups()] if stated else [0] * 4  # Nothing is due in some weeks.
 
 
 def test_a_visit_is_planned(hand):

@@ -19,8 +19,8 @@ text: |
   三、最高等次名单
   以下按隶属次序排列，不是排名。
   【表：最高等次名单】
-  四、组织生活完成情况
-  {{period.name}}应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，逾期未完成{{duties.overdue}}次。
+  四、任务完成情况
+  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。
   五、有关事项
   各党组织可在系统中查看本单位的得分、依据和提升办法；对结果有疑问的，可在系统中提出。
 tables:

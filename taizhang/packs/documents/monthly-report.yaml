@@ -2,7 +2,7 @@
 # A line （选填：…） is an empty paragraph: until somebody writes there, neither it nor its heading is printed.
 document: monthly-report
 name: {zh: 基层党建工作月报, en: Monthly report}
-about: {zh: 一个月的组织生活、活动和各单位完成情况。, en: "Duties and gatherings of a month, by institution, category and unit."}
+about: {zh: 一个月的任务、活动和各单位完成情况。, en: "Duties and gatherings of a month, by institution, category and unit."}
 form: bulletin
 period: month
 mark: 基层党建工作月报
@@ -11,7 +11,7 @@ longest: 2000
 title: "{{office.short}}{{period.name}}基层党建工作情况"
 text: |
   一、总体情况
-  {{period.name}}，{{office.short}}各级党组织应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}；按期完成{{duties.on_time}}次，按期率{{duties.on_time_rate}}；逾期未完成{{duties.overdue}}次，免办{{duties.waived}}次。
+  {{period.name}}，{{office.short}}各级党组织应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}；按期完成{{duties.on_time}}项，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
   本月开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次，到会率{{gatherings.attendance}}。
   {{charts.completion}}
   二、各项制度完成情况
@@ -31,14 +31,14 @@ text: |
   数据截至{{period.known}}，由系统根据各级党组织已有记录生成，基层无需另行报送。
 tables:
   - name: 按制度统计
-    heads: [制度, 应完成, 已完成, 完成率, 按期, 逾期, 免办]
-    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.rate}}", "{{institutions.on_time}}", "{{institutions.overdue}}", "{{institutions.waived}}"]
-    widths: [6, 2, 2, 2, 2, 2, 2]
+    heads: [制度, 应完成, 已完成, 待审核, 未记录, 完成率, 逾期, 免办]
+    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.waiting}}", "{{institutions.unrecorded}}", "{{institutions.rate}}", "{{institutions.overdue}}", "{{institutions.waived}}"]
+    widths: [7, 4, 4, 4, 4, 4, 3, 3]
   - name: 按类别统计
-    heads: [类别, 应完成, 已完成, 完成率, 按期, 逾期]
-    row: ["{{categories.name}}", "{{categories.owed}}", "{{categories.met}}", "{{categories.rate}}", "{{categories.on_time}}", "{{categories.overdue}}"]
-    widths: [6, 2, 2, 2, 2, 2]
+    heads: [类别, 应完成, 已完成, 待审核, 未记录, 完成率, 逾期]
+    row: ["{{categories.name}}", "{{categories.owed}}", "{{categories.met}}", "{{categories.waiting}}", "{{categories.unrecorded}}", "{{categories.rate}}", "{{categories.overdue}}"]
+    widths: [9, 4, 4, 4, 4, 4, 3]
   - name: 按单位统计
-    heads: [单位, 应完成, 已完成, 完成率, 按期, 逾期]
-    row: ["{{units.name}}", "{{units.owed}}", "{{units.met}}", "{{units.rate}}", "{{units.on_time}}", "{{units.overdue}}"]
-    widths: [6, 2, 2, 2, 2, 2]
+    heads: [单位, 应完成, 已完成, 待审核, 未记录, 完成率, 逾期]
+    row: ["{{units.name}}", "{{units.owed}}", "{{units.met}}", "{{units.waiting}}", "{{units.unrecorded}}", "{{units.rate}}", "{{units.overdue}}"]
+    widths: [9, 4, 4, 4, 4, 4, 3]

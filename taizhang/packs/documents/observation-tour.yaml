@@ -10,7 +10,7 @@ longest: 1500
 title: "{{office.short}}{{period.name}}观摩情况"
 text: |
   一、本季度情况
-  {{period.name}}，各级党组织开展活动{{gatherings.held}}场，到会{{gatherings.present}}人次；应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次。
+  {{period.name}}，各级党组织开展活动{{gatherings.held}}场，到会{{gatherings.present}}人次；应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项。
   二、看到的做法
   {{latest.organization}}：{{latest.title}}（{{latest.day}}）。
   三、各单位进展
@@ -19,6 +19,6 @@ text: |
   看日常、看记录，不布置现场，不制作展板，不要求陪同。
 tables:
   - name: 各单位进展
-    heads: [单位, 应完成, 已完成, 完成率]
-    row: ["{{units.name}}", "{{units.owed}}", "{{units.met}}", "{{units.rate}}"]
-    widths: [6, 2, 2, 2]
+    heads: [单位, 应完成, 已完成, 待审核, 未记录, 完成率]
+    row: ["{{units.name}}", "{{units.owed}}", "{{units.met}}", "{{units.waiting}}", "{{units.unrecorded}}", "{{units.rate}}"]
+    widths: [12, 4, 4, 4, 4, 4]

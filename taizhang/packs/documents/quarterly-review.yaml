@@ -10,7 +10,7 @@ longest: 2000
 title: "{{office.short}}{{period.name}}基层党建集中点评"
 text: |
   一、总体情况
-  {{period.name}}应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，逾期未完成{{duties.overdue}}次，免办{{duties.waived}}次。
+  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
   {{charts.completion}}
   二、各项制度
   【表：按制度统计】
@@ -18,10 +18,10 @@ text: |
   【表：按类别统计】
 tables:
   - name: 按制度统计
-    heads: [制度, 应完成, 已完成, 完成率, 逾期]
-    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.rate}}", "{{institutions.overdue}}"]
-    widths: [6, 2, 2, 2, 2]
+    heads: [制度, 应完成, 已完成, 待审核, 未记录, 完成率, 逾期]
+    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.waiting}}", "{{institutions.unrecorded}}", "{{institutions.rate}}", "{{institutions.overdue}}"]
+    widths: [9, 4, 4, 4, 4, 4, 3]
   - name: 按类别统计
-    heads: [类别, 应完成, 已完成, 完成率, 逾期]
-    row: ["{{categories.name}}", "{{categories.owed}}", "{{categories.met}}", "{{categories.rate}}", "{{categories.overdue}}"]
-    widths: [6, 2, 2, 2, 2]
+    heads: [类别, 应完成, 已完成, 待审核, 未记录, 完成率, 逾期]
+    row: ["{{categories.name}}", "{{categories.owed}}", "{{categories.met}}", "{{categories.waiting}}", "{{categories.unrecorded}}", "{{categories.rate}}", "{{categories.overdue}}"]
+    widths: [9, 4, 4, 4, 4, 4, 3]

@@ -10,7 +10,7 @@ longest: 1500
 title: "{{office.short}}{{period.name}}党建工作例会点评单"
 text: |
   一、上月情况
-  {{period.name}}应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，逾期未完成{{duties.overdue}}次。
+  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。
   二、各单位情况
   按隶属次序排列，先问需要什么帮助，再谈进度。
   【表：各单位情况】
@@ -18,6 +18,6 @@ text: |
   逾期事项由所在单位自定补办时间，补办后系统自动更新，不需另行报告。
 tables:
   - name: 各单位情况
-    heads: [单位, 应完成, 已完成, 逾期]
-    row: ["{{units.name}}", "{{units.owed}}", "{{units.met}}", "{{units.overdue}}"]
-    widths: [6, 2, 2, 2]
+    heads: [单位, 应完成, 已完成, 待审核, 未记录, 逾期]
+    row: ["{{units.name}}", "{{units.owed}}", "{{units.met}}", "{{units.waiting}}", "{{units.unrecorded}}", "{{units.overdue}}"]
+    widths: [13, 4, 4, 4, 4, 3]

@@ -10,12 +10,13 @@ longest: 1200
 title: "{{office.short}}{{period.name}}基层党建工作动态"
 text: |
   一、本周进展
-  本周开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次。本周应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，逾期未完成{{duties.overdue}}次。
+  本周开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次。
+  （如有）本周应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项）。
   【表：本周到期事项】
   二、近期活动
   {{latest.day}}，{{latest.organization}}：{{latest.title}}。
 tables:
   - name: 本周到期事项
-    heads: [制度, 应完成, 已完成, 逾期]
-    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.overdue}}"]
-    widths: [6, 2, 2, 2]
+    heads: [制度, 应完成, 已完成, 待审核, 未记录, 逾期]
+    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.waiting}}", "{{institutions.unrecorded}}", "{{institutions.overdue}}"]
+    widths: [13, 4, 4, 4, 4, 3]

@@ -18,8 +18,8 @@ text: |
   （如有）本年发展党员{{movements.recruited}}名，转入{{movements.moved_in}}名，恢复党籍{{movements.restored}}名，转出{{movements.moved_out}}名，去世{{movements.died}}名，出党{{movements.left_party}}名，停止党籍{{movements.suspended}}名，其他原因减少{{movements.unstated}}名。
   （如有）另有{{movements.entered}}名原有党员于本年录入系统，不计为转入。
   二、主要工作情况
-  （一）组织生活
-  （如有）各级党组织本年应开展组织生活{{duties.owed}}次，已完成{{duties.met}}次，完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，逾期未完成{{duties.overdue}}次，免办{{duties.waived}}次。
+  （一）制度落实和组织生活
+  （如有）各级党组织本年应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
   （如有）本年开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次，到会率{{gatherings.attendance}}。
   【表：各项制度完成情况】
   （二）党员教育培训
@@ -45,9 +45,9 @@ text: |
   本文数据根据截至{{period.known}}的日常记录统计，基层没有另报材料。
 tables:
   - name: 各项制度完成情况
-    heads: [制度, 应完成, 已完成, 完成率]
-    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.rate}}"]
-    widths: [7, 3, 3, 3]
+    heads: [制度, 应完成, 已完成, 待审核, 未记录, 完成率]
+    row: ["{{institutions.name}}", "{{institutions.owed}}", "{{institutions.met}}", "{{institutions.waiting}}", "{{institutions.unrecorded}}", "{{institutions.rate}}"]
+    widths: [12, 4, 4, 4, 4, 4]
   - name: 专项台账情况
     heads: [台账, 本年在册, 其中新增, 其中办结]
     row: ["{{registers.name}}", "{{registers.all}}", "{{registers.new}}", "{{registers.closed}}"]
