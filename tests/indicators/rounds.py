@@ -36,9 +36,12 @@ def describe_reading(reader: Reader, question: str) -> str:
 
 def list_misses(reader: Reader, path: Path) -> Iterator[tuple[str, str]]:
     """Yield the questions of a file that are read otherwise than it says, with their readings."""
-    for line in path.read_text("utf-8").splitlines():
-        if line and not line.startswith("#"):
-            question, codes, *rest = line.split(" ; ")
-            terms = (code if code == NO_NUMBER else reader.catalogue.parse(code).code for code in codes.split())
-            if (reading := describe_reading(reader, question)) != " ; ".join((" ".join(terms), *rest)):
-                yield question, reading
+    for question, codes, *rest in load_lines(path):
+        terms = (term.code if (term := reader.catalogue.find(code)) else code for code in codes.split())
+        if (reading := describe_reading(reader, question)) != " ; ".join((" ".join(terms), *rest)):
+            yield question, reading
+
+
+def load_lines(path: Path) -> list[list[str]]:
+    """Load the parts of each line of a file."""
+    return [line.split(" ; ") for line in path.read_text("utf-8").splitlines() if not line.startswith("#")]

@@ -79,6 +79,8 @@ def _interpret(code: str, vocabulary: Vocabulary, words: Sequence[Token]) -> Que
     def is_usable(token: Token) -> bool:
         if token.role in (Role.CONDITION, Role.NEGATION):
             return not refused or (token.value in conditions and token.value not in refused)
+        if token.role is Role.TIER and token.value not in vocabulary.tiers:
+            return False
         return token.role in ALWAYS_TAKEN or token.role in vocabulary.takes
 
     marked = (token if is_usable(token) else token._replace(role=Role.UNKNOWN) for token in tokens)

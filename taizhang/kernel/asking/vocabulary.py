@@ -75,6 +75,7 @@ class Vocabulary:
     joined: Mapping[str, str] = field(default_factory=dict)  # "a + b": the one condition that two make
     lean: int = 0  # a month without a year: -1 prefers the past, 1 the future
     needs_name: bool = False  # its items and conditions alone do not mean it
+    tiers: frozenset[str] = frozenset(SHARED["tiers"])  # the kinds of organisation for which it can be asked
 
     @classmethod
     def read(cls, table: Mapping[str, Any]) -> Self:
@@ -89,6 +90,7 @@ class Vocabulary:
             {**SHARED["joined"], **table.get("joined", {})},
             table.get("lean", 0),
             table.get("needs_name", False),
+            frozenset(table.get("tiers", SHARED["tiers"])),
         )
 
     def with_items(self, names: Mapping[Any, Iterable[str]]) -> Self:

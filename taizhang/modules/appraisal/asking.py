@@ -12,8 +12,7 @@ from taizhang.modules.appraisal.lookups import VIEW
 from taizhang.modules.appraisal.queries import find_talk_status
 from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.search.registry import Condition, Subject, load_vocabulary, register_subjects
-from taizhang.web.search.replies import Asked, Reply
-from taizhang.web.search.subjects.members import describe_member
+from taizhang.web.search.replies import Asked, Reply, describe_member
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest, within
 
@@ -37,7 +36,7 @@ def count_talks(asked: Asked) -> Reply:
     sentence = ngettext("There is %(count)s such member.", "There are %(count)s such members.", count)
     note = gettext("Talks count from the start of the year.")
     ordered = annotate_reach(page, rows, page.on).order_by("org_path", "person__sort_key")
-    shown = asked.list_rows(ordered, partial(describe_member, page.on), url)
+    shown = asked.list_rows(ordered, partial(describe_member, page.on))
     return Reply(sentence % {"count": format_number(count)}, url, shown, count, note)
 
 

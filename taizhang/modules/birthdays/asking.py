@@ -15,8 +15,7 @@ from taizhang.kernel.periods import Period
 from taizhang.modules.birthdays.lists import WHOLE_YEAR, BirthdayFilter, match_month
 from taizhang.web.orgs.people.lookups import annotate_reach
 from taizhang.web.search.registry import Subject, load_vocabulary, register_pages, register_subjects
-from taizhang.web.search.replies import Asked, Reply
-from taizhang.web.search.subjects.members import describe_member
+from taizhang.web.search.replies import Asked, Reply, describe_member
 from taizhang.web.ui.formats import format_number, format_period
 from taizhang.web.ui.pages import PageRequest, tree_day, within
 
@@ -49,7 +48,7 @@ def count_birthdays(asked: Asked) -> Reply:
         count,
     )
     ordered = annotate_reach(page, rows, tree_day(page)).order_by("org_path", "person__sort_key")
-    shown = asked.list_rows(ordered, partial(describe_member, tree_day(page)), url)
+    shown = asked.list_rows(ordered, partial(describe_member, tree_day(page)))
     return Reply(sentence % {"period": format_period(period), "count": format_number(count)}, url, shown, count)
 
 

@@ -7,8 +7,6 @@ from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.orgs.models import Placement
-from taizhang.kernel.periods import Period
-from taizhang.modules.dues.accounts import load_accounts
 from taizhang.modules.dues.actions.payments import find_dues_requirement
 from taizhang.modules.dues.additions import list_own_lines
 from taizhang.modules.dues.lookups import COLLECT, REMIT, VIEW, may
@@ -44,10 +42,11 @@ def register() -> None:
 
 
 def answer_dues(asked: Asked) -> Reply:
-    """Tell who has paid, or without a condition how much came in."""
+    """Tell who has paid, or without a condition lead to the account. Amounts are indicators."""
     place = find_organization(asked.request, asked.code, VIEW)
     if not asked.conditions:
-        return _tell_sum(asked, place)
+        account = reverse("dues:account", args=[asked.code])
+        return Reply("", rows=[Result(gettext("Party dues"), place.name, account)])
     if asked.is_about_branch and may(asked.request, COLLECT, place):
         return _count_members(asked, place)
     note = gettext("Only a branch sees who has paid. Offices see which branches have recorded their dues.")
@@ -72,15 +71,3 @@ def _count_members(asked: Asked, place: Placement) -> Reply:
     rows = [Result(member.name, member.standing, member.url or url) for member in members[:SHOWN_ROWS]]
     note = gettext("This is how things stand today, for all months together.") if asked.span else ""
     return Reply(sentence % {"state": MEMBER_STATES[state], "count": len(members)}, url, rows, len(members), note)
-
-
-def _tell_sum(asked: Asked, place: Placement) -> Reply:
-    today = asked.request.today
-    year = Period.of_year(min(asked.span.last, today).year if asked.span else today.year)
-    account = load_accounts([place.organization_id], min(year.last, today))[place.organization_id]
-    sentence = account.describe_year(year.year)
-    note = gettext("These numbers are for the whole year.") if asked.span not in (None, year.span) else ""
-    if not asked.is_about_branch:
-        own = gettext("This is the organisation's own account. Dues that are still held below it are not included.")
-        note = f"{own} {note}".strip()
-    return Reply(sentence, asked.open(reverse("dues:account", args=[asked.code]), year=year.year)[1], note=note)

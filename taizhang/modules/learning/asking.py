@@ -2,18 +2,17 @@
 
 from collections.abc import Iterator
 
-from django.urls import reverse
-from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.kernel.periods import Period
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.places import CHILDREN
+from taizhang.domain.indicators.reading.inquiries import Inquiry
+from taizhang.kernel.periods import Span
 from taizhang.modules.learning.calculation import Outcome
-from taizhang.modules.learning.hours import find_hours_rule
-from taizhang.modules.learning.labels import OUTCOME_LABELS, describe_progress
-from taizhang.modules.learning.lookups import MEMBERS, OFFER, TOTALS, list_branch_hours, list_place_hours
+from taizhang.modules.learning.labels import OUTCOME_LABELS
+from taizhang.modules.learning.lookups import OFFER, TOTALS
 from taizhang.modules.learning.personal import list_hour_lines
-from taizhang.modules.learning.totals import Totals
-from taizhang.web.orgs.context import has_permission_over
+from taizhang.web.search.counts import calculate_count
 from taizhang.web.search.registry import (
     Condition,
     Examples,
@@ -22,9 +21,8 @@ from taizhang.web.search.registry import (
     register_pages,
     register_subjects,
 )
-from taizhang.web.search.replies import SHOWN_ROWS, Asked, Reply, Result
-from taizhang.web.ui.formats import format_number
-from taizhang.web.ui.pages import PageRequest, find_organization, tree_day
+from taizhang.web.search.replies import Asked, Reply
+from taizhang.web.ui.pages import PageRequest
 
 OUTCOMES = {"done": Outcome.MET, "not done": Outcome.OPEN}
 CONDITIONS = {code: Condition(OUTCOME_LABELS[outcome], "outcome", outcome) for code, outcome in OUTCOMES.items()}
@@ -40,21 +38,13 @@ def register() -> None:
 
 def tell_hours(asked: Asked) -> Reply:
     """Tell how many members have reached the hours of a year, and to a branch which."""
-    year = Period.of_year(asked.past_day.year if asked.past_day else asked.request.today.year)
-    page, url = asked.open(reverse("learning:hours"), organization=asked.code, year=year.year)
-    place, rule = find_organization(page, asked.code), find_hours_rule(tree_day(page))
-    if rule is None:
-        return Reply(gettext("No member here owes hours."))
-    if has_permission_over(page, MEMBERS, place) and (members := list_branch_hours(page, place, rule)):
-        totals = Totals.of([member.progress for member in members])
-        chosen = [member for member in members if asked.conditions.get("outcome") in (None, member.progress.outcome)]
-        rows = [Result(member.name, describe_progress(member.progress), url) for member in chosen]
-    else:
-        own, *below = list_place_hours(page, place)
-        totals = own.totals
-        rows = [Result(row.place.name, _describe(row.totals), url) for row in below if row.totals.expected]
-    note = gettext("These numbers are for the whole year.") if asked.span not in (None, year.span) else ""
-    return Reply(_describe(totals), url, rows[:SHOWN_ROWS], note=note)
+    outcome = asked.conditions.get("outcome")
+    catalogue = Catalogue(asked.request.on)
+    terms = tuple(catalogue.parse(f"study.{code}") for code in ([outcome] if outcome else OUTCOMES.values()))
+    day = asked.past_day or asked.request.on
+    inquiry = Inquiry(terms, Span(day, day), "" if asked.is_about_branch else CHILDREN)
+    count = calculate_count(asked.request, inquiry, asked.code, lists_rows=True)
+    return Reply(count.headline, numbers=count)
 
 
 def _list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
@@ -62,13 +52,3 @@ def _list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
     yield Subject(
         "hours", label, vocabulary, tell_hours, TOTALS, CONDITIONS, EXAMPLES, own=list_hour_lines, needs_place=True
     )
-
-
-def _describe(totals: Totals) -> str:
-    if not totals.expected:
-        return gettext("No member here owes hours.")
-    numbers = {"met": totals.met, "expected": totals.expected, "open": totals.open, "average": totals.average}
-    sentence = gettext(
-        "%(met)s of %(expected)s members have reached their hours, %(open)s not yet; the average is %(average)s."
-    )
-    return sentence % {name: format_number(number) for name, number in numbers.items()}

@@ -1,14 +1,13 @@
 """Register the subjects and pages of the search box that belong to no module."""
 
 from taizhang.web.search.registry import register_pages, register_subjects
-from taizhang.web.search.subjects import duties, entries, findings, members, organizations, pages, scores
+from taizhang.web.search.subjects import duties, entries, findings, organizations, pages, scores
 
 
 def register_questions() -> None:
     """Register them; modules take the orders from 11 to 39."""
     register_subjects(organizations.list_subjects, order=10)
     register_subjects(findings.list_subjects, order=40)
-    register_subjects(members.list_subjects, order=50)
     register_subjects(duties.list_subjects, order=60)
     register_subjects(scores.list_subjects, order=70)
     register_subjects(entries.list_subjects, order=80)

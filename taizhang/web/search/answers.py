@@ -7,6 +7,7 @@ from urllib.parse import urlencode
 from django.urls import reverse
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access import policy
 from taizhang.kernel.asking.question import Question
@@ -16,7 +17,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.orgs.context import organization_url
 from taizhang.web.search.how_to import Advice, find_advice
 from taizhang.web.search.places import Gazetteer, Place, find_place_scope, load_gazetteer
-from taizhang.web.search.registry import Subject, subject_sources
+from taizhang.web.search.registry import Examples, Subject, subject_sources
 from taizhang.web.search.replies import Asked, Reply, Result
 from taizhang.web.search.subjects import pages
 from taizhang.web.search.understanding import MOST_PLACES, Choice, Part, describe_parts, describe_places
@@ -25,6 +26,9 @@ from taizhang.web.ui.formats import format_refusal
 from taizhang.web.ui.pages import PageRequest
 
 EXAMPLES = 3
+NUMBER_EXAMPLE = _("Attendance rate by month")
+NUMBER_EXAMPLES = Examples(office=NUMBER_EXAMPLE, branch=NUMBER_EXAMPLE, place=_("How many members are in {place}?"))
+NOT_RESPONSIBLE = _("Another post looks after this. Your branch secretary or the office above can help.")
 
 
 @dataclass
@@ -62,7 +66,7 @@ class Answer:
     @cached_property
     def subject(self) -> Subject | None:
         """What the question is about."""
-        return self.subjects[self.question.subject] if self.question.subject else None
+        return self.subjects.get(self.question.subject) if self.question.subject else None
 
     @cached_property
     def places(self) -> list[Place]:
@@ -75,7 +79,7 @@ class Answer:
         """What was understood."""
         question, subject = self.question, self.subject
         parts = [Part(gettext("Asked about"), [Choice(str(subject.label))])] if subject else []
-        if self._is_personal:
+        if self.is_personal:
             return parts
         is_named = question.has(Role.PLACE) or question.has(Role.OWN_PLACE)
         if is_named or (subject and Role.PLACE in subject.vocabulary.takes):
@@ -93,8 +97,13 @@ class Answer:
         except Refused as refusal:
             too_early = gettext("Nothing on this was recorded at that time.")  # no such organisation or register yet
             return Reply(too_early if self.question.spans else format_refusal(refusal))
-        unranked = gettext("Nobody is ranked here; the rows are in their usual order.")
-        return reply._replace(note=f"{unranked} {reply.note}") if self.question.has(Role.RANKING) else reply
+        return mention_ranking(reply, self.question)
+
+    @property
+    def may_be_name(self) -> bool:
+        """Whether to look first for what is called as the whole text is."""
+        are_keywords = " " in self.text and self.question.has_only(Role.PLACE, Role.ITEM, Role.SUBJECT)
+        return not self.question.is_understood or self.question.is_name or are_keywords
 
     @cached_property
     def advice(self) -> Advice | None:
@@ -109,7 +118,7 @@ class Answer:
     @property
     def links(self) -> list[Result]:
         """The links to those pages; without a subject, to the organisations that were named."""
-        if self.subject is None and self.question.has(Role.PLACE):
+        if not self.question.subject and self.question.has(Role.PLACE):
             return [Result(place.name, "", organization_url(place.code)) for place in self.places[:MOST_PLACES]]
         listed = pages.list_pages(self.request)
         return [link for url in self.pages for link in pages.describe_page(self.request, listed[url])]
@@ -122,14 +131,15 @@ class Answer:
     @property
     def understood_url(self) -> str:
         """The address of the question without the words that were not understood, if that can be answered."""
-        return link_question(self.question.reword((Role.UNKNOWN,))) if self.subject and not self.pages else ""
+        return link_question(self.question.reword((Role.UNKNOWN,))) if self.question.subject and not self.pages else ""
 
     def change(self, part: Part, choice: Choice) -> str:
         """Return the address of the same question with another value in one part."""
         return link_question(self.question.reword(part.roles, choice.typed))
 
     @property
-    def _is_personal(self) -> bool:
+    def is_personal(self) -> bool:
+        """Whether it is answered from the user's own page."""
         subject = self.subject
         return bool(subject and subject.own and (self.question.has(Role.SELF) or not self._is_permitted(subject)))
 
@@ -141,10 +151,10 @@ class Answer:
 
     def _ask(self, subject: Subject) -> Reply:
         question, span = self.question, next(iter(self.question.spans), None)
-        if subject.own and self._is_personal:
+        if subject.own and self.is_personal:
             return _tell_own(self.request, subject)
         if not self._is_permitted(subject):
-            return Reply(gettext("Another post looks after this. Your branch secretary or the office above can help."))
+            return Reply(str(NOT_RESPONSIBLE))
         if span and span.first > self.request.today and not subject.vocabulary.lean:
             return Reply(gettext("That period has not begun yet."))
         conditions = {
@@ -160,14 +170,22 @@ class Answer:
         roles = set(policy.roles(self.request.account, self.request.today))
         audience = "member" if not roles else "branch" if roles <= navigation.BRANCH_ROLES else "office"
         subjects = sorted(filter(self._may_ask, self.subjects.values()), key=lambda other: other is not self.subject)
+        examples = [subject.examples for subject in subjects]
+        examples.insert(1, NUMBER_EXAMPLES)
         if self.question.has(Role.PLACE) and len(self.places) == 1:
-            yield from (str(subject.examples.place).format(place=self.places[0].name) for subject in subjects)
-        yield from (str(getattr(subject.examples, audience)) for subject in subjects)
+            yield from (str(example.place).format(place=self.places[0].name) for example in examples)
+        yield from (str(getattr(example, audience)) for example in examples)
 
 
 def link_question(text: str) -> str:
     """Return the address that asks a question."""
     return f"{reverse('search')}?{urlencode({'q': text})}"
+
+
+def mention_ranking(reply: Reply, question: Question) -> Reply:
+    """Tell users who ask for the best or the worst that the rows are not ranked."""
+    unranked = gettext("Nobody is ranked here; the rows are in their usual order.")
+    return reply._replace(note=f"{unranked} {reply.note}") if question.has(Role.RANKING) else reply
 
 
 def _tell_own(request: PageRequest, subject: Subject) -> Reply:

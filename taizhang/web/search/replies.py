@@ -1,6 +1,5 @@
 """What the answering function of a subject is given, and what it returns."""
 
-from collections import Counter
 from collections.abc import Callable, Sequence
 from copy import copy
 from dataclasses import dataclass
@@ -8,21 +7,21 @@ from datetime import date
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
-from django.db.models import Count, QuerySet
+from django.db.models import QuerySet
 from django.http import QueryDict
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.kind_rules import BRANCHES
-from taizhang.kernel import trees
 from taizhang.kernel.asking.question import Question
 from taizhang.kernel.asking.vocabulary import Role
 from taizhang.kernel.periods import Span
+from taizhang.web.orgs.people.lookups import build_member_url
+from taizhang.web.search.counts import SHOWN_ROWS as SHOWN_ROWS
+from taizhang.web.search.counts import Count
 from taizhang.web.search.places import Gazetteer, Place
-from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.periods import read_period_end
 
-SHOWN_ROWS = 10
 BRANCH_TIER = "branch"
 
 
@@ -43,6 +42,7 @@ class Reply(NamedTuple):
     rows: Sequence[Result] = ()
     total: int | None = None  # the rows of the list, if the sentence counts them
     note: str = ""
+    numbers: Count | None = None  # the table of indicators whose totals the sentence states
 
 
 @dataclass(frozen=True)
@@ -94,25 +94,13 @@ class Asked:
         page.on, page.period_end = given.get("on", page.today), read_period_end(page.GET)
         return page, f"{path}?{query}"
 
-    def list_rows(self, rows: QuerySet[Any], describe: Callable[[Any], Result], url: str) -> list[Result]:
-        """Describe the first placed rows; if streets, units or communities are asked for, count the rows of each."""
-        if self.tier in ("", BRANCH_TIER):
-            return [describe(row) for row in rows[:SHOWN_ROWS]]
-        return self.count_by_tier(rows, url)
+    def list_rows(self, rows: QuerySet[Any], describe: Callable[[Any], Result]) -> list[Result]:
+        """Describe the first rows of a list."""
+        return [describe(row) for row in rows[:SHOWN_ROWS]]
 
-    def count_by_tier(self, rows: QuerySet[Any], url: str) -> list[Result]:
-        """Count placed rows for each organisation of the kind that is asked for, in the order of the tree."""
-        counts: Counter[str] = Counter()
-        for path, count in rows.order_by().values_list("org_path").annotate(count=Count("pk")):
-            counts.update(dict.fromkeys((path, *trees.above(path)), count))
-        kinds, (address, query) = BRANCHES if self.tier == BRANCH_TIER else (self.tier,), url.split("?")
-        parameters = QueryDict(query).dict()
-        return [
-            Result(
-                place.name,
-                format_number(counts[place.path]),
-                f"{address}?{urlencode(parameters | {'organization': place.code})}",
-            )
-            for place in self.gazetteer.places.values()
-            if place.kind in kinds and counts[place.path]
-        ]
+
+def describe_member(on: date, membership: Any) -> Result:
+    """Describe a placed membership of a day, which has `is_reached`."""
+    name = membership.person.name
+    url = build_member_url(membership.person_id, name, on, is_reached=membership.is_reached)
+    return Result(name, membership.org_name, url)

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from django.utils.translation import gettext
 
+from taizhang.domain.indicators.frames import Days, describe_days
 from taizhang.kernel.asking.periods import Bounds, write_span
 from taizhang.kernel.asking.question import Question
 from taizhang.kernel.asking.vocabulary import Role
@@ -47,6 +48,11 @@ def describe_places(places: Sequence[Place], gazetteer: Gazetteer, *, is_open: b
     """Describe the organisations that a question can mean."""
     named = [Choice(place.name, gazetteer.spell(place)) for place in places[:MOST_PLACES]]
     return Part(gettext("Organisation"), named, (Role.PLACE, Role.OWN_PLACE), is_open=is_open)
+
+
+def describe_days_asked(days: Days, today: date) -> Part:
+    """Describe the days of a number."""
+    return Part(gettext("Period"), [Choice(describe_days(days))], (Role.PERIOD,), list(_offer_spans(today)))
 
 
 def describe_parts(question: Question, subject: Subject | None, today: date) -> Iterator[Part]:

@@ -5,9 +5,9 @@ from django.http import HttpResponse
 from taizhang.core.cache import request_cache
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.search import is_private_query
-from taizhang.kernel.asking.vocabulary import Role
 from taizhang.web.help.views import list_own_posts
 from taizhang.web.search.answers import Answer
+from taizhang.web.search.numbers import find_answer
 from taizhang.web.search.results import ResultGroup, SearchRequest, group_results, list_result_kinds
 from taizhang.web.ui.http import forbidden_response
 from taizhang.web.ui.navigation import may_search
@@ -34,7 +34,7 @@ def _answer(request: PageRequest, template: str, limit: int) -> HttpResponse:
         return forbidden_response(request, Permission.ORGS_VIEW)
     words = (request.POST if request.method == "POST" else request.GET).get("q", "").strip()[:LONGEST]
     with request_cache(getattr(request.account, "cache_states", None)):  # a POST only reads here
-        answer = Answer(request, words)
+        answer = find_answer(request, words)
         groups = _find_names(answer, limit)
         context = {
             "answer": answer,
@@ -52,11 +52,9 @@ def _answer(request: PageRequest, template: str, limit: int) -> HttpResponse:
 
 def _find_names(answer: Answer, limit: int) -> list[ResultGroup]:
     """Find what is called as the whole text is, unless the text is a question."""
-    question = answer.question
-    are_keywords = " " in answer.text and question.has_only(Role.PLACE, Role.ITEM, Role.SUBJECT)
-    if question.is_understood and not question.is_name and not are_keywords:
+    if not answer.may_be_name:
         return []
-    pages = answer.pages if question.is_understood else []
+    pages = answer.pages if answer.question.is_understood else []
     return group_results(SearchRequest(answer.request, answer.text, limit, pages), list_result_kinds())
 
 

@@ -27,7 +27,7 @@ def ask(client, words, page="/search/"):
 def count_both(client, words) -> tuple[int, int]:
     """The number in the answer's sentence, and the rows of the list that its button opens."""
     hits = html.fromstring(client.get("/search/", {"q": words}).text).get_element_by_id("hits")
-    number = re.search(r"有(\d+)", hits.findtext(".//h2"))
+    number = re.search(r"[有：](\d+)", hits.findtext(".//h2"))
     listed = client.get(hits.xpath(".//p[@class='tz-answer-more']/a/@href")[0])
     return int(number[1]) if number else 0, len(html.fromstring(listed.text).xpath("(//main//tbody)[last()]/tr"))
 
@@ -68,7 +68,8 @@ def test_only_the_branch_learns_who_owes_dues_and_a_member_only_their_own(town):
 def test_a_branch_learns_its_light_hours_talks_and_score(town):
     secretary = browser_of(town.secretary)
     assert re.search("汇金社区第一支部是[红黄]灯", ask(secretary, "我们支部是什么灯"))
-    assert "9名还没达到" in ask(secretary, "谁学时不够")
+    assert count_both(secretary, "谁学时不够") == (9, 9)
+    assert "王师傅" in ask(secretary, "谁学时不够")
     assert count_both(secretary, "谁还没谈心") == (9, 9)
     assert "2018年第2季度还没有得分" in ask(secretary, "我们支部得分多少")
 
@@ -120,8 +121,16 @@ def test_actions_and_help_are_offered_to_those_who_can_use_them(town, office):
 
 
 @pytest.mark.parametrize(
-    "words", ["哪些支部4月没开支委会", "哪些支部是红灯", "70岁以上的党员", "怎么补录", "火星的党员"]
+    ("words", "most"),
+    [
+        ("哪些支部4月没开支委会", 16),
+        ("哪些支部是红灯", 16),
+        ("70岁以上的党员", 16),
+        ("怎么补录", 18),
+        ("火星的党员", 18),
+    ],
 )
-def test_an_answer_stays_within_the_queries_of_a_page(office, words, django_assert_max_num_queries):
-    with django_assert_max_num_queries(16):
+def test_an_answer_stays_within_the_queries_of_a_page(office, words, most, django_assert_max_num_queries):
+    """Nothing is cached in a test, so a search for names also loads the labels of the indicators."""
+    with django_assert_max_num_queries(most):
         ask(office, words)

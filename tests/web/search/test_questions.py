@@ -7,10 +7,10 @@ from django.test import RequestFactory
 from django.utils import translation
 
 from taizhang.core.cache import request_cache
-from taizhang.kernel.asking.reader import read_question
 from taizhang.kernel.asking.vocabulary import Role
 from taizhang.web.search.answers import Answer
 from taizhang.web.search.how_to import find_advice
+from taizhang.web.search.numbers import NumberAnswer, find_answer
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.factories.registers import register
 
@@ -26,20 +26,25 @@ def load_questions(part: str) -> dict[str, str]:
 def open_box(account, text="项目") -> Answer:
     request = RequestFactory().get("/search/")
     request.user = account
-    return Answer(prepare_request(request, Gate()), text)
+    return find_answer(prepare_request(request, Gate()), text)
 
 
-def describe(box: Answer, text: str) -> str:
-    vocabularies = {code: subject.vocabulary for code, subject in box.subjects.items()}
-    question = read_question(text, vocabularies, box.gazetteer.names, box.request.today)
+def describe_inquiry(inquiry) -> str:
+    limit = f"{inquiry.limit.sign}{inquiry.limit.number}" if inquiry.limit else ""
+    return " ".join(filter(None, ("count", *(term.code for term in inquiry.terms), inquiry.by, limit)))
+
+
+def describe(box: Answer) -> str:
+    question = box.question
+    is_counted = isinstance(box, NumberAnswer)
     posts = [box.request.account.person.memberships.get().organization_id] if question.has(Role.OWN_PLACE) else []
     places = box.gazetteer.choose(question, posts) if posts or question.has(Role.PLACE) else []
     ranges = [bounds for role in (Role.AGE, Role.SENIORITY, Role.SCORE) for bounds in question.list_values(role)]
     words = [
-        question.subject,
+        *(map(describe_inquiry, box.understanding.inquiries) if is_counted else [question.subject]),
         *(place.code for place in places),
         *("-".join(dict.fromkeys((f"{span.first:%y%m}", f"{span.last:%y%m}"))) for span in question.spans),
-        *question.items,
+        *(() if is_counted else question.items),
         *(condition.replace(" ", "-") for condition in question.conditions),
         "never" if question.has(Role.QUANTIFIER) else "",
         *(f"{least or ''}..{most or ''}" for least, most in ranges),
@@ -51,8 +56,9 @@ def describe(box: Answer, text: str) -> str:
 @pytest.mark.parametrize("part", ["district_officer", "secretary", "member"])
 def test_questions_are_read_as_they_are_meant(town, part):
     register()
-    box, expected = open_box(getattr(town, part)), load_questions(part)
-    readings = {text: describe(box, text) for text in expected}
+    expected = load_questions(part)
+    with request_cache():
+        readings = {text: describe(open_box(getattr(town, part), text)) for text in expected}
     assert {text: reading for text, reading in readings.items() if reading != expected[text]} == {}
 
 

@@ -15,6 +15,7 @@ from taizhang.kernel.asking.tokens import LONGEST_WORD, Token, cut_words
 from taizhang.kernel.asking.vocabulary import Meaning, Role, split_words
 
 CHANGES = dict.fromkeys(split_words(GRAMMAR["changes"]), Meaning(Role.FILLER))
+COUNTERS = dict.fromkeys(split_words(GRAMMAR["units"]["organizations"]), Meaning(Role.QUANTITY))
 NAMING = (Role.SUBJECT, Role.CONDITION, Role.ITEM)
 
 
@@ -39,9 +40,11 @@ class Clause:
         return max((sum(filter(None, slots)) for slots in lengths if None not in slots), default=None)
 
     @property
-    def rank(self) -> tuple[bool, int, bool, int]:
-        """Orders complete readings: a label, the longest name, written words before derived ones, a declared mean."""
-        return not self.entry.is_label, -(self.name_length or 0), self.entry.is_derived, len(self.select(Role.PER))
+    def rank(self) -> tuple[bool, int, bool, int, int]:
+        """Orders readings: a label, the longest name, written words, a declared mean, and then the fewest words."""
+        entry = self.entry
+        length = self.name_length or 0
+        return not entry.is_label, -length, entry.is_derived, len(self.select(Role.PER)), len(self.tokens)
 
     @property
     def asks_for_places(self) -> bool:
@@ -100,7 +103,7 @@ class Scanner:
         if not self.pieces.isdisjoint(CHANGES) and not self.pieces.isdisjoint(load_comparisons()):
             comparing = self._cut(entry, CHANGES)
             tokens = comparing if any(token.role is Role.COMPARISON for token in comparing) else tokens
-        clause = Clause(entry, tuple(_bind_events(tokens)))
+        clause = Clause(entry, tuple(_bind_events(tokens, self.today)))
         marked = (
             token if _is_usable(clause, position) else token._replace(role=Role.UNKNOWN)
             for position, token in enumerate(clause.tokens)
@@ -108,7 +111,7 @@ class Scanner:
         return Clause(entry, tuple(marked))
 
     def _cut(self, entry: Entry, *first: dict[str, Meaning]) -> list[Token]:
-        layers = (*first, *entry.layers, self.places)
+        layers = (*first, *entry.layers, self.places, COUNTERS if get_pattern("for_places").search(self.text) else {})
         words = dict(ChainMap(*({word: layer[word] for word in self.pieces if word in layer} for layer in layers)))
         lean = 1 if entry.has(Trait.AHEAD) else -1
 
@@ -130,7 +133,7 @@ def _fits_unit(limit: Limit, entry: Entry) -> bool:
     return limit.unit in ("", PERCENT, *entry.units, *entry.naming)
 
 
-def _bind_events(words: Sequence[Token]) -> list[Token]:
+def _bind_events(words: Sequence[Token], today: date) -> list[Token]:
     """Turn the times that belong to a word such as 入党 into conditions, whose ranges may be open."""
     tokens = list(words)
     for position, event in enumerate(words):
@@ -138,7 +141,7 @@ def _bind_events(words: Sequence[Token]) -> list[Token]:
             continue
         for index in _find_times(tokens, position):
             span, form = tokens[index].value
-            if form not in (Form.START, Form.END):
+            if form not in (Form.START, Form.END) and span.first <= today:
                 first = None if form in (Form.UNTIL, Form.BEFORE) else span.first
                 last = None if form is Form.SINCE else span.last
                 tokens[index] = Token(tokens[index].text, *build_day_condition(event.value, first, last))
@@ -146,7 +149,7 @@ def _bind_events(words: Sequence[Token]) -> list[Token]:
 
 
 def _find_times(tokens: Sequence[Token], event: int) -> list[int]:
-    """Find the time beside an event with those that are joined to it, or else the only one."""
+    """Find the time beside an event with those that are joined to it, or that of 今年有多少人入党."""
     times = [index for index, token in enumerate(tokens) if token.role is Role.PERIOD]
     for indexes in (range(event - 1, -1, -1), range(event + 1, len(tokens))):
         beside: list[int] = []
@@ -156,7 +159,8 @@ def _find_times(tokens: Sequence[Token], event: int) -> list[int]:
             beside.append(index)
         if beside:
             return beside
-    return times if len(times) == 1 else []
+    between = "".join(token.text for token in tokens[times[0] + 1 : event]) if len(times) == 1 else ""
+    return times if get_pattern("how_many_first").match(between) else []
 
 
 def _is_range(tokens: Sequence[Token], index: int) -> bool:
@@ -186,17 +190,34 @@ def _is_usable(clause: Clause, position: int) -> bool:
             return _fits_level(clause, position)
         case Role.NEGATION | Role.LIMIT | Role.RANKING:
             return _fits_rows(clause, token.role)
-    return True
+    return token.role is not Role.UNSUPPORTED or _names_holders(clause, position)
+
+
+def _names_holders(clause: Clause, position: int) -> bool:
+    """Check whether a word for organisations only says whose number is meant: 农村党组织的到会率."""
+    rest = "".join(token.text for token in clause.tokens[position:])
+    is_first = not any(token.role in (*NAMING, Role.QUANTITY, Role.WHICH) for token in clause.list_earlier(position))
+    return is_first and bool(get_pattern("holders").match(rest))
 
 
 def _fits_level(clause: Clause, position: int) -> bool:
     """Check a bare level. Before the name of an indicator it asks for a table: 社区党员数."""
     is_chosen = bool(clause.select(Role.LIMIT, Role.RANKING))
+    if _is_listed(clause.tokens, position):
+        return False
     if clause.is_asked_for(position):
         return is_chosen or (clause.entry.has(Trait.OCCURS) and not clause.select(Role.SHARE, Role.OF, Role.PER))
-    is_listed = any(token.role is Role.AND for token in clause.tokens[max(position - 1, 0) : position + 2])
     is_first = not any(token.role in (*NAMING, Role.QUANTITY) for token in clause.list_earlier(position))
-    return not is_listed and (is_first or is_chosen)
+    return is_first or is_chosen
+
+
+def _is_listed(tokens: Sequence[Token], position: int) -> bool:
+    """Check whether a level is one item of a list, and so is counted itself: 支部数和党员数."""
+    for side in (reversed(tokens[:position]), tokens[position + 1 :]):
+        roles = (token.role for token in side if token.role not in (Role.FILLER, Role.QUANTITY))
+        if next(roles, None) is Role.AND:
+            return True
+    return False
 
 
 def _fits_rows(clause: Clause, role: Role) -> bool:

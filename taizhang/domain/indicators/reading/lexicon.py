@@ -28,6 +28,7 @@ from taizhang.kernel.asking.vocabulary import Meaning, Role, split_words
 DIMENSIONS = re.compile(r"<(.+)>")
 QUOTED = re.compile(r"“(.+)”(.+)")  # the short name of a project
 NAMED_DETAIL = "="  # precedes the code of a dimension that is named itself, rather than by a condition
+TWO_WORDS = 4  # characters of a name such as 投入资金
 LAST_ETHNICITY = "56"  # of GB/T 3304; the later codes are no names
 
 
@@ -176,13 +177,15 @@ def _derive_names(subject: SubjectLabels, indicator: IndicatorLabels) -> list[Na
     if indicator.code == subject.code and indicator.code not in load_tables()["names"]:
         return [(_build_slot(*titles),)]
     if parts is None or subject.label not in (parts["owners"] or ""):
-        return [(_build_slot(*indicator.words),)]
+        stem = get_pattern("counted").sub("", get_pattern("people").sub("", indicator.label))
+        return [(_build_slot(*indicator.words, "" if indicator.code in load_tables()["names"] else stem),)]
     name = parts["name"]
     owner = _build_slot(*titles, *parts["owners"].split("·"))
-    wordings = [(name,)]
+    wordings: list[tuple[str, ...]] = [(name,)]
     if counted := get_pattern("counted").search(name):
         wordings.append((name[: counted.start()], counted[0]))
-    names: list[Name] = []
+    is_phrase = len(name) == TWO_WORDS and not counted  # 投入了多少资金
+    names: list[Name] = [(_build_slot(name[:2]), _build_slot(name[2:]), owner)] if is_phrase else []
     for stem, *endings in wordings:
         slots = (_build_slot(stem), *(_build_slot(ending, *_list_measure_words(ending)) for ending in endings))
         names.append((*slots, owner))

@@ -15,7 +15,7 @@ from taizhang.domain.indicators.reading.lexicon import Option
 from taizhang.domain.indicators.unit import Amount
 from taizhang.domain.orgs.code_lists import load_code_list
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.kernel.asking.periods import Bounds, Match, PeriodReader, Time, read_number
+from taizhang.kernel.asking.periods import PATTERNS, Bounds, Match, PeriodReader, Time, read_number
 from taizhang.kernel.asking.vocabulary import Meaning, Role
 from taizhang.kernel.periods import Span, add_years
 
@@ -49,10 +49,11 @@ class RangeReader:
     def match(self, start: int) -> Iterator[Match]:
         """Yield all that begins at a place."""
         yield from self._match_threshold(start)
+        is_coming = PATTERNS["coming"].match(self.text, start)  # 3年内 may also be the last three years.
         for end, (role, value) in PeriodReader(self.text, self.today, self.lean).match(start):
             if role in DIMENSIONS:
                 yield from self._read_years(DIMENSIONS[role], value, start, end)
-            elif role in (Role.PERIOD, Role.TIME):
+            elif role in (Role.PERIOD, Role.TIME) and not (is_coming and value.span.first == self.today):
                 yield end, Meaning(Role.PERIOD, value)
         if match := get_pattern("schooling").match(self.text, start):
             offsets = self._list_offsets(match["without"], is_stated=bool(match["including"] or match["remark"]))

@@ -152,7 +152,9 @@ class Reader:
             is_range = isinstance(word.value, tuple) and isinstance(word.value[0], Option)
             if is_range or (word.value is None and any(word.text in layer for layer in layers)):
                 term = self.catalogue.parse(clause.entry.indicator.code)
-                return Understanding(clause.tokens, refusal=build_misfit_refusal(term, word.text))
+                return Understanding(
+                    clause.tokens, refusal=build_misfit_refusal(term, get_pattern("by").sub("", word.text))
+                )
         return Understanding(clause.tokens)
 
 

@@ -75,9 +75,15 @@ class SentenceReader:
         if not own or not own[0].clauses[0].name_length or (is_part and own[0].drafts[0].conditions):
             codes = previous.clauses[0].entry.codes
             entry = next(entry for entry in self.entries if entry.codes == codes and not entry.is_label)
-            own = choose_readings([self.scan(text).read(entry)]) or own
+            own = choose_readings([self.scan(text).read(entry)]) or own or self._borrow_name(text, previous)
         readings = (_inherit(reading, previous, is_part=is_part) for reading in own)
         return [reading for reading in readings if reading.drafts]
+
+    def _borrow_name(self, text: str, previous: Reading) -> list[Reading]:
+        """Read a piece with the beginning of the name before it: 欠缴党费的人数和金额."""
+        words = [token.text for token in previous.clauses[0].select(Role.SUBJECT)]
+        texts = (" ".join((*words[:size], text)) for size in range(len(words) - 1, 0, -1))
+        return next(filter(None, (choose_readings(self.list_clauses(longer)) for longer in texts)), [])
 
 
 def choose_readings(clauses: Iterable[Clause]) -> list[Reading]:

@@ -7,6 +7,7 @@ from datetime import date
 from taizhang.domain.indicators.definitions import Subject
 from taizhang.domain.indicators.frames import Days
 from taizhang.domain.indicators.query import COMPARISONS, LAST_YEAR, PERIODS, find_earlier, name_days
+from taizhang.domain.indicators.reading.grammar import get_pattern
 from taizhang.domain.indicators.reading.lexicon import Entry, Trait
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.kernel.asking.periods import Form
@@ -64,6 +65,7 @@ class TimeReader:
     def _read_days(self, time: Token) -> Days:
         span, form = time.value
         if form is Form.WITHIN:
+            self._require_flow(time)
             return name_days(span)
         if self._is_stock:
             if form is Form.SINCE and span.first != date(self.today.year, 1, 1):
@@ -75,6 +77,24 @@ class TimeReader:
             raise _build_time_refusal(time.text)
         is_open = form is Form.BEFORE or (form is not Form.SINCE and self._has(Trait.BACKLOG))
         return self._reach_back(span) if is_open else name_days(span)
+
+    def _require_flow(self, time: Token) -> None:
+        """Refuse to give the running total of a stock for what happened in a part of a year: 4月得了多少积分."""
+        if not self._is_stock or time.value.span.first.month == 1 or all(entry.is_label for entry in self.entries):
+            return
+        words = (
+            token.text
+            for token in self.tokens
+            if token.role not in (Role.PLACE, Role.CONDITION, Role.EVENT, Role.DETAIL)
+        )
+        is_compared = any(token.role is Role.COMPARISON for token in self.tokens)
+        if any(map(get_pattern("happening").search, words)) and not is_compared:
+            raise Refused(
+                N_("This number is a running total, so it cannot be counted for “{words}” alone."),
+                N_("Ask for it as of a day, or compare it with the month before."),
+                code="indicators.days",
+                words=time.text,
+            )
 
     def _choose_default(self) -> Days:
         year = Period.of_year(self.today.year)

@@ -69,6 +69,8 @@
     zh: 找组织和人，认汉字、拼音和首字母（hjsq）。也能直接问：“哪些支部是红灯”“写月报”。没看懂的词会标出来。
     en: It finds organisations and people by characters, pinyin or initials (hjsq). It also answers questions such as “Which branches have a red light?”, and names any word that it did not understand.
   steps:
+    - {zh: "问数字也行：“各街道女党员占比”“4月到会率比上月”“今年收了多少党费”。", en: "You can also ask for a number, such as “Attendance rate by month”."}
+    - {zh: "点“{Open in Statistics}”，可以调整、导出这张表。", en: "Press “{Open in Statistics}” to change or export the table."}
     - {zh: "按 Ctrl+K（苹果电脑 ⌘K）光标就进搜索框，用上下键选、回车打开。", en: "Press Ctrl+K (⌘K on a Mac) to go to the search box. Choose a result with the up and down arrow keys and press Enter to open it."}
 
 - code: burden

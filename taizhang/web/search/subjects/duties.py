@@ -14,15 +14,16 @@ from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import met
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.indicators.reading.word_files import list_words
 from taizhang.domain.orgs.kind_rules import BRANCHES
-from taizhang.kernel.asking.vocabulary import Role, split_words
+from taizhang.kernel.asking.vocabulary import Role
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.web.duties.labels import duty_name
 from taizhang.web.duties.ledger.forms import ALL, STATES, LedgerFilter, describe_state
 from taizhang.web.duties.ledger.ledger import Ledger
 from taizhang.web.reviews.lists import QueueFilter, find_waiting
-from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary, load_words
+from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
 from taizhang.web.search.replies import BRANCH_TIER, Asked, Reply, Result
 from taizhang.web.ui.formats import format_day, format_number, format_period
 from taizhang.web.ui.pages import PageRequest
@@ -49,13 +50,13 @@ QUEUE_EXAMPLES = Examples(office=_("How many records are waiting?"))
 def list_subjects(request: PageRequest, _text: str) -> Iterator[Subject]:
     """Yield the subjects whose items are the requirements in force."""
     pack = find_pack(request.today)
-    rules, others = pack.institutions if pack else (), load_words(__file__)["requirements"]
+    rules = pack.institutions if pack else ()
     items = {rule.code: in_words(rule.short) for rule in rules}
     names = {
         rule.code: [
             rule.code,
             *(name.words(lang) for name in (rule.short, rule.name) for lang in ("zh", "en")),
-            *split_words(others.get(rule.short.words("zh"), ())),
+            *list_words("conditions", rule.short.zh),
         ]
         for rule in rules
     }
@@ -95,7 +96,7 @@ def count_duties(asked: Asked, requirement: str, state: str) -> Reply:
     return Reply(
         _tell_duties(state, counts),
         f"{url}#rows",
-        asked.list_rows(ordered, describe, url) if counts["count"] else (),
+        asked.list_rows(ordered, describe) if counts["count"] else (),
         counts["count"],
         _tell_days(days),
     )
@@ -112,7 +113,7 @@ def answer_queue(asked: Asked) -> Reply:
         return Result(record.title, f"{record.org_name} · {format_day(record.held_on)}", f"/records/{record.pk}/")
 
     sentence = ngettext("%(count)s record waits for your review.", "%(count)s records wait for your review.", count)
-    return Reply(sentence % {"count": format_number(count)}, url, asked.list_rows(rows, describe, url), count)
+    return Reply(sentence % {"count": format_number(count)}, url, asked.list_rows(rows, describe), count)
 
 
 def lead_to_form(asked: Asked) -> Reply:

@@ -14,6 +14,7 @@ from django.utils.translation import gettext_lazy as _
 from taizhang.core.cache import per_request
 from taizhang.core.language import in_words
 from taizhang.domain.access import policy
+from taizhang.domain.indicators.reading.lexicon import list_subject_names
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.outlook import has_deadlines
@@ -62,17 +63,16 @@ def count_entries(code: str, asked: Asked) -> Reply:
         listed.append(entry)
         return Result(entry.name, entry.org_name, f"/registers/entries/{entry.pk}/")
 
-    rows = asked.list_rows(selection.rows.order_by(*BY_NUMBER), describe, url)
+    rows = asked.list_rows(selection.rows.order_by(*BY_NUMBER), describe)
     note_look(page, listed)
     sentence = ngettext("There is %(count)s such entry.", "There are %(count)s such entries.", count)
     return Reply(sentence % {"count": format_number(count)}, url, rows, count)
 
 
 def _list_names(register: Register) -> list[str]:
-    words = load_words(__file__)["entries"]
-    title = normalize(register.title_zh)
-    names = {title, normalize(register.title_en), *(title.removesuffix(ending) for ending in words["endings"])}
-    return [name for name in (*names, *split_words(words["other_names"].get(register.code, ()))) if len(name) > 1]
+    names = (register.title_en, *list_subject_names(f"register.{register.code}", register.title_zh))
+    others = split_words(load_words(__file__)["entries"]["other_names"].get(register.code, ()))
+    return [name for name in (*map(normalize, names), *others) if len(name) > 1]
 
 
 def _build_subject(register: Register, definition: RegisterDefinition, names: list[str]) -> Subject:

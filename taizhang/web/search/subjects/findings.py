@@ -1,13 +1,12 @@
-"""Count findings."""
+"""Lead to the list of the findings in a state."""
 
 from collections.abc import Iterator
 from typing import Any
 
-from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext
 
 from taizhang.domain.inspections.models import FindingState
-from taizhang.kernel.asking.vocabulary import Role
 from taizhang.web.inspections.findings.lists import ORDER, FindingFilter, find_chosen_organization, find_findings_below
 from taizhang.web.inspections.findings.lookups import VIEW
 from taizhang.web.search.registry import Condition, Examples, Subject, load_vocabulary
@@ -46,12 +45,7 @@ def count_findings(asked: Asked) -> Reply:
     rows = chosen.apply(find_findings_below(page, find_chosen_organization(page, chosen))).order_by(*ORDER)
     count = rows.count()
     sentence = ngettext("There is %(count)s such finding.", "There are %(count)s such findings.", count)
-    note = ""
-    if count and not asked.conditions:
-        note = gettext("Corrected so far: %(count)s.") % {"count": rows.in_state(FindingState.CLOSED).count()}
-    compares = asked.tier and asked.question.has(Role.RANKING)
-    shown = asked.count_by_tier(rows, url) if compares else asked.list_rows(rows, _describe, url)
-    return Reply(sentence % {"count": format_number(count)}, url, shown, count, note)
+    return Reply(sentence % {"count": format_number(count)}, url, asked.list_rows(rows, _describe), count)
 
 
 def _describe(finding: Any) -> Result:

@@ -1,4 +1,4 @@
-"""Answer questions about lights, and count organisations."""
+"""Answer questions about lights."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -30,10 +30,9 @@ EXAMPLES = Examples(
 
 
 def list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:
-    """Yield the lights, and the organisations themselves."""
+    """Yield the lights."""
     label = pgettext_lazy("search", "Lights")
     yield Subject("lights", label, load_vocabulary(__file__, "lights"), answer_lights, VIEW, CONDITIONS, EXAMPLES)
-    yield Subject("organizations", _("Organisations"), load_vocabulary(__file__, "organizations"), count_places, VIEW)
 
 
 def answer_lights(asked: Asked) -> Reply:
@@ -57,7 +56,7 @@ def count_places(asked: Asked) -> Reply:
     others = places.count() - count if asked.conditions and asked.tier else 0
 
     def describe(place: Any) -> Result:
-        light = dict(LIGHTS)[figures.light(place.organization_id).light] if asked.question.subject == "lights" else ""
+        light = dict(LIGHTS)[figures.light(place.organization_id).light]
         return Result(place.name, str(light), url_on_day(organization_url(place.organization.code), page))
 
     note = gettext("Organisations of other kinds with such a light: %(count)s.") % {"count": others} if others else ""

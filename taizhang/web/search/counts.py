@@ -1,0 +1,159 @@
+"""Calculate an inquiry with the catalogue of indicators, and lay it out as an answer."""
+
+from dataclasses import dataclass
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext, pgettext
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.core.language import localized
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.indicators.frames import describe_days
+from taizhang.domain.indicators.numbers import NO_DATA, PART, WHOLE, Number
+from taizhang.domain.indicators.places import LEVELS
+from taizhang.domain.indicators.reading.inquiries import Inquiry
+from taizhang.domain.indicators.reading.ranges import PERCENT, Limit
+from taizhang.domain.indicators.tables import Table, TableRow, build_table
+from taizhang.web.indicators.addresses import RowAddresses, build_table_url
+from taizhang.web.indicators.grids import Grid
+from taizhang.web.indicators.labels import describe_time, format_amount, name_role
+from taizhang.web.indicators.row_lists import NamedRow, RowList
+from taizhang.web.ui.formats import format_number
+from taizhang.web.ui.lists.names import find_distinct_names
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past
+from taizhang.web.ui.readers import find_viewer
+from taizhang.web.ui.templating import keep_day
+
+SHOWN_ROWS = 10  # of a list
+SHOWN_LINES = 60  # of a table
+STATED_TERMS = 4  # in a headline
+LIMITS = {
+    "<": _("{name} below {number}"),
+    "<=": _("{name} at most {number}"),
+    ">": _("{name} above {number}"),
+    ">=": _("{name} at least {number}"),
+    "=": _("{name} exactly {number}"),
+}
+
+
+@dataclass
+class Count:
+    """A calculated table as the search box shows it. With `lists_rows`, it also names the first rows of its number."""
+
+    request: PageRequest
+    table: Table
+    limit: Limit | None
+    lists_rows: bool
+
+    @cached_property
+    def grid(self) -> Grid:
+        """The table with its headings and notes."""
+        return Grid(self.table, names=find_distinct_names(self.request) if self.table.query.by in LEVELS else {})
+
+    @cached_property
+    def addresses(self) -> RowAddresses:
+        """The addresses of the rows behind its numbers."""
+        return RowAddresses(self.table.query.place)
+
+    @property
+    def url(self) -> str:
+        """The address of the same table on the page of statistics."""
+        return build_table_url(self.table.query) + keep_day(self.request, "&")
+
+    @property
+    def headline(self) -> str:
+        """The totals of its rows, or the number of organisations that meet its limit."""
+        numbers = self.table.total.numbers
+        if self.limit:
+            return _add_time(numbers[0], self._tell_chosen(self.limit))
+        if len(numbers) > STATED_TERMS:
+            return _add_time(numbers[0], self.grid.title)
+        statements = []
+        for position, number in enumerate(numbers):
+            is_dated = position and describe_time(number) == describe_time(numbers[position - 1])
+            statement = self._tell_total(position)
+            statements.append(statement if is_dated else _add_time(number, statement))
+        return gettext("; ").join(statements)
+
+    @cached_property
+    def lines(self) -> list[TableRow]:
+        """The rows of the table that are shown. The page of statistics has no limits, so all that meet one are here."""
+        if self.limit:
+            return [row for row in self.table.rows if self.limit.admits(row.numbers[0].rounded)]
+        return [self.table.total, *self.table.rows[:SHOWN_LINES], *filter(None, [self.table.rest])]
+
+    @cached_property
+    def records(self) -> list[NamedRow]:
+        """The first rows behind its one number, as far as the user may see them."""
+        return self._row_list.name(self._row_list.rows[:SHOWN_ROWS]) if self._row_list else []
+
+    def list_remarks(self) -> list[str]:
+        """List what the answer leaves out, and how its first number is calculated."""
+        rows = self.table.rows
+        [number, *others] = self.table.total.numbers
+        remarks = [self._row_list.describe_withheld()] if self._row_list else []
+        if self.limit and (gaps := sum(row.numbers[0].gap is not None for row in rows)):
+            text = gettext("Organisations that have no data, and are not listed: {count}.")
+            remarks.append(text.format(count=format_number(gaps)))
+        if not self.limit and len(rows) > SHOWN_LINES:
+            text = gettext("The total covers {count} rows, of which the first {shown} are shown.")
+            remarks.append(text.format(count=format_number(len(rows)), shown=SHOWN_LINES))
+        if not others:
+            remarks += ["" if self.limit else _describe_division(number), number.term.definition]
+        return list(filter(None, remarks))
+
+    @cached_property
+    def _row_list(self) -> RowList | None:
+        [number, *others] = self.table.total.numbers
+        is_listed = self.lists_rows and not others and not self.table.rows and not number.term.is_ratio
+        return RowList(self.request, self.table.calculation, number) if is_listed else None
+
+    def _tell_total(self, position: int) -> str:
+        total = self.table.total
+        number = total.numbers[position]
+        value = _add_unit(number.text, "" if number.gap else str(number.term.unit.word))
+        statement = pgettext("note on a number", "{name}: {text}").format(name=number.term.label, text=value)
+        if not total.earlier or number.subtract(total.earlier[position]) is None:
+            return statement
+        return gettext("{statement} ({change} against {earlier})").format(
+            statement=statement,
+            change=_add_unit(self.grid.format_change(total, position), self.grid.headings[position].change_unit),
+            earlier=describe_days(total.earlier[position].frame.days),
+        )
+
+    def _tell_chosen(self, limit: Limit) -> str:
+        [term] = self.table.query.terms
+        if all(row.numbers[0].gap for row in self.table.rows):
+            return pgettext("note on a number", "{name}: {text}").format(name=term.label, text=NO_DATA)
+        number = format_number(limit.number) + (PERCENT if term.unit.is_rate else "")
+        return gettext("{level} with {limit}: {count} of {all}").format(
+            level=LEVELS[self.table.query.by][0],
+            limit=LIMITS[limit.sign].format(name=term.label, number=number),
+            count=format_number(len(self.lines)),
+            all=format_number(len(self.table.rows)),
+        )
+
+
+def calculate_count(request: PageRequest, inquiry: Inquiry, code: str, *, lists_rows: bool = False) -> Count:
+    """Calculate an inquiry for the organisation with a code; refuse what the user may not see."""
+    place = find_organization_or_past(request, code, Permission.ORGS_VIEW)
+    table = build_table(inquiry.build_query(place), find_viewer(request), allow_partial=True)
+    return Count(request, table, inquiry.limit, lists_rows)
+
+
+def _add_time(number: Number, statement: str) -> str:
+    if number.term.during:
+        return statement
+    return gettext("{time} · {statement}").format(time=describe_time(number), statement=statement)
+
+
+def _add_unit(value: str, unit: str) -> str:
+    return localized(zh=value + unit, en=f"{value} {unit}".strip())
+
+
+def _describe_division(number: Number) -> str:
+    """Name the two numbers of a share or of a mean per member or branch."""
+    if not number.term.divisor or number.gap:
+        return ""
+    amounts = {PART: number.part, WHOLE: number.whole or 0}
+    return " ÷ ".join(f"{name_role(number, role)} {format_amount(amount)}" for role, amount in amounts.items())

@@ -1,0 +1,149 @@
+"""Answer questions about numbers from the catalogue of indicators, and leave the others to the lists."""
+
+from collections.abc import Sequence
+from dataclasses import dataclass
+from datetime import date
+
+from django.utils.functional import cached_property
+from django.utils.translation import gettext
+
+from taizhang.core.cache import cached
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.models import Assessment
+from taizhang.domain.duties.models import Pack
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.query import Query
+from taizhang.domain.indicators.reading.grammar import get_pattern
+from taizhang.domain.indicators.reading.inquiries import Inquiry
+from taizhang.domain.indicators.reading.labels import SubjectLabels, list_labels
+from taizhang.domain.indicators.reading.reader import Reader, Understanding
+from taizhang.domain.registers.models import Register
+from taizhang.kernel.asking.question import Question
+from taizhang.kernel.asking.vocabulary import Role, normalize
+from taizhang.kernel.errors import Refused
+from taizhang.web.indicators.addresses import build_table_url
+from taizhang.web.search.answers import NOT_RESPONSIBLE, Answer, mention_ranking
+from taizhang.web.search.counts import calculate_count
+from taizhang.web.search.replies import Reply, Result
+from taizhang.web.search.understanding import Part, describe_days_asked, describe_places
+from taizhang.web.ui.formats import format_refusal
+from taizhang.web.ui.pages import PageRequest, find_organization_or_past
+
+SUBJECT = "indicators"
+COUNTING = (Role.GROUPING, Role.DETAIL, Role.COMPARISON, Role.LIMIT, Role.RANKING)
+
+
+@dataclass
+class NumberAnswer(Answer):
+    """The answer to a text that names indicators."""
+
+    understanding: Understanding
+
+    @cached_property
+    def question(self) -> Question:
+        """Its words."""
+        return Question(SUBJECT, self.understanding.tokens)
+
+    @property
+    def asks_for_number(self) -> bool:
+        """Whether it certainly wants a number, rather than the rows or the thing of that name."""
+        inquiries = self.understanding.inquiries
+        is_calculated = any(len(inquiry.terms) > 1 or inquiry.terms[0].is_ratio for inquiry in inquiries)
+        is_counted = any(map(self.question.has, COUNTING)) or get_pattern("for_number").search(normalize(self.text))
+        return bool(self.understanding.is_label or is_calculated or is_counted)
+
+    @property
+    def may_be_name(self) -> bool:
+        """Whether to look first for what is called so. Nothing is called 女党员."""
+        is_personal = any(inquiry.terms[0].is_personal for inquiry in self.understanding.inquiries)
+        return not self.question.is_understood or not (self.asks_for_number or is_personal)
+
+    @cached_property
+    def parts(self) -> list[Part]:
+        """The place and the days; the headline names the indicators."""
+        parts = [describe_places(self.places, self.gazetteer, is_open=len(self.places) > 1)]
+        parts += [describe_days_asked(inquiry.days, self.request.on) for inquiry in self.understanding.inquiries[:1]]
+        return [part for part in parts if part.named]
+
+    @property
+    def cause(self) -> str:
+        """Why the words give no number, if more can be said than which are left over."""
+        return format_refusal(self.understanding.refusal) if self.understanding.refusal else ""
+
+    @cached_property
+    def reply(self) -> Reply | None:
+        """The numbers, the meanings to choose from, or why there are none."""
+        inquiries = self.understanding.inquiries
+        if self.question.unknown or len(self.places) > 1:
+            return None
+        if not self.places:
+            return Reply(str(NOT_RESPONSIBLE))
+        try:
+            return self._count(inquiries, self.places[0].code) if inquiries else _refuse(self.cause)
+        except Refused as refusal:
+            return _refuse(format_refusal(refusal))
+
+    def _count(self, inquiries: Sequence[Inquiry], code: str) -> Reply:
+        if len(inquiries) > 1:
+            place = find_organization_or_past(self.request, code, Permission.ORGS_VIEW)
+            return Reply(gettext("Which do you mean?"), rows=[_offer(one.build_query(place)) for one in inquiries])
+        lists_rows = self.question.has(Role.WHICH) or not self.asks_for_number
+        count = calculate_count(self.request, inquiries[0], code, lists_rows=lists_rows)
+        return mention_ranking(Reply(count.headline, numbers=count), self.question)
+
+
+def find_answer(request: PageRequest, text: str) -> Answer:
+    """Read a text as a question for a list and as one for numbers, and choose the reading that fits."""
+    listed = Answer(request, text)
+    if _is_settled(listed):
+        return listed
+    reader = Reader(Catalogue(request.on), _load_labels(request.on))
+    counted = NumberAnswer(request, text, reader.read_question(text, listed.gazetteer.names))
+    return counted if counted.question.tokens and _prefers_numbers(listed, counted) else listed
+
+
+def _is_settled(listed: Answer) -> bool:
+    """Check whether a text is pinyin, a code or a place, or asks who or which of a list, or about the user."""
+    question = listed.question
+    if question.has_only(Role.PLACE) or (listed.text.isascii() and " " not in listed.text):
+        return True
+    is_for_rows = get_pattern("for_rows").search(normalize(listed.text)) or question.asks_whether
+    return question.is_understood and bool(is_for_rows or listed.is_personal)
+
+
+def _prefers_numbers(listed: Answer, counted: NumberAnswer) -> bool:
+    if not listed.question.is_understood:
+        return _explains_more(listed, counted)
+    if counted.question.unknown:
+        return False
+    if counted.understanding.is_label or (counted.cause and counted.asks_for_number):
+        return True
+    if len(counted.understanding.inquiries) != 1 or listed.pages:
+        return False
+    [inquiry] = counted.understanding.inquiries
+    # Only lists look ahead, and only the ledger knows that the lecture of April is due with its quarter.
+    is_for_list = inquiry.days.first > listed.request.on or (
+        inquiry.limit and inquiry.terms[0].subject.code == "duties"
+    )
+    return counted.asks_for_number and not is_for_list
+
+
+def _explains_more(listed: Answer, counted: NumberAnswer) -> bool:
+    """Check whether the reading for numbers says better what is wrong with a text, if anything is."""
+    unknown = listed.question.unknown
+    is_missed = any(token.text in "".join(unknown) for token in counted.question.tokens if token.role is Role.SUBJECT)
+    return len(counted.question.unknown) < len(unknown) or not listed.subject or is_missed or bool(counted.cause)
+
+
+@cached(Pack._meta.db_table, Register._meta.db_table, Assessment._meta.db_table)
+def _load_labels(on: date) -> tuple[SubjectLabels, ...]:
+    return list_labels(Catalogue(on))
+
+
+def _offer(query: Query) -> Result:
+    labels = gettext(", ").join(term.label for term in query.terms)
+    return Result(labels, query.terms[0].definition, build_table_url(query))
+
+
+def _refuse(cause: str) -> Reply:
+    return Reply(gettext("This cannot be counted"), note=cause)

@@ -1,0 +1,15 @@
+"""The cast with its duties, a folder for uploads, and English messages."""
+
+import pytest
+from django.utils import translation
+
+
+@pytest.fixture
+def town(db, settings, tmp_path):
+    from tests.factories.orgs import DAY
+    from tests.web.district import district
+
+    settings.TODAY, settings.MEDIA_ROOT = DAY, tmp_path
+    cast = district()
+    with translation.override("en"):
+        yield cast

@@ -1,0 +1,93 @@
+"""Questions and headings are read as they are meant, or not at all."""
+
+from collections import defaultdict
+from datetime import date
+from random import Random
+
+import pytest
+from django.utils import translation
+
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.query import format_days
+from taizhang.domain.indicators.reading.reader import Reader
+from taizhang.domain.indicators.reading.word_files import load_tables
+from tests.factories.registers import register
+from tests.indicators.rounds import PLACES, ROUNDS, describe_reading, list_misses, load_lines
+
+pytestmark = pytest.mark.slow
+REGISTERS = (
+    "investment-projects",
+    "joining-the-party",
+    "volunteer-stations",
+    "talent-apartments",
+    "building-sites",
+    "honours",
+)
+
+
+@pytest.fixture
+def reader(town):
+    for code in REGISTERS:
+        register(code)
+    with translation.override("zh-hans"):
+        yield Reader(Catalogue(date(2018, 5, 31)))
+
+
+def test_the_questions_of_all_rounds_are_read_as_labelled(reader):
+    misses = dict(miss for path in ROUNDS for miss in list_misses(reader, path))
+    assert misses == {"一季度考核为好的党组织有多少": "-"}  # Grades are words only once results are published.
+
+
+def test_every_label_reads_back_to_its_term(reader):
+    codes = defaultdict(set)
+    random = Random(55)
+    for plain in reader.catalogue.list_terms():
+        conditions = [code for dimension in plain.subject.dimensions for code in dimension.conditions]
+        chosen = conditions if plain.code == "members" else random.sample(conditions, min(len(conditions), 2))
+        endings = ["", "+per:branch", "+in:M04", *(f"+{code}{share}" for code in chosen for share in ("", "+share"))]
+        for term in filter(None, (reader.catalogue.find(plain.code + ending) for ending in endings)):
+            codes[term.label].add(term.code)
+        assert describe_reading(reader, f"西彩社区 2018年4月{plain.label}") == f"{plain.code} ; at=西彩社区 in=2018-M04"
+    read = {label: {term.code for term in reader.read_terms([label])} for label in codes}
+    assert {label: terms for label, terms in read.items() if not terms & codes[label]} == {}
+    for code in (
+        "members+age:-35+among:female+share",
+        "members+joined:..1999-12-31",
+        "members+born:1990-01-01..1999-12-31",
+    ):
+        assert [term.code for term in reader.read_terms([reader.catalogue.parse(code).label])] == [code]
+
+
+def test_the_word_files_name_only_terms_that_exist(reader):
+    assert [code for key in load_tables()["names"] for code in key.split() if not reader.catalogue.find(code)] == []
+
+
+def test_a_question_without_a_time_gets_the_days_that_suit_its_subject(reader):
+    expected = {"党员数": "2018-05-31", "活动次数": "2018", "民主评议优秀率": "2017", "考核平均分": "2018-Q1"}
+    assert {text: format_days(reader.read_question(text, {}).inquiries[0].days) for text in expected} == expected
+    [backlog] = Reader(Catalogue(date(2019, 1, 8))).read_question("还有几个问题没整改", {}).inquiries
+    assert backlog.days.first <= date(2018, 1, 1)
+
+
+def test_a_heading_has_all_its_readings_and_no_period_that_would_grow_old(reader):
+    expected = {
+        "35岁以下": "members+age:-35 members+age:-34",
+        "35岁以下（含35岁）": "members+age:-35",
+        "党组织数 其中党支部": "organizations.branches",
+        "本月 党课": "gatherings.held+L04+in:month",
+        "年初党员数": "members.before+in:year",
+        **dict.fromkeys(
+            ("上月活动次数", "应到人数", "党员学历", "各街道党员数", "党员数（不含预备）", "党员" * 100), ""
+        ),
+    }
+    assert {text: " ".join(term.code for term in reader.read_terms(text.split())) for text in expected} == expected
+
+
+def test_spliced_questions_raise_nothing_and_an_unknown_word_never_gives_a_number(reader):
+    random = Random(55)
+    questions = [line[0] for path in ROUNDS for line in load_lines(path)]
+    for question in questions:
+        other = random.choice(questions)
+        cut = random.randrange(len(question) + 1)
+        reader.read_question(question[:cut] + other[random.randrange(len(other)) :], PLACES)
+        assert not reader.read_question(f"{question[:cut]}熊猫{question[cut:]}", PLACES).inquiries, question
