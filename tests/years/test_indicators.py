@@ -5,8 +5,9 @@ from dataclasses import replace
 import pytest
 
 from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.kernel.period_kind import Kind
 from tests.indicators.agreement import compare_with_naive
-from tests.years.checks.indicators import find_place, list_periods
+from tests.years.checks.indicators import compare_outlets, find_place, list_periods
 from tests.years.district import LASTING_BRANCH, STREETS, TOP
 from tests.years.life import live
 from tests.years.script import Step, draw_tour
@@ -28,9 +29,17 @@ def check_catalogue(district):
     return ()
 
 
+def check_outlets(district):
+    [year] = [period for period in district.locks if period.kind is Kind.YEAR]
+    place = find_place(TOP, year, district)
+    compare_outlets(district, place, year, list(compare_with_naive(place, year, district.today).values()))
+    return ()
+
+
 def test_every_indicator_equals_its_naive_count_and_its_rows_everywhere(committing):
     script = draw_tour(seed=10)
     steps = [step for step in script.steps if "unlock" not in step.event and not step.event.startswith("assess_year")]
     script = replace(script, steps=sorted([*steps, Step("2019-01-25 07:30", "lock_year")]))
-    outcome = live(script, only=[check_catalogue.__name__], more_checks=[check_catalogue])
+    checks = [check_catalogue, check_outlets]
+    outcome = live(script, only=[check.__name__ for check in checks], more_checks=checks)
     assert not outcome.failures, "\n".join(map(str, outcome.failures))

@@ -51,6 +51,12 @@ def describe(case, member, day):
     }
 
 
+def holds(column, value):
+    if column.values or value == UNKNOWN:
+        return value in column.values
+    return (column.least is None or value >= column.least) and (column.most is None or value <= column.most)
+
+
 def count_stock(case, members, day):
     facts = [describe(case, member, day) for member in members]
     ages = [row["age"] for row in facts if row["age"] != UNKNOWN]
@@ -71,7 +77,7 @@ def count_stock(case, members, day):
     for table in load_return_form().tables:
         for column in table.columns:
             if table.is_shown and column.subject != "admitted" and column.fact not in ("movement", "kind"):
-                counts[f"members+{column.code}"] = sum(column.holds(row[column.fact]) for row in facts)
+                counts[f"members+{column.code}"] = sum(holds(column, row[column.fact]) for row in facts)
     return counts
 
 

@@ -1,18 +1,37 @@
 """Each indicator equals a naive count and the rows that it opens, and is the same wherever it is shown."""
 
+from taizhang.domain.indicators.access import Access
+from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from tests.indicators.agreement import compare_with_naive
+from tests.indicators.outlets import Outlets
 from tests.years.district import STREETS, TOP, District, load_organization
+from tests.years.users import rolled_back
+
+SAMPLE = 3  # numbers that one check also reads on pages
 
 
 def check_indicators(district: District):
     """Check all indicators for one organisation, in one locked or recent period."""
     code = district.random.choice([TOP, *STREETS, *district.branches])
     period = district.random.choice(list_periods(district))
-    compare_with_naive(find_place(code, period, district), period, district.today)
+    place = find_place(code, period, district)
+    numbers = compare_with_naive(place, period, district.today)
+    if place.holds(min(period.last, district.today)) and period.last >= district.first_day:
+        counted = [number for number in numbers.values() if number.part]
+        compare_outlets(district, place, period, district.random.sample(counted, min(len(counted), SAMPLE)))
     return ()
+
+
+def compare_outlets(district: District, place, period: Period, numbers) -> None:
+    """Compare those of some numbers that the district's office may see."""
+    user = district.office()
+    access = Access(Viewer(user.account, district.today, district.today), place)
+    if visible := [number for number in numbers if access.may_see(number.term)]:
+        with rolled_back():
+            Outlets(user, place, period).compare(visible)
 
 
 def list_periods(district: District) -> list[Period]:
