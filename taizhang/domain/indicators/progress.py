@@ -19,6 +19,7 @@ from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.indicators.numbers import BASIS, PART, WHOLE
 from taizhang.domain.indicators.subjects.duties import WAITING
 from taizhang.domain.indicators.subjects.programme import list_requirements
+from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
@@ -88,7 +89,7 @@ def _count_months(viewer: Viewer, place: Placement, months: list[Period]) -> dic
     rate = Catalogue(viewer.on).parse(RATE)
     conditions = [Condition(str(month), "", Q(due_on__range=(month.first, month.last))) for month in months]
     rate = replace(rate, subject=replace(rate.subject, dimensions=[Dimension("month", "", conditions)]))
-    wanted = {}
+    wanted: dict[Period, tuple[Term, Span]] = {}
     for _known_on, group in groupby(months, lambda month: find_known_day(place.path, month, viewer.on)):
         alike = list(group)
         wanted |= {month: (rate.narrow(str(month)), Span(alike[0].first, alike[-1].last)) for month in alike}

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 from typing import Any
 
-from django.db.models import Case, Exists, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, When
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -97,9 +97,10 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
     )
 
 
-def _select_terms(frame: Frame) -> QuerySet[Any]:
+def _select_terms(frame: Frame) -> Any:
     places = Placement.objects.on(frame.day).filter(path__contains=trees.last_step(frame.path))
-    return with_term_ends(places, _select_last_election(frame)).annotate(org_path=F("path"), org_category=F("category"))
+    terms = with_term_ends(places, _select_last_election(frame))
+    return terms.annotate(org_path=F("path"), org_category=F("category"))
 
 
 def _select_last_election(frame: Frame) -> Case:

@@ -31,7 +31,8 @@ MOST_QUESTIONS = 30  # open ones on the page; the others follow as these are ans
 def show_filling(request: PageRequest, run: ImportRun, filling: Filling) -> dict[str, Any]:
     """Return the context of filling/form.html."""
     draft, opened, context = load_draft(run), read_opened(request), filling.context
-    periods = dict.fromkeys(filter(None, (context.period, *list_periods(context.known_on))))
+    chosen = [context.period] if context.period else []
+    periods = dict.fromkeys([*chosen, *list_periods(context.known_on)])
     chips = SourceChips(filling, request.session.get(REQUESTED_MENU, ""))
     with filling.budget.spend():
         sheets = list(draw_form(filling, run.pk, opened, chips))

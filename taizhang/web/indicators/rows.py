@@ -41,7 +41,7 @@ def render_rows(
     part = slice_list(listed.rows, request.GET)
     query = Query((replace(number.term, during=""),), calculation.place, number.frame.days, CHILDREN)
     totals = {} if number.whole is None else {PART: number.part, WHOLE: number.whole}
-    context = {
+    context: dict[str, object] = {
         "number": number,
         "scope": scope,
         "trail": list(trail) or [(gettext("Statistics"), build_table_url(query) + keep_day(request, "&"))],
