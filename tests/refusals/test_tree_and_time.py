@@ -70,8 +70,6 @@ class Tree:
                 for month, number in measures.completion(path, YEAR, on=on, by="month").items()
                 if month in ("2018-M04", "2018-M05")
             }
-            trend = measures.trend(path, 2018, on=on)
-            answers[f"{name} trend"] = [trend[month].met for month in YEAR.split(PeriodKind.MONTH)[3:5]]
         return answers
 
 

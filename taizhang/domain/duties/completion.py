@@ -20,8 +20,3 @@ class Completion:
     def missing(self) -> int:
         """The number owed and not met."""
         return self.met.denominator - self.met.numerator
-
-    @property
-    def unrecorded(self) -> int:
-        """How many of these have no record that waits for its review."""
-        return self.missing - self.waiting

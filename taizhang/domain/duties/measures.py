@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import date
 from typing import Any
 
-from django.db.models import Count, F, Func, Q, QuerySet, TextField, Value
+from django.db.models import Count, F, Func, QuerySet, TextField, Value
 from django.db.models.functions import Concat, Least
 
 from taizhang.core.cache import SUBTREE, cached, per_request
@@ -34,9 +34,6 @@ _NEXT_STEP = "(NULLIF(split_part(split_part(%(expressions)s, 2), '/', 1), '') ||
 LONGEST_MONTH = 31  # days
 
 
-NOTHING = Completion(Measure(0, 0), Measure(0, 0))
-
-
 def find_counted_duties(
     path: str, period: Period | Span, *, on: date, due_so_far: bool = False, decided: bool = False
 ) -> DutyQuerySet:
@@ -64,16 +61,11 @@ def find_last_counted_day(period: Period | Span, on: date) -> date:
     return period.last if is_short else min(period.last, Period.containing(on, Kind.MONTH).last)
 
 
-def counted_to_date(period: Period | Span, on: date, among: DutyQuerySet) -> Q:
-    """Return the condition that a duty of a period counts on a day."""
-    last = find_last_counted_day(period, on)
-    return Q() if last == period.last else due_or_met(on, last, among=among)
-
-
 def find_duties_to_date(path: str, period: Period | Span, *, on: date) -> DutyQuerySet:
-    """Return the counted duties that `counted_to_date` selects."""
+    """Return the counted duties that are due by that day, or were met early."""
     duties = find_counted_duties(path, period, on=on)
-    return duties.filter(counted_to_date(period, on, duties))
+    last = find_last_counted_day(period, on)
+    return duties if last == period.last else duties.filter(due_or_met(on, last, among=duties))
 
 
 def completion(
@@ -104,14 +96,6 @@ def grouped(duties: DutyQuerySet | Statement, on: date, by: str = "", path: str 
 def _grouped(duties: DutyQuerySet, on: date, by: str, path: str) -> QuerySet[Duty, Mapping[str, Any]]:
     groups = duties.order_by().annotate(group=_group_key(by, path)).values("group")
     return groups.annotate(**_counts(on)).order_by("group")
-
-
-def trend(path: str, year: int, *, on: date, due_so_far: bool = True) -> dict[Period, Completion]:
-    """Completion of each month of a year up to the day's, in one query."""
-    full_year = Period.of_year(year)
-    by_month = completions(path, full_year, on=on, by="month", due_so_far=due_so_far)
-    months = [month for month in full_year.split(Kind.MONTH) if month.first <= on]
-    return {month: by_month.get(str(month), NOTHING) for month in months}
 
 
 def life_institutions(on: date) -> int:

@@ -48,19 +48,17 @@ class Stay(NamedTuple):
 
     def build_change(self, label: str, movement: str, day: date) -> "Change":
         """Build its beginning or its end, as a change of one of the organisations on its path."""
-        above, step, _below = self.path.partition(f"/{label.removesuffix(AS_CHILD)}/")
-        return Change(above + step, movement, self.row_id, day, self.path, label)
+        return Change(label, movement, self.row_id, day, self.path)
 
 
 class Change(NamedTuple):
-    """An arrival in the organisation at a path or a departure from it, with its membership or placement."""
+    """An arrival in the organisation with a label or a departure from it, with its membership or placement."""
 
-    path: str
+    label: str
     movement: str
     row_id: UUID
     day: date
     row_path: str
-    label: str  # for which it counts
 
 
 @dataclass(frozen=True)

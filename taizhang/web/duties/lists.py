@@ -37,7 +37,7 @@ from taizhang.web.ui.pages import PageRequest, cached_for_user, page, tree_day, 
 
 VIEW_DUTIES = Permission.DUTIES_VIEW
 LATER = "later"  # duties that are due later in the period
-MONTH = "month"  # duties that are due later in the running month, as `counted_to_date` selects them
+MONTH = "month"  # duties that are due later in the running month, as `find_duties_to_date` selects them
 DECIDED = "decided"  # duties that follow from decisions and from steps of registers
 SHOWN = ("overdue", "open", "submitted", "explained", "noted", "done")  # as chips
 

@@ -76,13 +76,10 @@ def test_by_category_and_organisation(tree):
     assert by_organization[str(tree["B1"].organization_id)] == Measure(2, 2)
 
 
-def test_by_month_and_the_trend(tree):
+def test_by_month(tree):
     by_month = measures.completion("/d/s/c/b1/", YEAR, on=END_OF_MAY, by="month", due_so_far=True)
     assert by_month["2018-M05"] == Measure(2, 2)
     assert by_month["2018-M03"] == Measure(0, 5)  # the quarter's three beside the month's two
-    trend = measures.trend("/d/", 2018, on=END_OF_MAY)
-    assert [str(month) for month in trend] == ["2018-M01", "2018-M02", "2018-M03", "2018-M04", "2018-M05"]
-    assert trend[MAY].met == Measure(2, 6)
 
 
 def test_the_running_month_counts_whole_from_its_first_day(tree):

@@ -11,6 +11,7 @@ from taizhang.domain.assessments.facts.measures import find_measure_form, is_mea
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
+from taizhang.domain.duties.completion import Completion
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
@@ -89,7 +90,7 @@ def test_duties_are_those_that_their_own_measures_count(tree, on, live):
         for institution in fact_table.duties:
             wanted = measures.grouped(rows.filter(institution=institution), on, "organization")
             for place, key in enumerate(fact_table.keys):
-                own = wanted.get(str(key), measures.NOTHING)
+                own = wanted.get(str(key), Completion(Measure(0, 0), Measure(0, 0)))
                 assert fact_table.facts(place).read(f"duty:{institution}", month) == own.met
                 assert fact_table.facts(place).read(f"duty:{institution}:on_time", month) == own.on_time
                 counted += own.met.denominator
