@@ -40,6 +40,7 @@ class Remark(NamedTuple):
 
     code: str
     sentence: StrOrPromise
+    is_omission: bool = False  # whether it counts what the value lacks, so that a mean per member would be too low
 
 
 class Basis(NamedTuple):

@@ -34,6 +34,7 @@ NO_DATA = _("No data")
 NOT_BEGUN = _("The period has not begun.")
 TOO_EARLY = _("The period lies before the first records.")
 NO_WHOLE = _("There are no records from which to calculate it.")
+NO_MEAN = _("Some organisations have recorded nothing, so a mean of all would be too low.")
 NO_DETAILS = _("The details that it needs have not been recorded.")
 
 
@@ -94,7 +95,12 @@ class Column:
             and 0 < self.sums[UNDECIDED].get(area) == self.sums[CANDIDATES].get(area)
         ):
             return NO_DETAILS
+        if self.term.per and self._has_omissions(area):
+            return NO_MEAN
         return NO_WHOLE if whole == 0 else None
+
+    def _has_omissions(self, area: Area) -> bool:
+        return any(self.sums[remark.code].get(area) for remark in self.term.indicator.remarks if remark.is_omission)
 
 
 class Number(NamedTuple):
@@ -163,7 +169,7 @@ class Number(NamedTuple):
             term = replace(plain, is_unknown=True)
             text = gettext("Not counted because a detail is missing ({details}): {number} {unit}.")
             yield Note("unknown", text.format(number=f"{self.unknown:,}", unit=term.unit.word, details=details), term)
-        for code, sentence in plain.indicator.remarks:
+        for code, sentence, _is_omission in plain.indicator.remarks:
             if code in self.column.sums and (amount := self.column.sums[code].get(self.area)):
                 term = replace(plain, indicator=plain.subject.named[code])
                 yield Note(code, sentence.format(number=term.unit.format(amount)), term)

@@ -19,7 +19,9 @@ from taizhang.modules.dues.lookups import COLLECT, VIEW
 from taizhang.modules.dues.totals import load_branch_lines, load_member_lines
 
 UNRECORDED = Remark(
-    "dues.unrecorded", _("Branches with months that are not included because no amounts are recorded: {number}.")
+    "dues.unrecorded",
+    _("Branches with months that are not included because no amounts are recorded: {number}."),
+    is_omission=True,
 )
 INCOMPLETE = Remark(
     "dues.incomplete", _("Branches whose dues are not all assessed; only known amounts count: {number}.")

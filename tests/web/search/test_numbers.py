@@ -70,6 +70,13 @@ def test_bad_input_gets_its_cause_and_no_number(town, office):
     assert "：" not in read_headline(browser_of(town.member), "有多少党员")
 
 
+def test_dues_are_not_divided_among_the_members_of_branches_that_recorded_none(town, office):
+    dues.assessment(town.member.person)
+    assert read_headline(office, "汇金一支部5月人均应收党费").endswith("元")
+    answer = ask_box(office, "5月人均应收党费")
+    assert "元" not in answer.findtext(".//h2") and "平均数会偏低" in answer.text_content()
+
+
 def test_a_word_with_two_meanings_offers_both(office):
     assert ask_box(office, "生活会到会率").xpath(".//ul[@class='tz-found']//a/text()") == [
         "组织生活会到会率",
