@@ -27,6 +27,9 @@ from taizhang.web.ui.templating import keep_day
 SHOWN_ROWS = 10  # of a list
 SHOWN_LINES = 60  # of a table
 STATED_TERMS = 4  # in a headline
+RISEN = _("{statement}, {change} more than in {earlier}")
+FALLEN = _("{statement}, {change} less than in {earlier}")
+UNCHANGED = _("{statement}, the same as in {earlier}")
 LIMITS = {
     "<": _("{name} below {number}"),
     "<=": _("{name} at most {number}"),
@@ -72,6 +75,9 @@ class Count:
         for position, number in enumerate(numbers):
             is_dated = position and describe_time(number) == describe_time(numbers[position - 1])
             statement = self._tell_total(position)
+            if self.table.rest and not position:
+                level = LEVELS[self.table.query.by][0]
+                statement = gettext("{level} together · {statement}").format(level=level, statement=statement)
             statements.append(statement if is_dated else _add_time(number, statement))
         return gettext("; ").join(statements)
 
@@ -113,11 +119,15 @@ class Count:
         number = total.numbers[position]
         value = _add_unit(number.text, "" if number.gap else str(number.term.unit.word))
         statement = pgettext("note on a number", "{name}: {text}").format(name=number.term.label, text=value)
-        if not total.earlier or number.subtract(total.earlier[position]) is None:
+        change = number.subtract(total.earlier[position]) if total.earlier else None
+        if change is None:
             return statement
-        return gettext("{statement} ({change} against {earlier})").format(
+        unit = number.term.unit
+        size = unit.format_change(change).lstrip("+-")
+        points = gettext("{number} percentage points").format(number=size)
+        return (UNCHANGED if not change else RISEN if change > 0 else FALLEN).format(
             statement=statement,
-            change=_add_unit(self.grid.format_change(total, position), self.grid.headings[position].change_unit),
+            change=points if unit.is_rate else _add_unit(size, str(unit.word)),
             earlier=describe_days(total.earlier[position].frame.days),
         )
 

@@ -30,7 +30,8 @@ from taizhang.web.ui.formats import format_refusal
 from taizhang.web.ui.pages import PageRequest, find_organization_or_past
 
 SUBJECT = "indicators"
-COUNTING = (Role.GROUPING, Role.DETAIL, Role.COMPARISON, Role.LIMIT, Role.RANKING)
+QUEUE = "queue"  # It has only the records that the user can review, which no indicator counts.
+COUNTING = (Role.GROUPING, Role.DETAIL, Role.COMPARISON, Role.LIMIT, Role.RANKING, Role.WHETHER)
 
 
 @dataclass
@@ -89,7 +90,10 @@ class NumberAnswer(Answer):
             return Reply(gettext("Which do you mean?"), rows=[_offer(one.build_query(place)) for one in inquiries])
         lists_rows = self.question.has(Role.WHICH) or not self.asks_for_number
         count = calculate_count(self.request, inquiries[0], code, lists_rows=lists_rows)
-        return mention_ranking(Reply(count.headline, numbers=count), self.question)
+        place = count.table.query.place
+        is_narrower = self.question.has(Role.EVERYWHERE) and place.parent_id is not None
+        note = gettext("This covers only {organization}.").format(organization=place.name) if is_narrower else ""
+        return mention_ranking(Reply(count.headline, note=note, numbers=count), self.question)
 
 
 def find_answer(request: PageRequest, text: str) -> Answer:
@@ -107,7 +111,9 @@ def _is_settled(listed: Answer) -> bool:
     question = listed.question
     if question.has_only(Role.PLACE) or (listed.text.isascii() and " " not in listed.text):
         return True
-    is_for_rows = get_pattern("for_rows").search(normalize(listed.text)) or question.asks_whether
+    is_for_rows = get_pattern("for_rows").search(normalize(listed.text)) or (
+        question.asks_whether and question.conditions
+    )
     return question.is_understood and bool(is_for_rows or listed.is_personal)
 
 
@@ -118,7 +124,7 @@ def _prefers_numbers(listed: Answer, counted: NumberAnswer) -> bool:
         return False
     if counted.understanding.is_label or (counted.cause and counted.asks_for_number):
         return True
-    if len(counted.understanding.inquiries) != 1 or listed.pages:
+    if len(counted.understanding.inquiries) != 1 or listed.pages or listed.question.subject == QUEUE:
         return False
     [inquiry] = counted.understanding.inquiries
     # Only lists look ahead, and only the ledger knows that the lecture of April is due with its quarter.
@@ -131,7 +137,7 @@ def _prefers_numbers(listed: Answer, counted: NumberAnswer) -> bool:
 def _explains_more(listed: Answer, counted: NumberAnswer) -> bool:
     """Check whether the reading for numbers says better what is wrong with a text, if anything is."""
     unknown = listed.question.unknown
-    is_missed = any(token.text in "".join(unknown) for token in counted.question.tokens if token.role is Role.SUBJECT)
+    is_missed = any(token.text in unknown for token in counted.question.tokens if token.role is Role.SUBJECT)
     return len(counted.question.unknown) < len(unknown) or not listed.subject or is_missed or bool(counted.cause)
 
 

@@ -13,6 +13,7 @@ from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.domain.indicators.reading.word_files import load_tables
 from tests.factories.registers import register
 from tests.indicators.rounds import PLACES, ROUNDS, describe_reading, list_misses, load_lines
+from tests.web.district import district
 
 pytestmark = pytest.mark.slow
 REGISTERS = (
@@ -26,11 +27,13 @@ REGISTERS = (
 
 
 @pytest.fixture
-def reader(town):
+def reader(db, settings):
+    settings.TODAY = date(2018, 5, 31)
+    district()
     for code in REGISTERS:
         register(code)
     with translation.override("zh-hans"):
-        yield Reader(Catalogue(date(2018, 5, 31)))
+        yield Reader(Catalogue(settings.TODAY))
 
 
 def test_the_questions_of_all_rounds_are_read_as_labelled(reader):

@@ -21,10 +21,14 @@ def office(town):
 def test_a_headline_is_the_total_of_its_rows_and_the_page_shows_the_same_table(town, office):
     answer = ask_box(office, "各社区党员人数")
     lines = read_lines(answer)
-    assert answer.findtext(".//h2").endswith("党员数：13人")
+    assert answer.findtext(".//h2").endswith("合计，党员数：13人")
     assert lines == {"*": ["13"], town.community.code: ["13"], "*rest": ["3"]}
     [address] = answer.xpath(".//p[@class='tz-answer-more']/a/@href")
     assert read_lines(html.fromstring(office.get(address).text)) == lines
+
+
+def test_a_street_that_asks_about_the_district_is_told_what_was_counted(office):
+    assert "这里只统计了" in ask_box(office, "全区有多少党员").text_content()
 
 
 def test_the_members_who_joined_before_a_year_and_since_then_are_all_members(office):
@@ -40,7 +44,7 @@ def test_a_gathering_that_awaits_review_counts_as_held_with_a_note(town, office)
     answer = ask_box(office, "5月开了多少次主题党日")
     assert answer.findtext(".//h2") == "2018年5月，主题党日活动次数：1次"
     assert "1次活动待审核" in answer.text_content()
-    assert "比2018年4月 +1次" in read_headline(office, "主题党日次数比上月多多少")
+    assert "比2018年4月增加1次" in read_headline(office, "主题党日次数比上月多多少")
 
 
 def test_a_threshold_lists_the_organisations_that_meet_it_and_none_without_data(town, office):

@@ -213,7 +213,7 @@ def _fits_level(clause: Clause, position: int) -> bool:
 
 def _is_listed(tokens: Sequence[Token], position: int) -> bool:
     """Check whether a level is one item of a list, and so is counted itself: 支部数和党员数."""
-    for side in (reversed(tokens[:position]), tokens[position + 1 :]):
+    for side in (tokens[:position][::-1], tokens[position + 1 :]):
         roles = (token.role for token in side if token.role not in (Role.FILLER, Role.QUANTITY))
         if next(roles, None) is Role.AND:
             return True
