@@ -34,7 +34,7 @@ class ReportForm(forms.Form):
     def __init__(self, *given: Any, issuers: list[tuple[str, str]], today: date, **more: Any) -> None:
         super().__init__(*given, **more)
         kinds, offices = find_kinds(), [code for code, _name in issuers]
-        self.chosen_kind = kinds.get(self["kind"].value()) or kinds[USUAL_KIND]
+        self.chosen_kind = kinds.get((self.data or self.initial).get("kind", "")) or kinds[USUAL_KIND]
         self.about = in_words(self.chosen_kind.about)
         self.initial["kind"] = self.chosen_kind.code
         self.fields["kind"].choices = [(kind.code, in_words(kind.name)) for kind in kinds.values()]  # type: ignore[attr-defined]  # the stubs know no choice there

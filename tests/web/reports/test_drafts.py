@@ -29,6 +29,7 @@ def yearly(town, settings, tmp_path) -> Report:
 
 def test_the_form_lists_periods_by_name_and_answers_in_chinese(town):
     office, asked = browser_of(town.street_officer), {"kind": "quarterly-review", "organization": town.street.code}
+    assert '<option value="monthly-report" selected>' in office.get("/reports/new/").text
     assert '<option value="2017" selected>2017年<' in read(
         town.street_officer, "/reports/new/?kind=yearly-report&period=2017"
     )
