@@ -114,23 +114,22 @@ class PrintedTable:
         """Yield it in as many parts as the width of the page needs, and then one paragraph of notes."""
         terms = self._query.terms
         if self._table.rows:
-            counts = range(1, len(terms) + 1)
-            yield from next(
-                parts for count in counts if _fit(parts := self._split(count, caption)) or count == len(terms)
-            )
+            yield from self._split(caption)
         else:
             heads = ["本期", self._earlier, "增减"] if self._query.compare else ["数值"]
             rows = [[(_name_term(term),), *self._write(0, column)] for column, term in enumerate(terms)]
             yield _lay_out(["指标", *heads], rows, caption)
         yield Paragraph(("".join(self._list_notes()),))
 
-    def _split(self, count: int, caption: str) -> list[Table]:
+    def _split(self, caption: str) -> list[Table]:
+        """Divide the indicators evenly among the fewest parts that fit."""
         columns = range(len(self._query.terms))
-        size = ceil(len(columns) / count)
-        return [
-            self._build_part(columns[first : first + size], caption + CONTINUED * bool(first))
-            for first in columns[::size]
-        ]
+        for count in range(1, len(columns) + 1):
+            size = ceil(len(columns) / count)
+            parts = [self._build_part(columns[first : first + size], caption) for first in columns[::size]]
+            if all(sum(part.widths) <= LINE_WIDTH for part in parts):
+                break
+        return parts
 
     def _build_part(self, columns: range, caption: str) -> Table:
         by = self._query.by
@@ -140,7 +139,7 @@ class PrintedTable:
             [(label,), *(cell for column in columns for cell in self._write(line, column))]
             for line, label in enumerate(self._labels)
         ]
-        return _lay_out([corner, *heads], rows, caption)
+        return _lay_out([corner, *heads], rows, caption + CONTINUED if columns.start else caption)
 
     def _list_heads(self, term: Term) -> list[str]:
         return [_name_term(term), *([self._earlier, "增减"] if self._query.compare else [])]
@@ -195,10 +194,6 @@ def _lay_out(heads: Sequence[str], rows: Sequence[Cells], caption: str) -> Table
     ]
     first = min(label, max(LINE_WIDTH - sum(widths), LABEL_WIDTH))
     return Table(tuple(heads), tuple(map(tuple, rows)), (first, *widths), caption, frozenset(range(1, len(heads))))
-
-
-def _fit(parts: Sequence[Table]) -> bool:
-    return all(sum(part.widths) <= LINE_WIDTH for part in parts)
 
 
 def _measure(text: str) -> int:
