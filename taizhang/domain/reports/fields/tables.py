@@ -176,7 +176,7 @@ class PrintedTable:
 
 
 def _name_term(term: Term) -> str:
-    return f"{term.label}（{term.unit.word}）" if str(term.unit.word) else term.label
+    return term.label if term.label.endswith(str(term.unit.word)) else f"{term.label}（{term.unit.word}）"
 
 
 def _name_rows(rows: Sequence[tables.TableRow]) -> list[str]:

@@ -46,7 +46,7 @@ def term_list(request: PageRequest) -> HttpResponse:
     """List the indicators that the user may quote, or the terms that some words mean; `editor` asks for buttons."""
     text = request.GET.get("q", "").strip()[:LONGEST_SEARCH]
     groups = defaultdict[str, list[tuple[Term, Chip]]](list)
-    context = {"text": text, "groups": groups, "is_in_editor": "editor" in request.GET}
+    context = {"sought": text, "groups": groups, "is_in_editor": "editor" in request.GET}
     try:
         terms = _find_terms(text, request.today)
     except Refused as refusal:
