@@ -27,11 +27,11 @@ class Outlets:
 
     def compare(self, numbers):
         """Assert that every outlet states these numbers."""
-        pairs = [*self.ask_box(numbers), *self.fill_form(numbers), *self.write_report(numbers)]
+        pairs = [*self.ask_box(numbers), *self.write_report(numbers)]
         for start in range(0, len(numbers), MOST_TERMS):
             some = numbers[start : start + MOST_TERMS]
             query = Query(tuple(number.term for number in some), self.place, self.period)
-            pairs += [*self.open_page(query, some), *self.call_api(query, some)]
+            pairs += [*self.open_page(query, some), *self.call_api(query, some), *self.fill_form(some)]
         differences = [
             f"{outlet}, {number.term.code}: {said} instead of {right}"
             for outlet, number, said, right in pairs
