@@ -124,7 +124,7 @@ def _prefers_numbers(listed: Answer, counted: NumberAnswer) -> bool:
         return False
     if counted.understanding.is_label or (counted.cause and counted.asks_for_number):
         return True
-    if len(counted.understanding.inquiries) != 1 or listed.pages or listed.question.subject == QUEUE:
+    if len(counted.understanding.inquiries) != 1 or listed.pages or _has_own_queue(listed):
         return False
     [inquiry] = counted.understanding.inquiries
     # Only lists look ahead, and only the ledger knows that the lecture of April is due with its quarter.
@@ -132,6 +132,11 @@ def _prefers_numbers(listed: Answer, counted: NumberAnswer) -> bool:
         inquiry.limit and inquiry.terms[0].subject.code == "duties"
     )
     return counted.asks_for_number and not is_for_list
+
+
+def _has_own_queue(listed: Answer) -> bool:
+    """Check whether a question is about records that wait for the user. If none do, those of other offices count."""
+    return listed.question.subject == QUEUE and bool(listed.reply and listed.reply.rows)
 
 
 def _explains_more(listed: Answer, counted: NumberAnswer) -> bool:

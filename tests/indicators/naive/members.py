@@ -10,7 +10,7 @@ from taizhang.core.models import AuditSubject
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.indicators.return_form import UNKNOWN, load_return_form
 from taizhang.domain.orgs.code_lists import load_code_list
-from taizhang.domain.orgs.models import Membership, PastAbsence, Post
+from taizhang.domain.orgs.models import Membership, PastAbsence, Placement, Post
 from taizhang.kernel.periods import Span, full_years
 
 ONE_DAY = timedelta(days=1)
@@ -62,7 +62,12 @@ def count_stock(case, members, day):
     ages = [row["age"] for row in facts if row["age"] != UNKNOWN]
     confirmations = [member.person.confirmed_on or date.max for member in members]
     years = [full_years(confirmed_on, day) for confirmed_on in confirmations if confirmed_on <= day]
-    secretaries = {post.person_id for post in Post.objects.all() if post.kind == "secretary" and post.holds(day)}
+    posts = [post for post in Post.objects.all() if post.kind == "secretary" and post.holds(day)]
+    secretaries = {post.person_id for post in posts}
+    branches = {
+        place.organization_id for place in Placement.objects.all() if place.holds(day) and "branch" in place.kind
+    }
+    branch_secretaries = {post.person_id for post in posts if post.organization_id in branches}
     women = [row for row in facts if row["sex"] == "female"]
     counts = {
         "members": len(members),
@@ -70,6 +75,7 @@ def count_stock(case, members, day):
         "members.years": (sum(years), len(years)),
         "members+years:10-": sum(number >= 10 for number in years),
         "members+secretary": sum(member.person_id in secretaries for member in members),
+        "members+branch_secretary": sum(member.person_id in branch_secretaries for member in members),
         "members+female+share": (len(women), len(members)),
         "members+among:female+formal+share": (sum(row["standing"] == "formal" for row in women), len(women)),
         "members+age:-35+unknown": len(members) - len(ages),

@@ -22,7 +22,7 @@ from taizhang.domain.indicators.return_form import UNKNOWN, ReturnColumn, Subjec
 from taizhang.domain.orgs.absences import is_absent
 from taizhang.domain.orgs.code_lists import load_code_list
 from taizhang.domain.orgs.fields import ETHNICITIES, ONE_DAY
-from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
+from taizhang.domain.orgs.kind_rules import BRANCHES, COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Person, Post
 from taizhang.domain.orgs.models.absence import AbsenceKind
@@ -100,12 +100,12 @@ def list_person_dimensions() -> tuple[Dimension, ...]:
     return (
         _build_returned("joined", _("Time of joining"), build=partial(_parse_days, "joined")),
         build_dimension("born", _("Date of birth"), (), missing=unborn, build=partial(_parse_days, "born")),
+        _build_posts(),
         _build_returned("age", _("Age"), groups=_build_ranges("age", "-35", "60-"), build=partial(_parse_years, "age")),
         _build_returned("schooling", _("Schooling"), groups=schooling, is_present_detail=True),
         build_dimension("minority", _("Ethnicity"), [han, minority], missing=unknown, build=_parse_ethnicity),
         _build_returned("occupation", _("Occupation"), is_present_detail=True),
         _build_returned("sex", _("Sex")),
-        _build_posts(),
         _build_absence("lost", pgettext_lazy("condition", "out of contact"), AbsenceKind.LOST_CONTACT),
         _build_absence("floating", pgettext_lazy("condition", "floating"), AbsenceKind.FLOATING),
     )
@@ -220,6 +220,7 @@ def _build_posts() -> Dimension:
         for kind in PostKind
     ]
     groups = [
+        Condition("branch_secretary", _("serving as the secretary of a branch"), _match_branch_secretaries),
         Condition("committee", _("on a committee"), partial(_match_posts, COMMITTEE_POSTS)),
         Condition("own_committee", _("on the organisation's own committee"), _match_own_posts),
     ]
@@ -228,6 +229,11 @@ def _build_posts() -> Dimension:
 
 def _match_posts(kinds: tuple[PostKind, ...], frame: Frame) -> Q:
     return Q(person__in=Post.objects.on(frame.day).filter(kind__in=kinds).values("person"))
+
+
+def _match_branch_secretaries(frame: Frame) -> Q:
+    posts = Post.objects.on(frame.day).placed(frame.day).filter(kind=PostKind.SECRETARY, org_kind__in=BRANCHES)
+    return Q(person__in=posts.values("person"))
 
 
 def _match_own_posts(frame: Frame) -> Q:
