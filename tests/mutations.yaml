@@ -115,8 +115,8 @@
 - subject: grades
   fault: The grades of an appraisal whose record was withdrawn still count.
   file: taizhang/modules/appraisal/models.py
-  old: lines.exclude(appraisal__activity__submission__state=State.WITHDRAWN)
-  new: lines.all()
+  old: lines.filter(is_announced, ~Q(known_state=State.WITHDRAWN))
+  new: lines.filter(is_announced)
   test: tests/modules/appraisal/test_grades.py::test_the_grades_of_a_withdrawn_record_count_nowhere
 
 - subject: grades

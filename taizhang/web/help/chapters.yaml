@@ -14,8 +14,8 @@
 - title: {zh: 换届选举, en: Elections}
   topics: [elections, own-election]
 - title: {zh: 台账和报告, en: Ledgers and reports}
-  topics: [ledger, indicators, filters, figures, registers, word-forms, reports, document-words, committees, circulars,
-           wall]
+  topics: [ledger, indicators, filters, figures, registers, word-forms, reports, report-indicators, document-words,
+           committees, circulars, wall]
 - title: {zh: 走访和整改, en: Visits and findings}
   topics: [visits, field, draws, recounts, oddities, findings, supervision, samples, experts, panel]
 - title: {zh: 规则和减负, en: Rules and workload}
