@@ -38,9 +38,8 @@ class Sums:
 
     def get(self, area: Area) -> Amount:
         """Return the value of an area."""
-        if len(area.labels) == 1 and not (area.is_own or area.is_rest or area.parent):
-            [label] = area.labels
-            total = self._by_label.get(label, 0)
+        if area.label:
+            total = self._by_label.get(area.label, 0)
         else:
             total = self._zero()
             for path in filter(area.contains, self._by_path):
@@ -50,6 +49,11 @@ class Sums:
             total = self._extreme(values, default=0) if self._extreme else len(values)
         amount: Amount = total
         return amount
+
+    def get_each(self, areas: Sequence[Area]) -> Sequence[Amount]:
+        """Return the values of many areas, of which most are only looked up."""
+        ready = self._by_label if self._zero is int else {}
+        return [ready.get(area.label) or self.get(area) for area in areas]
 
     def split(self, path: str) -> Counter[str]:
         """Return a plain count by the path of each organisation directly below another, and by its own path."""

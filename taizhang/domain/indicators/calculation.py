@@ -63,7 +63,7 @@ class Calculation:
             raise ValueError("Areas need a calculation by place.")
         if (term.code, days) not in self._columns:
             self.load([(term, days)])
-        return list(map(self._columns[term.code, days].read, areas))
+        return self._columns[term.code, days].read(areas)
 
     def add_up(self, selections: Sequence[Selection]) -> list[Sums]:
         """Calculate selections of one subject."""

@@ -9,7 +9,7 @@ from operator import itemgetter
 from typing import Any, TypeAlias
 from uuid import UUID
 
-from django.db.models import Case, Q, QuerySet, Value, When
+from django.db.models import Case, QuerySet, Value, When
 from django.utils.functional import cached_property
 
 from taizhang.domain.indicators.aggregation import Sums, match_results, select_results
@@ -18,7 +18,7 @@ from taizhang.domain.indicators.conditions import build_filter
 from taizhang.domain.indicators.definitions import Tally
 from taizhang.domain.indicators.frames import Days, Frame
 from taizhang.domain.indicators.numbers import Number
-from taizhang.domain.indicators.places import Area
+from taizhang.domain.indicators.places import Area, list_labels
 from taizhang.domain.indicators.selections import Selection, Source, select_amount
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.indicators.unit import Amount
@@ -46,15 +46,15 @@ class ListedSums(Sums):
         """List the rows of an area."""
         if area == self._whole:
             return self._rows
-        if len(area.labels) == 1 and not (area.is_own or area.is_rest):
-            return self._rows_by_label.get(min(area.labels), ())
+        if area.label:
+            return self._rows_by_label.get(area.label, ())
         return [row for row in self._rows if area.contains(row[PATH])]
 
     @cached_property
     def _rows_by_label(self) -> Mapping[str, list[ListedRow]]:
         by_label = defaultdict[str, list[ListedRow]](list)
         for path, rows in _group(self._rows, PATH).items():
-            for label in path.strip("/").split("/"):
+            for label in list_labels(path):
                 by_label[label] += rows
         return by_label
 
@@ -77,9 +77,7 @@ class ListingCalculation(Calculation):
     def select_rows(self, term: Term, days: Days) -> QuerySet[Any]:
         """Select the stored rows of a count, for a list that needs more than their keys."""
         self.access.require(term)
-        selection = self._select(term, days)
-        where = build_filter(selection.tally.where or Q(), selection.source.frame)
-        return selection.source.select().filter(selection.build_filter(), where)
+        return self._select(term, days).select()
 
 
 def list_keys(number: Number, role: str) -> tuple[UUID, ...]:

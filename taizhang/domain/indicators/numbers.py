@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date
 from decimal import Decimal
@@ -62,12 +62,12 @@ class Column:
         """Whether the first of its days has come."""
         return self.source.frame.days.first <= self.source.frame.on
 
-    def read(self, area: Area) -> Number:
-        """Return the number of an area."""
-        part = self.sums[PART].get(area)
-        whole = self.sums[WHOLE].get(area) if WHOLE in self.sums else None
-        is_plain = part and whole != 0 and self.has_begun and BASIS not in self.sums  # as most cells of a table are
-        return Number(self, area, part, whole, None if is_plain else self._find_gap(area, part, whole))
+    def read(self, areas: Sequence[Area]) -> list[Number]:
+        """Return the numbers of some areas."""
+        parts = self.sums[PART].get_each(areas)
+        wholes = self.sums[WHOLE].get_each(areas) if WHOLE in self.sums else [None] * len(areas)
+        cells = zip(areas, parts, wholes, strict=True)
+        return [Number(self, area, part, whole, self._find_gap(area, part, whole)) for area, part, whole in cells]
 
     def list_rows(self, role: str, area: Area) -> list[Row]:
         """List the rows of one of its selections; those of all areas are loaded by one query."""
@@ -77,8 +77,7 @@ class Column:
                 for label in row.path[:-1].split("/"):  # The empty first step gets all rows.
                     by_label[label].append(row)
             self._rows[role] = by_label
-        label = min(area.labels) if len(area.labels) == 1 and not area.is_rest else ""
-        rows = keep_within(self._rows[role].get(label, ()), area)
+        rows = keep_within(self._rows[role].get(area.label, ()), area)
         extreme = self.selections[role].tally.extreme
         return [extreme(rows, key=lambda row: row.amount)] if extreme and rows else rows
 

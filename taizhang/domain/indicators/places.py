@@ -1,10 +1,12 @@
 """The parts of the tree that the rows of a table stand for."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass
 from datetime import date
-from functools import lru_cache
-from typing import NamedTuple, Self
+from functools import cache, lru_cache
+from typing import Self
 
+from django.utils.functional import cached_property
 from django.utils.translation import pgettext_lazy
 from django_stubs_ext import StrOrPromise
 
@@ -16,6 +18,16 @@ from taizhang.kernel import trees
 
 CHILDREN = "children"
 AS_CHILD = " as a child"  # follows the label of a row that counts only for an area with a `parent`
+LISTED_COLUMNS = (
+    "path",
+    "name",
+    "short_name",
+    "kind",
+    "starts_on",
+    "ends_on",
+    "organization__code",
+    "organization__label",
+)
 LEVELS: Mapping[str, tuple[StrOrPromise, tuple[Kind, ...]]] = {
     CHILDREN: (pgettext_lazy("grouping", "Organisations directly below"), ()),
     "streets": (
@@ -29,7 +41,8 @@ LEVELS: Mapping[str, tuple[StrOrPromise, tuple[Kind, ...]]] = {
 }
 
 
-class Area(NamedTuple):
+@dataclass(frozen=True)
+class Area:
     """Some organisations with all below them, by their labels, which stay the same when they move."""
 
     labels: frozenset[str]
@@ -43,8 +56,18 @@ class Area(NamedTuple):
         """Return the area at and below some paths."""
         return cls(frozenset(map(trees.label, paths)))
 
-    def contains(self, path: str) -> bool:
-        """Check whether a row at a path counts. A bare label is of a row that counts only for that organisation."""
+    @cached_property
+    def label(self) -> str:
+        """The label of its organisation, if it is simply one with all below it."""
+        return min(self.labels) if len(self.labels) == 1 and not (self.is_own or self.is_rest or self.parent) else ""
+
+    @cached_property
+    def contains(self) -> Callable[[str], bool]:
+        """The check whether a row at a path counts. A table makes it for each path and column."""
+        return cache(self._contains)
+
+    def _contains(self, path: str) -> bool:
+        """Check a path. A bare label is of a row that counts only for that organisation."""
         if self.parent:
             return any(path == label + AS_CHILD or f"/{self.parent}/{label}/" in path for label in self.labels)
         if path[0] != trees.ROOT:
@@ -67,5 +90,8 @@ def list_places(place: Placement, level: str, days: Days, on: date) -> list[Plac
         rows = rows.filter(parent=place.organization_id)
     else:
         rows = rows.filter(kind__in=LEVELS[level][1], path__contains=step)
-    last = {row.organization_id: row for row in rows.select_related("organization").order_by("starts_on")}
+    last = {
+        row.organization_id: row
+        for row in rows.select_related("organization").only(*LISTED_COLUMNS).order_by("starts_on")
+    }
     return sorted(last.values(), key=lambda row: row.path.partition(step)[2])

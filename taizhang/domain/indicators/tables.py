@@ -163,10 +163,10 @@ def _plan_places(query: Query, calculation: Calculation, whole: TableRow) -> Ite
         area = Area(frozenset((place.organization.label,)))
         yield TableRow(place.organization.code, place.short_name, query.terms, query.days, area, place)
     if query.by != CHILDREN:
-        yield replace(whole, key=REST, label=gettext("Organisations not listed"), area=listed._replace(is_rest=True))
+        yield replace(whole, key=REST, label=gettext("Organisations not listed"), area=replace(listed, is_rest=True))
     elif places:
         label = gettext("{organization} itself").format(organization=query.place.short_name)
-        yield replace(whole, key=OWN, label=label, area=whole.area._replace(is_own=True))
+        yield replace(whole, key=OWN, label=label, area=replace(whole.area, is_own=True))
 
 
 def _plan_periods(query: Query, viewer: Viewer, whole: TableRow) -> Iterator[TableRow]:

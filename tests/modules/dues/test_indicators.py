@@ -46,6 +46,12 @@ def declare(town, due, paid, **changes):
     return gathering(town, "L14", dues=Dues(due, paid), **changes)
 
 
+def test_dues_per_member_have_no_value_while_a_branch_has_recorded_no_amounts(town):
+    declare(town, Decimal(90), Decimal(90))
+    assert read("dues.paid+per:member", town.first, "2018-M05").text == "10.00"
+    assert read("dues.paid+per:member", town.district, "2018-M05").text == NO_DATA
+
+
 def test_dues_that_nobody_recorded_are_not_zero(town):
     declare(town, None, None)
     assert count(f"{SUMS} received owing unrecorded unassessed", town.district) == [*[NO_DATA] * 6, "4", "19"]

@@ -75,7 +75,7 @@ class ReturnCount:
     def _find_area(self, path: str) -> Area:
         """Find what a line covers. A unit that was put under another one leaves its line, so that the lines add up."""
         is_regrouped = trees.label(path) in self.days.regrouped
-        return Area.of(path)._replace(parent=trees.label(self._place.path) if is_regrouped else "")
+        return Area(frozenset([trees.label(path)]), parent=trees.label(self._place.path) if is_regrouped else "")
 
 
 def list_supplied_rules() -> Iterator[SuppliedRule]:

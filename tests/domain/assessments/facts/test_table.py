@@ -117,7 +117,7 @@ def test_duties_agree_with_their_indicators(tree, period, on):
     for place in tree.values():
         scored = fact_table.facts(fact_table.places[place.organization_id])
         for measure, term in terms.items():
-            number = calculation.read(term, period, Area.of(place.path)._replace(is_own=True))
+            number = calculation.read(term, period, Area(Area.of(place.path).labels, is_own=True))
             assert scored.read(measure, period) == Measure(number.part, number.whole), (place, measure)
 
 
