@@ -168,6 +168,9 @@ SEPARATE_RUNS = "The two products were measured in separate runs, so a small dif
 NO_REASON = "The cause has not been examined yet."
 SLOW_PHASE = "The miss is within the variation of the machine. It has not been profiled."
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
+    "The same, as a multiple of the hand-written SQL": (
+        "The catalogue also finds where each row stood in the tree, and counts missing details and waiting records."
+    ),
     "Time to import 20,000 people": (
         "Reading the workbook, encrypting the personal numbers and writing the rows run one after another on one core."
     ),
