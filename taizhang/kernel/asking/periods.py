@@ -136,11 +136,23 @@ class PeriodReader:
         if relative := PATTERNS["relative"].match(self.text, start):
             return relative.end(), self._read_relative(relative)
         year = PATTERNS["year"].match(self.text, start)
+        if week := PATTERNS["week"].match(self.text, year.end() if year else start):
+            return self._read_week(week, year)
         part = PATTERNS["dated" if year and year["dated"] else "part"].match(self.text, year.end() if year else start)
         if part and (months := _read_months(part)) and (year or self._is_clear(part, months[1])):
             days = _read_days(part, self._place(months, self._read_year(year) if year else None))
             return (part.end(), days) if days else None
         return (year.end(), Period.of_year(self._read_year(year)).span) if year and not year["dated"] else None
+
+    def _read_week(self, week: re.Match[str], year: re.Match[str] | None) -> tuple[int, Span] | None:
+        """Read a week of the year, as weekly bulletins number them. One of a month or a quarter is not read."""
+        if PATTERNS["within_part"].search(self.text, 0, week.start()):
+            return None
+        number = self._place((1, 1), self._read_year(year) if year else None).first.year
+        try:
+            return week.end(), Period(Kind.WEEK, number, read_number(week["number"])).span
+        except Refused:
+            return None
 
     def _read_relative(self, match: re.Match[str]) -> Span:
         unit = str(match.lastgroup)
