@@ -5,17 +5,15 @@ from typing import Any
 
 from django.db.models import Case, Exists, F, OuterRef, Q, Subquery, When
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import AuditEntry
 from taizhang.domain.indicators import units
 from taizhang.domain.indicators.catalogue import Catalogue, register_subjects
-from taizhang.domain.indicators.conditions import Condition, Dimension
 from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
 from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.organizations import BRANCH_LEVEL
 from taizhang.domain.indicators.subjects.programme import build_categories
-from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
 from taizhang.modules.elections.lookups import VIEW
@@ -83,7 +81,6 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
         )
         for tally, label, definition in COUNTS
     ]
-    branches = Condition("branches", pgettext_lazy("condition", "at the level of branches"), Q(kind__in=BRANCHES))
     yield Subject(
         code="elections",
         label=_("Elections"),
@@ -92,7 +89,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
         title="name",
         day="elected_on",
         indicators=[*counts, RATE, UNKNOWN],
-        dimensions=[build_categories(catalogue), Dimension("level", _("Branches only"), (), [branches])],
+        dimensions=[build_categories(catalogue), BRANCH_LEVEL],
         permission=VIEW,
     )
 

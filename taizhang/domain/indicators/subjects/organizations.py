@@ -18,7 +18,7 @@ from taizhang.domain.indicators.movements import ENDED, ENTERED, FOUNDED, MOVED_
 from taizhang.domain.indicators.return_form import load_return_form
 from taizhang.domain.indicators.subjects import stocks
 from taizhang.domain.indicators.subjects.programme import build_categories
-from taizhang.domain.orgs.kind_rules import KIND_RULES
+from taizhang.domain.orgs.kind_rules import BRANCHES, KIND_RULES
 from taizhang.domain.orgs.kinds import Kind, Level
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel import trees
@@ -45,6 +45,13 @@ MOVEMENTS = {
     "added": (_("Organisations founded or moved in"), _("Organisations that were founded or came from outside.")),
     "gone": (_("Organisations closed, merged or moved out"), _("Organisations that ended or went outside.")),
 }
+# For other subjects whose rows have the `kind` of their organisation.
+BRANCH_LEVEL = Dimension(
+    "level",
+    _("Branches only"),
+    (),
+    [Condition("branches", pgettext_lazy("condition", "at the level of branches"), Q(kind__in=BRANCHES))],
+)
 OPENING = Indicator(
     "organizations.before",
     _("Organisations at the start of the period"),

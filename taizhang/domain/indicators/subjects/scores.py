@@ -25,6 +25,7 @@ from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_words
 from taizhang.domain.indicators.definitions import Basis, Indicator, Subject, Tally
 from taizhang.domain.indicators.frames import Frame
+from taizhang.domain.indicators.subjects.organizations import BRANCH_LEVEL
 from taizhang.domain.indicators.subjects.programme import build_categories
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -68,7 +69,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
         select=_select_results,
         title="assessment__scheme__title_zh",
         indicators=INDICATORS,
-        dimensions=[_build_schemes(versions), build_categories(catalogue), _build_grades(versions)],
+        dimensions=[_build_schemes(versions), build_categories(catalogue), BRANCH_LEVEL, _build_grades(versions)],
         permission=Permission.SCORES_VIEW,
     )
 
