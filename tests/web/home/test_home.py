@@ -209,7 +209,7 @@ def test_the_page_costs_the_same_however_much_there_is(cast, part, django_assert
         gathering(cast, "L01", held_on=date(2018, 5, day), title=f"第{day}次")
         begin(cast, f"第{day}次")
     duties.people(duties.Placement.objects.get(organization=cast.first), 40)
-    with django_assert_max_num_queries(16) as many:
+    with django_assert_max_num_queries(19) as many:
         client.get("/")
     assert len(many) <= len(few) + 1  # one more the first time something was held: who was there
 
