@@ -22,6 +22,7 @@ class FactSource:
 
     `find` takes duties and today's date, and returns the day on which each was met; it leaves out the others. `rule`
     says in a sentence when that is, and `label` names the page at `address`, in which `{code}` is the organisation.
+    With a `form_address`, the button of an open duty reads `form_label` and leads there instead of to the record form.
     """
 
     name: str
@@ -30,6 +31,8 @@ class FactSource:
     rule: str
     label: str
     address: str
+    form_label: str = ""
+    form_address: str = ""
 
     @property
     def kind(self) -> str:

@@ -30,6 +30,8 @@ def build_source() -> FactSource:
         ),
         label=N_("Party dues"),
         address="/dues/accounts/{code}/",
+        form_label=N_("Tick who paid"),
+        form_address="/dues/accounts/{code}/roll/?duty={duty}",
     )
 
 

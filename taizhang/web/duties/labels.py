@@ -21,6 +21,7 @@ from taizhang.domain.duties.packs import PackRules, list_institutions_of_year
 from taizhang.domain.duties.queries import LightStatus
 from taizhang.domain.orgs.facts import get_placement_facts
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.facts import list_sources_of
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period, join_periods
 from taizhang.kernel.recurrence import Rhythm
@@ -81,6 +82,9 @@ class DutyDetail:
             return gettext("Fix it"), f"/records/{self.mends}/revision/"
         if self.duty.source_id:
             return gettext("Close it"), f"{self.url}#close"
+        for source in list_sources_of(self.duty):
+            if source.form_address:
+                return gettext(source.form_label), source.form_address.format(code=quote(code), duty=self.duty.pk)
         return gettext("Record"), f"/records/new/?organization={quote(code)}&duty={self.duty.pk}"
 
     @property

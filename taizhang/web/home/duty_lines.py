@@ -109,14 +109,15 @@ def _describe_backlog(backlog: Backlog, code: str, may_act: bool) -> ToDo:
     """Describe the missed periods of one requirement as one line, whose button records the oldest."""
     oldest = backlog.each[0][1]
     ways = [Act(period, way[1]) for period, detail in backlog.each if may_act and (way := detail.way(code))]
+    action, action_url = (oldest.way(code) if may_act else None) or ("", "")
     query = {"organization": code, "institution": str(oldest.duty.institution), "state": "overdue"}
     return ToDo(
         backlog.name + gettext(": ") + backlog.periods,
         gettext("Each can be recorded late"),
         f"/duties/?{urlencode({**query, 'period': str(oldest.duty.due_on.year)})}",
         ICON,
-        gettext("Record") if ways else "",
-        ways[0].url if ways else "",
+        action,
+        action_url,
         due_on=oldest.duty.due_on,
         links=(*ways, _offer_explanation(oldest)) if ways else (),
     )

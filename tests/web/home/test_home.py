@@ -48,9 +48,17 @@ def test_a_secretary_sees_the_light_the_list_and_one_button_for_each_duty(signed
     assert f"还有 {len(left)} 项" in page
     assert "灯色仅为提醒，不计入考核" in page
     assert 'href="/packs/erqi-2018/1/#lights"' in page
+    listed = page.split('id="waiting"')[1]
     for duty in left:
-        assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" in page
-    assert page.count("/records/new/?organization=HJ1&amp;duty=") == len(left) > 3
+        form = "/dues/accounts/HJ1/roll/?" if duty.institution == "L14" else "/records/new/?organization=HJ1&amp;"
+        assert f"{form}duty={duty.pk}" in listed
+    assert listed.count("duty=") == len(left) > 3
+
+
+def test_a_branch_that_keeps_its_dues_elsewhere_gets_from_the_roll_to_a_plain_record(signed_in, cast):
+    duty = Duty.objects.get(organization=cast.first, institution="L14", occurrence="2018-M04")
+    roll = read(signed_in("secretary"), f"/dues/accounts/HJ1/roll/?duty={duty.pk}")
+    assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" in roll
 
 
 @pytest.mark.parametrize("who", ["secretary", "street_officer", "district_officer"])
