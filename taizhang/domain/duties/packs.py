@@ -45,6 +45,14 @@ def pack_in_force(on: date) -> PackRules:
     return rules
 
 
+def find_rules_of(duty: Duty, at_hand: PackRules | None) -> PackRules | None:
+    """Return the rules under which a duty was issued; those `at_hand` do if its requirement is the same in them."""
+    standard = duty.standard
+    if standard is None or (at_hand and any(rule.content == standard.rule for rule in at_hand.institutions)):
+        return at_hand
+    return next((load_rules(pack) for pack, _days in find_validities() if pack.pk == standard.pack_id), at_hand)
+
+
 def load_rules(pack: Pack) -> PackRules:
     """Return the rules of a published version."""
     return _rules(pack.sha256)

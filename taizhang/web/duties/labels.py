@@ -17,7 +17,7 @@ from taizhang.domain.duties.explanations import LastSubmission, parse_last_submi
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.duties.packs import PackRules, list_institutions_of_year
+from taizhang.domain.duties.packs import PackRules, find_rules_of, list_institutions_of_year
 from taizhang.domain.duties.queries import LightStatus
 from taizhang.domain.orgs.facts import get_placement_facts
 from taizhang.domain.orgs.models import Placement
@@ -110,6 +110,7 @@ class DutyDetail:
 
 def describe_duty(duty: Duty, rules: PackFile | None, on: date, place: Placement | None = None) -> DutyDetail:
     """Describe a duty from `known(on)` at the end of a day; `place` is needed unless the duty is placed."""
+    rules = find_rules_of(duty, rules)
     state, when = describe_state(duty, on)
     duty_detail = DutyDetail(duty, duty_name(duty, rules), state, when, duty_note(duty, rules, place))
     if state in ("explained", "noted"):

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator
 from datetime import date
+from hashlib import sha256
 
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
@@ -46,6 +47,22 @@ def list_cautions(drafted: DraftedPack, pack: PackFile) -> list[str]:
     if not drafted.is_from_new_year and _has_lower_cap(drafted.preceding, pack):
         cautions.append(gettext("A lower cap on points also holds for the points earned earlier in the same year."))
     return cautions
+
+
+def list_shortfalls(before: PackFile | None, pack: PackFile) -> list[str]:
+    """List the changes after which a requirement asks less than the regulation that it cites."""
+    originals = {rule.code: rule for rule in before.institutions} if before else {}
+    return [
+        f"{in_words(rule.short)}{gettext(': ')}{sentence}"
+        for rule in pack.institutions
+        if rule.code in originals
+        for sentence in _compare_with_regulation(originals[rule.code], rule)
+    ]
+
+
+def hash_shortfalls(shortfalls: list[str]) -> str:
+    """Hash what a user is asked to confirm, so that the answer does not cover later changes."""
+    return sha256("\n".join(shortfalls).encode()).hexdigest()
 
 
 def _describe_problem(drafted: DraftedPack, problem: Problem) -> str:

@@ -16,7 +16,7 @@ from taizhang.domain.duties.packfile.pack import build_pack
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.recurrence import Rhythm
 from taizhang.web.duties.packs import labels
-from taizhang.web.duties.packs.cautions import list_cautions, list_problems
+from taizhang.web.duties.packs.cautions import hash_shortfalls, list_cautions, list_problems, list_shortfalls
 from taizhang.web.duties.packs.costs import Forecast
 from taizhang.web.duties.packs.differences import compare_packs
 from taizhang.web.duties.packs.forms import DraftForm, ShownCell
@@ -72,11 +72,14 @@ def build_effect(drafted: DraftedPack) -> dict[str, Any]:
     except Refused as refusal:
         return {"drafted": drafted, "problems": list_problems(drafted, refusal)}
     forecast = Forecast(drafted, pack)
+    shortfalls = list_shortfalls(drafted.original, pack)
     return {
         "drafted": drafted,
         "costs": forecast.list_costs(),
         "transitions": forecast.list_transitions(),
         "cautions": list_cautions(drafted, pack),
+        "shortfalls": shortfalls,
+        "confirmation": hash_shortfalls(shortfalls),
         "differences": compare_packs(drafted.preceding, pack),
     }
 

@@ -8,7 +8,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.obligations import find_not_applicable
-from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.packs import find_pack, find_rules_of
 from taizhang.domain.duties.queries import find_standing_rows
 from taizhang.domain.orgs.past_places import nearest_day
 from taizhang.domain.orgs.queries import distinct_name
@@ -32,7 +32,8 @@ def duty(request: PageRequest, key: UUID) -> HttpResponse:
     """Show one duty with its dates, its basis, what is meant to fulfil it and its state."""
     found = find_duty(request, key)
     day = found.first_on if found.standard_id else found.due_on
-    rules, standing = find_pack(day), find_standing_rows(found, request.on)
+    rules = find_rules_of(found, find_pack(day))
+    standing = find_standing_rows(found, request.on)
     detail = describe_duty(found, rules, request.on)
     may_record, deadline = _is_permitted(request, Permission.RECORDS_WRITE, found), find_deadline(found)
     context = {

@@ -20,7 +20,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
 from taizhang.packs import NATIONAL, SHIPPED
-from taizhang.web.duties.labels import institution_choices
+from taizhang.web.duties.labels import describe_duty, institution_choices
 from taizhang.web.duties.packs.editor import build_effect
 from taizhang.web.duties.packs.forms import DraftForm
 from taizhang.web.ui.merging import build_data
@@ -51,6 +51,30 @@ def draft(edits: dict, today: date = DECEMBER, shipped: str = "") -> DraftedPack
     return DraftedPack(PackDraft(edits=edits, shipped=shipped), today)
 
 
+def ask_to_publish(tab: Tab) -> str:
+    """Press "Publish", and return the value of the button that confirms it."""
+    assert tab.save({"publish": 1}).status_code == 422
+    return tab.page.xpath("//button[normalize-space()='已知晓，仍然发布']/@value")[0]
+
+
+def test_a_confirmation_covers_only_the_shortfalls_that_were_shown(office):
+    tab = open_editor(office).type({"L03-every": "quarter"})
+    confirmation = ask_to_publish(tab)
+    assert "第13条" in tab.text.split("尚未发布")[1].split("</ul>")[0]
+    assert tab.save({"L02-every": "quarter", "publish": confirmation}).status_code == 422
+    assert Pack.objects.count() == 1
+
+
+def test_an_earlier_duty_keeps_the_frequency_of_its_own_version(office, cast, settings):
+    tab = open_editor(office).type({"L02-every": "quarter"})
+    assert tab.save({"publish": ask_to_publish(tab)}).status_code == 303
+    settings.TODAY = JANUARY
+    page = office.get("/duties/?organization=HJ1&period=2018&institution=L02").text
+    duty = Duty.objects.known(JANUARY).get(organization=cast.first, institution="L02", occurrence="2018-M04")
+    assert describe_duty(duty, find_pack(JANUARY), JANUARY).note.startswith("2018年4月 · 每月一次")
+    assert "每季度一次" not in page
+
+
 def test_a_frequency_is_changed_from_the_list_of_packs_even_if_january_was_issued(office):
     issue_duties(period=Period.parse("2019-M01"), on=DECEMBER, by=actor())
     listed = html.fromstring(office.get("/packs/").text)
@@ -59,7 +83,7 @@ def test_a_frequency_is_changed_from_the_list_of_packs_even_if_january_was_issue
     assert tab["valid_from"] == "2019-01-01"
     assert "一年少8次" in tab.save({"L05-every": "quarter"}, **{"HX-Request": "true"}).text
     assert "原为：每月" in open_editor(office).page.find_class("tz-pack-changed")[0].text_content()
-    assert tab.save({"publish": 1})["Location"] == "/packs/erqi-2018/2/"
+    assert tab.save({"publish": ask_to_publish(tab)})["Location"] == "/packs/erqi-2018/2/"
     old, new = find_pack(DECEMBER).institutions, find_pack(NEW_YEAR).institutions
     assert [one.code for one, other in zip(old, new, strict=True) if one.content != other.content] == ["L05"]
     assert new[4].content["rhythm"] == {"every": "quarter", "warn": 5, "grace": 12}

@@ -93,6 +93,12 @@ def test_what_is_no_pack_is_refused_in_words(signed_in, content):
     assert Pack.objects.count() == 1
 
 
+@pytest.mark.parametrize(("every", "is_asked"), [("quarter", False), ("year", True)])
+def test_a_file_that_asks_less_than_the_regulation_says_so_at_its_button(signed_in, every, is_asked):
+    file = sent(next_version(rhythm=OFTEN | {"every": every}))
+    assert ("仍然发布" in signed_in("district_officer").post("/packs/checks/", file).text) == is_asked
+
+
 def test_a_check_shows_what_changes_and_publishes_nothing(signed_in):
     page = signed_in("district_officer").post("/packs/checks/", sent(next_version(rhythm=OFTEN))).content.decode()
     assert "与erqi-2018 v1相比的变化" in page

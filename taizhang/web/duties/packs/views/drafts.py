@@ -18,7 +18,7 @@ from taizhang.domain.duties.models import PackDraft
 from taizhang.domain.duties.packfile.additions import NewRequirement, build_addition, list_offers
 from taizhang.domain.duties.packfile.pack import format_pack_file
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.duties.packs.cautions import list_problems
+from taizhang.web.duties.packs.cautions import hash_shortfalls, list_problems, list_shortfalls
 from taizhang.web.duties.packs.editor import build_editor, build_effect
 from taizhang.web.duties.packs.forms import DraftForm, RequirementForm
 from taizhang.web.duties.packs.views.packs import PUBLISH, pack_not_found
@@ -91,7 +91,7 @@ def restoration(request: PageRequest) -> HttpResponse:
 
 
 def _act(request: PageRequest, form: DraftForm, new: RequirementForm) -> HttpResponse | None:
-    """Do what the pressed button says; None if that was refused, which one of the forms then shows."""
+    """Do what the pressed button says; None if that was refused or must be confirmed, which the page then shows."""
     drafted = form.drafted
     here = reverse("packs:draft", args=[drafted.draft.pk])
     if new.is_bound:
@@ -101,11 +101,21 @@ def _act(request: PageRequest, form: DraftForm, new: RequirementForm) -> HttpRes
                 return see_other(f"{here}#row-{add_to_draft(draft=drafted.draft, addition=addition, by=request.by)}")
         return None
     try:
+        if _needs_confirmation(request, drafted):
+            return None
         return see_other(_follow_button(request, drafted, here))
     except Refused as refusal:
         for problem in list_problems(drafted, refusal):
             form.add_error(None, problem)
         return None
+
+
+def _needs_confirmation(request: PageRequest, drafted: DraftedPack) -> bool:
+    """Check whether the user is publishing less than a regulation asks, and has not confirmed exactly that."""
+    if "publish" not in request.POST:
+        return False
+    shortfalls = list_shortfalls(drafted.original, drafted.build())
+    return bool(shortfalls) and request.POST["publish"] != hash_shortfalls(shortfalls)
 
 
 def _follow_button(request: PageRequest, drafted: DraftedPack, here: str) -> str:

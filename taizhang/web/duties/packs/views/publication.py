@@ -43,6 +43,7 @@ from taizhang.web.assessments.schemes.what_if import (
     running_period,
     visible_paths,
 )
+from taizhang.web.duties.packs.cautions import list_shortfalls
 from taizhang.web.duties.packs.differences import compare_packs, compare_reach
 from taizhang.web.duties.packs.views.packs import find_published_pack, prepare_shipped_pack, suggest_first_day
 from taizhang.web.ui.http import see_other, show_message
@@ -138,6 +139,7 @@ def checks(request: PageRequest) -> HttpResponse:
     cache_checked_file(offer)
     context: dict[str, Any] = {"name": name, "text": text, "new": new, "today_pack": today}
     context["differences"] = compare_packs(today, new)
+    context["shortfalls"] = list_shortfalls(today, new)
     context["reaches"] = compare_reach(today, new, request.today)
     context |= {"offer": offer, **_try_effect(request, offer)}
     return render_page(request, "duties/packs/check.html", context)
