@@ -14,6 +14,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.models import Mark
+from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver, met_until_revoked, waived_until_revoked
 from taizhang.domain.records.facts import find_source
 from taizhang.domain.records.models import Activity
@@ -144,6 +145,8 @@ def _describe_duty(
         return EvidenceRow(**common, state="waived", because=let_off.because)
     if duty.stood == "done" and fulfilment and (source := find_source(fulfilment.source_kind)):
         return EvidenceRow(**common, state="met", held_on=fulfilment.held_on, title=gettext(source.label))
+    if duty.stood == "done" and fulfilment and fulfilment.source_kind == PAPER_SOURCE:
+        return EvidenceRow(**common, state="met", held_on=fulfilment.held_on, title=gettext("Taken as done on paper"))
     if duty.stood == "done" and fulfilment:
         return EvidenceRow(
             **common,

@@ -12,10 +12,29 @@ from taizhang.domain.duties.packs import find_validities
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 
+CHOICE_VERB = "duties.begin"
+
 
 class _Issuances(NamedTuple):
-    first_month: Period | None
+    first_day: date | None
     periods: list[Period]
+    has_choice: bool
+
+
+def find_first_day() -> date | None:
+    """Return the day on which duties were first issued, or the later one on which their period began."""
+    return _load_issuances().first_day
+
+
+def has_chosen_treatment() -> bool:
+    """Check whether the district has said what becomes of the periods that had begun by that day."""
+    return _load_issuances().has_choice
+
+
+def is_choice_due(on: date) -> bool:
+    """Check whether it has not, although it began after January of the running year."""
+    day, _periods, has_choice = _load_issuances()
+    return day is not None and day.year == on.year and day.month > 1 and not has_choice
 
 
 def find_first_month() -> Period | None:
@@ -23,7 +42,8 @@ def find_first_month() -> Period | None:
 
     Earlier months that an office issues to enter old records do not move it.
     """
-    return _load_issuances().first_month
+    day = find_first_day()
+    return Period.containing(day, Kind.MONTH) if day else None
 
 
 def list_months_in_use(on: date) -> list[Period]:
@@ -38,8 +58,8 @@ def list_months_in_use(on: date) -> list[Period]:
 
 def find_unissued_months(on: date) -> list[Period]:
     """Find the months that have begun and were not issued, since the district's first duties."""
-    first_month, periods = _load_issuances()
-    if first_month is None:
+    first_day, periods, _has_choice = _load_issuances()
+    if first_day is None:
         return []
     return [month for month in list_months_in_use(on) if not any(period.contains(month) for period in periods)]
 
@@ -47,11 +67,12 @@ def find_unissued_months(on: date) -> list[Period]:
 @cached
 def _load_issuances() -> _Issuances:
     """Load what was issued from the audit trail: duties cannot tell, as none need begin in a month that was issued."""
-    entries = AuditEntry.objects.filter(verb="duties.issue", subject_id=None).not_undone().order_by()
-    rows = entries.values_list("subject_label").annotate(first=Min("at", filter=Q(details__created__gt=0)))
-    issued: dict[Period, datetime | None] = {Period.parse(label): at for label, at in rows}
+    entries = AuditEntry.objects.filter(verb__in=("duties.issue", CHOICE_VERB), subject_id=None).not_undone().order_by()
+    rows = entries.values_list("verb", "subject_label").annotate(first=Min("at", filter=Q(details__created__gt=0)))
+    issued: dict[Period, datetime | None] = {Period.parse(label): at for verb, label, at in rows if verb != CHOICE_VERB}
+    has_choice = any(verb == CHOICE_VERB for verb, _label, _at in rows)
     with_duties = {period: at for period, at in issued.items() if at}
     if not with_duties:
-        return _Issuances(None, list(issued))
+        return _Issuances(None, list(issued), has_choice)
     first_day = max(timezone.localdate(min(with_duties.values())), min(period.first for period in with_duties))
-    return _Issuances(Period.containing(first_day, Kind.MONTH), list(issued))
+    return _Issuances(first_day, list(issued), has_choice)

@@ -94,6 +94,7 @@ VERBS: Mapping[str, StrPromise] = {
     "duties.decide": _("turned a decision into a duty"),
     "duties.drop": _("cancelled the duty for a decision"),
     "duties.issue": _("issued duties"),
+    "duties.begin": _("chose what becomes of periods that had begun"),
     "duties.replan": _("let duties that were issued ahead follow new rules"),
     "duties.redate": _("changed due dates after a change to the holiday calendar"),
     "duties.waive": _("waived a duty"),

@@ -7,12 +7,14 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.issue import IssueResult
+from taizhang.domain.duties.begun_periods import Treatment
 from taizhang.domain.duties.measures import completion
 from taizhang.domain.duties.months import find_first_month, find_unissued_months
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.records.actions.issuing import issue_due_months, issue_period
+from taizhang.domain.records.actions.issuing import issue_due_months, issue_period, settle_begun_periods
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, add_months
+from taizhang.web.duties.begun_periods import BegunPeriodsForm
 from taizhang.web.duties.forms import IssueForm
 from taizhang.web.ui.formats import format_number
 from taizhang.web.ui.http import see_other, show_message
@@ -28,6 +30,8 @@ def issuances(request: PageRequest) -> HttpResponse:
     """Choose a month and issue its duties; twice does no harm. The answer shows what is new and what was there."""
     if "missed" in request.POST:
         return _issue_missed(request)
+    if "choosing" in request.POST or "begun" in request.POST:
+        return _settle_begun(request)
     form = IssueForm(request.POST or None, _list_months(request.today))
     issued: IssueResult | None = None
     chosen = _propose_month(request.today)
@@ -39,7 +43,20 @@ def issuances(request: PageRequest) -> HttpResponse:
     owed = completion("/", chosen, on=chosen.last, by="institution") if issued else {}
     rules, unissued = find_pack(chosen.first), find_unissued_months(request.today)
     context = {"issued": issued, "period": chosen, "owed": owed, "rules": rules, "unissued": unissued}
-    return render_form(request, "duties/issuances.html", form, context)
+    return render_form(
+        request, "duties/issuances.html", form, {**context, "begun": BegunPeriodsForm(None, request.today)}
+    )
+
+
+def _settle_begun(request: PageRequest) -> HttpResponse:
+    form = BegunPeriodsForm(request.POST, request.today)
+    if form.is_valid():
+        treatment = Treatment(form.cleaned_data["begun"])
+        count = settle_begun_periods(treatment=treatment, recorded=form.cleaned_data["recorded"], by=request.by)
+        message = gettext("The choice is saved. Duties that need no record: {count}.")
+        show_message(request, message.format(count=format_number(count)) if count else gettext("The choice is saved."))
+        return see_other(request.path)
+    return render_form(request, "duties/issuances.html", form, {"begun": form, "issued": None, "unissued": []})
 
 
 def _issue_missed(request: PageRequest) -> HttpResponse:

@@ -5,6 +5,7 @@ from collections.abc import Callable
 from django.http import HttpResponse, HttpResponseRedirect
 
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.months import is_choice_due
 from taizhang.web.additions import Section, read_lines
 from taizhang.web.help.views import get_offered_tour
 from taizhang.web.home.administrator import build_admin_home
@@ -52,7 +53,8 @@ def _build_home(request: PageRequest, current_desk: Desk, build: Callable[[PageR
         return build(request, current_desk)
     lamp = find_office_light(request, current_desk)
     with recent_counts(request):
-        return {"lamp": lamp, **build(request, current_desk)}
+        is_due = current_desk.may(Permission.DUTIES_ISSUE) and is_choice_due(request.today)
+        return {"lamp": lamp, "is_choice_due": is_due, **build(request, current_desk)}
 
 
 @page(signed_in=True)

@@ -1,25 +1,36 @@
 """Issue duties late without harm: gatherings and facts that were recorded before them count for them."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from datetime import date
 from uuid import UUID
 
-from django.db.models import Max, Min
+from django.db.models import Exists, Max, Min, OuterRef
+from django.utils.translation import gettext
 
-from taizhang.core.actions import action
+from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.trusted_day import require_plausible_day
+from taizhang.domain.duties.actions.begun_periods import apply_choice, revoke_choice
 from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.issue import IssueResult, issue_duties, issue_open_duties
+from taizhang.domain.duties.begun_periods import BegunChoice, Treatment, find_choice, select_begun_duties
 from taizhang.domain.duties.locks import Lock, wait_for_lock
-from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.months import find_first_month, find_unissued_months, list_months_in_use
+from taizhang.domain.duties.models import Duty, DutyQuerySet
+from taizhang.domain.duties.months import (
+    CHOICE_VERB,
+    find_first_day,
+    find_first_month,
+    find_unissued_months,
+    list_months_in_use,
+)
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.facts import follow_duties
+from taizhang.domain.records.claims import list_approved_claims
 from taizhang.domain.records.context import CandidateDuty, ClaimableDuties
 from taizhang.domain.records.models import Activity, Claim
 from taizhang.domain.records.queries import build_claims, find_approved_claims, load_gatherings
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
 
@@ -30,7 +41,7 @@ def issue_period(*, period: Period, on: date, by: Actor) -> IssueResult:
     require_plausible_day(by.on)
     issued = issue_duties(period=period, on=on, by=by)
     if issued.created:
-        _count_earlier_entries(by)
+        _settle_new_duties(by)
     return issued
 
 
@@ -48,19 +59,54 @@ def issue_due_months(*, on: date, by: Actor) -> dict[Period, IssueResult]:
     months = [month for month in list_months_in_use(on) if month in unissued or month.contains(on)]
     issued = {month: issue_open_duties(period=month, on=on, by=by) for month in months}
     if any(result.created for result in issued.values()):
-        _count_earlier_entries(by)
+        _settle_new_duties(by)
     return issued
 
 
-def _count_earlier_entries(by: Actor) -> None:
-    """Let what is recorded already meet the duties that this action has issued: gatherings first, then other facts."""
-    _count_earlier_records(by)
-    follow_duties(duties=Duty.objects.filter(issued_at=by.at), by=by)
+@action
+def settle_begun_periods(*, treatment: Treatment, recorded: Collection[str] = (), by: Actor) -> int:
+    """Choose what becomes of the periods that had begun before the first duties; return how many duties it settles.
+
+    The requirements whose codes are `recorded` need records nevertheless. A new choice replaces the earlier one.
+    """
+    wait_for_lock(Lock.ISSUE)
+    earlier = find_choice()
+    first_day = earlier.first_day if earlier else find_first_day()
+    if first_day is None:
+        raise Refused(
+            N_("No duties have been issued so far."),
+            N_("Issue the first month, and then choose."),
+            code="duties.not-issued",
+        )
+    if earlier:
+        reopened = revoke_choice(earlier, by)
+        fulfil(claims=list_approved_claims(list(reopened.values_list("pk", flat=True)), by), by=by)
+        _count_earlier_entries(reopened, by)
+    because = earlier.because if earlier else gettext("Its period had begun before duties were kept here.")
+    codes = [] if treatment is Treatment.RECORDS else sorted(recorded)
+    count = apply_choice(BegunChoice(treatment, codes, first_day, because, by), select_begun_duties(first_day), by)
+    details = {"treatment": treatment.value, "institutions": codes, "because": because, "count": count}
+    note(Note(CHOICE_VERB, None, by, label=first_day.isoformat(), details=details))
+    return count
 
 
-def _count_earlier_records(by: Actor) -> None:
-    """Let recorded gatherings claim the duties that this action has issued; approved ones fulfil them."""
-    duties = Duty.objects.unfinished().filter(issued_at=by.at, standard__isnull=False, claims__isnull=True)
+def _settle_new_duties(by: Actor) -> None:
+    """Apply what is recorded already, and then the choice about begun periods, to the duties of this action."""
+    _count_earlier_entries(Duty.objects.filter(issued_at=by.at), by)
+    if choice := find_choice():
+        apply_choice(choice, select_begun_duties(choice.first_day).filter(issued_at=by.at), by)
+
+
+def _count_earlier_entries(duties: DutyQuerySet, by: Actor) -> None:
+    """Let what is recorded already meet some duties: gatherings first, then other facts."""
+    _count_earlier_records(duties, by)
+    follow_duties(duties=duties, by=by)
+
+
+def _count_earlier_records(duties: DutyQuerySet, by: Actor) -> None:
+    """Let recorded gatherings claim some duties; approved ones fulfil them."""
+    claimed_duties = Claim.objects.filter(activity__in=Activity.objects.standing(), duty=OuterRef("pk"))
+    duties = duties.unfinished().filter(~Exists(claimed_duties), standard__isnull=False)
     days = duties.aggregate(first=Min("first_on"), last=Max("grace_until"))
     if days["first"] is None:
         return

@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import localized
+from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.explanations import (
     explained,
     handed_in,
@@ -65,6 +66,7 @@ def with_state(rows: DutyQuerySet, on: date) -> DutyQuerySet:
         .annotate(held_on=told("held_on"), learnt_at=told("learnt_at"), record_id=told("source_id"))
         .annotate(
             record_title=Subquery(record.values("title")[:1]),
+            met_by=told("source_kind"),
             submitted=handed_in(on),
             last=last_handed_in(on),
             explained=last_explained(on),
@@ -106,6 +108,8 @@ def describe_record(duty: Any, on: date) -> str:
     """Describe the record of such a row: its title, for whom it waits, or why it was sent back."""
     if duty.record_title or duty.is_waived:
         return str(duty.record_title or "")
+    if duty.met_by == PAPER_SOURCE:
+        return gettext("Taken as done on paper")
     if duty.record_id == duty.pk:  # Recorded facts name the duty itself as their source.
         return gettext("Met by entries that were already recorded")
     return (

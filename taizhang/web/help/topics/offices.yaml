@@ -91,8 +91,8 @@
   posts: [district_office]
   question: {zh: "每月的任务要不要人工下达？", en: "Do I have to issue the duties every month?"}
   answer:
-    zh: "不用。每天夜里自动补齐待办事项；新成立的组织当天补上。要提前看或补发，用“{Issue duties}”，重复点也不会多出来。"
-    en: "No. Missing duties are issued automatically every night. A new organisation gets its duties on the same day. To see them early or to issue missing ones, use “{Issue duties}”. Pressing it twice does not create duplicates."
+    zh: "不用。每天夜里自动补齐待办事项；新成立的组织当天补上。要提前看或补发，用“{Issue duties}”，重复点也不会多出来。年中启用的，首次下达后在该页选择已开始的任务如何处理：不计入、视为已完成或要求补录；选错了可以更改。"
+    en: "No. Missing duties are issued automatically every night. A new organisation gets its duties on the same day. To see them early or to issue missing ones, use “{Issue duties}”. Pressing it twice does not create duplicates. After the first issue, that page asks what becomes of periods that have begun: they are left out, taken as done on paper, or need records. You can change the choice."
 
 - code: review-meetings
   pages: [/review-meetings/, /panel/, /vote/]

@@ -1,0 +1,48 @@
+"""Apply a district's choice to the duties of periods that had begun. The calling action's audit entry covers it."""
+
+from datetime import timedelta
+
+from django.db.models import Q
+
+from taizhang.core.actor import Actor
+from taizhang.core.bulk import insert_many
+from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
+from taizhang.domain.duties.actions.waivers import lock_duties
+from taizhang.domain.duties.begun_periods import PAPER_SOURCE, BegunChoice, Treatment, select_begun_duties
+from taizhang.domain.duties.explanations import Explanation, handed_in
+from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Waiver
+from taizhang.domain.duties.seals import leave_out_locked
+
+
+def apply_choice(choice: BegunChoice, duties: DutyQuerySet, by: Actor) -> int:
+    """Waive or meet those of some duties that have no record, in the name of the user who chose; return how many."""
+    if choice.treatment is Treatment.RECORDS:
+        return 0
+    unrecorded = duties.unfinished().filter(~handed_in(by.on)).exclude(institution__in=choice.recorded)
+    settled = list(_lock_changeable(unrecorded, by).unfinished())
+    chooser = choice.by.later(by.at)
+    Explanation.objects.filter(duty__in=settled).answer(choice.because, chooser)
+    if choice.treatment is Treatment.PAPER:
+        eve = min(choice.first_day - timedelta(days=1), by.on)
+        claims = [
+            Claimed(duty.pk, duty.needed, PAPER_SOURCE, duty.pk, min(eve, duty.due_on), by.at) for duty in settled
+        ]
+        return len(fulfil(claims=claims, by=chooser))
+    values = {"because": choice.because, "at": by.at, "by_person_id": chooser.person_id, "by_name": chooser.name}
+    return insert_many(Waiver, [Waiver(duty=duty, **values) for duty in settled])
+
+
+def revoke_choice(choice: BegunChoice, by: Actor) -> DutyQuerySet:
+    """Revoke the waivers and fulfilments that a choice has made; return the duties that are owed again."""
+    is_settled = Q(waiver__because=choice.because) | Q(fulfilment__source_kind=PAPER_SOURCE)
+    duties = _lock_changeable(select_begun_duties(choice.first_day).filter(is_settled), by)
+    Waiver.objects.filter(duty__in=duties, because=choice.because).take_back(by)
+    Fulfilment.objects.filter(duty__in=duties, source_kind=PAPER_SOURCE).take_back(by)
+    return duties
+
+
+def _lock_changeable(duties: DutyQuerySet, by: Actor) -> DutyQuerySet:
+    """Lock and select those of some duties that have not closed and lie in no locked period."""
+    locked = lock_duties(duties.filter(closes_on__gte=by.on).values_list("pk", flat=True))
+    changeable = leave_out_locked(locked, lambda duty: (duty.organization_id, duty.due_on))
+    return Duty.objects.filter(pk__in=[duty.pk for duty in changeable])

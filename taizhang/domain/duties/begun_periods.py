@@ -1,0 +1,62 @@
+"""The periods that had already begun when a district issued its first duties, and what it chose to do with them."""
+
+from datetime import date
+from enum import StrEnum
+from typing import NamedTuple
+
+from django.db.models import Q
+
+from taizhang.core.actor import Actor
+from taizhang.core.cache import cached
+from taizhang.core.models import AuditEntry
+from taizhang.domain.duties.models import Duty, DutyQuerySet
+from taizhang.domain.duties.months import CHOICE_VERB, has_chosen_treatment
+
+PAPER_SOURCE = "before-start"  # the source of a fulfilment that rests on the paper ledger
+DAY_KEY = r"^\d{4}-\d\d-\d\d"  # the occurrence of an election or an anniversary, which has a day and no period
+
+
+class Treatment(StrEnum):
+    """What becomes of the duties of such periods."""
+
+    LEAVE_OUT = "leave_out"
+    PAPER = "paper"
+    RECORDS = "records"
+
+
+class BegunChoice(NamedTuple):
+    """The answer of the district office."""
+
+    treatment: Treatment
+    recorded: list[str]  # the codes of the requirements that need records nevertheless
+    first_day: date
+    because: str  # the reason of its waivers, which tells them from those that an office gave one by one
+    by: Actor
+
+
+def find_choice() -> BegunChoice | None:
+    """Find the latest answer. Until there is one, the duties need records like any other."""
+    return _load_choice() if has_chosen_treatment() else None
+
+
+def select_begun_duties(first_day: date) -> DutyQuerySet:
+    """Select the duties whose period began before the first month, or whose day in that month had passed.
+
+    Periods that had ended are not included, since an office issues them only to enter old records.
+    """
+    month = first_day.replace(day=1)
+    has_begun = Q(first_on__lt=month) | Q(due_on__lt=first_day)
+    return Duty.objects.filter(has_begun, last_on__gte=month, standard__isnull=False).exclude(occurrence__regex=DAY_KEY)
+
+
+@cached
+def _load_choice() -> BegunChoice:
+    entry = AuditEntry.objects.filter(verb=CHOICE_VERB, subject_id=None).not_undone().latest("number")
+    details = entry.details
+    return BegunChoice(
+        Treatment(details["treatment"]),
+        details["institutions"],
+        date.fromisoformat(entry.subject_label),
+        details["because"],
+        Actor(entry.actor_name, entry.at, entry.actor_id),
+    )

@@ -1,0 +1,110 @@
+"""A district that begins on 20 November chooses what becomes of the periods that have begun."""
+
+from datetime import UTC, date, datetime, time
+
+import pytest
+
+from taizhang.core.actor import system_actor
+from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
+from taizhang.domain.duties.models import Duty, Seal
+from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization
+from taizhang.domain.orgs.kinds import Category, Kind
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.records.actions.issuing import issue_due_months
+from taizhang.domain.records.actions.reviews import approve_records
+from tests.factories import duties, orgs
+from tests.people import assemble
+from tests.web.district import actor, browser_of, gathering
+
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+PAGE = "/duties/issuances/"
+DAY = date(2018, 11, 20)
+MOMENT = datetime.combine(DAY, time(1), UTC)
+QUESTION = "启用前已开始的任务"
+
+
+@pytest.fixture
+def county(settings):
+    settings.TODAY = DAY
+    duties.pack()
+    return assemble()
+
+
+def run_night(day=DAY):
+    issue_due_months(on=day, by=system_actor(datetime.combine(day, time(), UTC)))
+
+
+def choose(county, treatment, *recorded):
+    return browser_of(county.district_officer).post(PAGE, {"begun": treatment, "recorded": recorded}, follow=True)
+
+
+def list_unfinished(organization):
+    return set(Duty.objects.filter(organization=organization).unfinished().values_list("institution", "occurrence"))
+
+
+def test_the_first_issue_asks_and_the_home_page_reminds_until_it_is_answered(county):
+    office = browser_of(county.district_officer)
+    assert "谈心谈话（2018年" in office.post(PAGE, {"period": "2018-M11"}).text
+    assert QUESTION in office.get("/").text
+    assert QUESTION not in browser_of(county.leader).get("/").text
+    assert office.post(PAGE, {"choosing": 1}).status_code == 422
+    assert "<b>要求补录" in choose(county, "records").text
+    assert QUESTION not in office.get("/").text
+    assert ("L08", "2018") in list_unfinished(county.first)
+
+
+def test_a_district_that_begins_in_the_first_days_of_january_is_not_asked(county, settings):
+    settings.TODAY = date(2018, 1, 4)
+    office = browser_of(county.district_officer)
+    assert QUESTION not in office.post(PAGE, {"period": "2018-M01"}).text + office.get("/").text
+
+
+@pytest.mark.parametrize(("treatment", "words"), [("leave_out", "启用前"), ("paper", "纸质台账")])
+def test_long_periods_and_a_passed_day_are_settled_but_not_the_running_month(county, treatment, words):
+    run_night()
+    before = list_unfinished(county.first)
+    choose(county, treatment, "L01")
+    settled = before - list_unfinished(county.first)
+    assert {("L08", "2018"), ("L16", "2018-H2"), ("L04", "2018-Q4"), ("L05", "2018-M11")} <= settled
+    assert {("L02", "2018-M11"), ("L01", "2018-Q4")} <= before - settled
+    talks = Duty.objects.filter(organization=county.first, institution="L08")
+    assert talks.met(DAY).exists() == talks.owed(DAY).exists() == (treatment == "paper")
+    assert words in browser_of(county.secretary).get(f"/duties/{talks.get().pk}/").text
+    assert not PointEntry.objects.exists()
+
+
+def test_later_duties_follow_the_choice_and_a_single_exception_stays(county):
+    run_night()
+    choose(county, "leave_out")
+    by = actor(county.district_officer, MOMENT)
+    withdraw_waiver(duty=Duty.objects.get(organization=county.first, institution="L08"), because="尚未开展", by=by)
+    entry = OrganizationEntry("NEW", "后录支部", "后录支部", Kind.BRANCH, Category.OFFICE, orgs.FOUNDED, "JYJ")
+    branch = create_organization(entry=entry, by=by)
+    run_night(date(2018, 12, 1))
+    assert Duty.objects.get(organization=branch, institution="L08").waiver.by_name == "孙丽"
+    assert ("L05", "2018-M12") in list_unfinished(branch)
+    assert ("L08", "2018") in list_unfinished(county.first)
+
+
+@pytest.mark.parametrize("mistake", ["leave_out", "paper"])
+def test_a_correction_counts_what_was_recorded_meanwhile_and_keeps_other_waivers(county, mistake):
+    run_night()
+    by = actor(county.street_officer, MOMENT)
+    waive_duty(duty=Duty.objects.get(organization=county.first, institution="L08"), because="书记空缺", by=by)
+    before = list_unfinished(county.first)
+    choose(county, mistake)
+    record = gathering(county, "L04", held_on=DAY, at=MOMENT)
+    approve_records(submission_ids=[record.submission_id], by=by)
+    choose(county, "records")
+    assert list_unfinished(county.first) == before - {("L04", "2018-Q4")}
+    assert Duty.objects.met().get().fulfilment.source_id == record.pk
+
+
+def test_a_waiting_record_and_a_locked_month_are_left_alone(county):
+    run_night()
+    gathering(county, "L04", held_on=DAY, at=MOMENT)
+    days = {"first_on": date(2018, 11, 1), "last_on": date(2018, 11, 30)}
+    Seal.objects.create(organization=county.district, source_id=county.district.pk, at=MOMENT, **days)
+    choose(county, "leave_out")
+    assert {("L04", "2018-Q4"), ("L05", "2018-M11")} <= list_unfinished(county.first)
+    assert ("L04", "2018-Q4") not in list_unfinished(county.second)
