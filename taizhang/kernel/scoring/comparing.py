@@ -8,7 +8,7 @@ from dataclasses import dataclass
 
 from taizhang.kernel.language import localize
 from taizhang.kernel.scoring.evaluate import Effect, Score
-from taizhang.kernel.scoring.nodes import Least, Mean, Node, Weighted, divided
+from taizhang.kernel.scoring.nodes import Adjusted, Least, Mean, Node, Weighted, divided
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,6 +30,15 @@ class Difference:
         if score is None:
             raise ValueError("a difference has at least one side")
         return score.node
+
+
+@dataclass(frozen=True, slots=True)
+class MarkPair:
+    """A part's own marks in two periods; None where it has none."""
+
+    node: Node
+    now: int | None
+    before: int | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -73,6 +82,20 @@ def since(now: Score, before: Score) -> list[Difference]:
     return sorted(differences, key=lambda difference: -abs(difference.moved))
 
 
+def pair_parts(now: Score, before: Score) -> list[MarkPair]:
+    """Pair the marks of two scores' parts. The parts of a mean are different periods, and have no pairs."""
+    if isinstance(now.node, Mean) or isinstance(before.node, Mean):
+        return []
+    pairs = []
+    for difference in since(now, before):
+        part, earlier = difference.now, difference.before
+        if isinstance(now.node, Adjusted) and part and earlier and isinstance(part.node, Weighted):
+            pairs += pair_parts(part, earlier)
+        else:
+            pairs.append(MarkPair(difference.node, _get_mark(part), _get_mark(earlier)))
+    return pairs
+
+
 def chain(now: Score, before: Score) -> Iterator[Difference]:
     """Down the tree, each time to what moved the mark above it most: where a change came from."""
     score: Score | None = now
@@ -83,6 +106,13 @@ def chain(now: Score, before: Score) -> Iterator[Difference]:
             return
         yield moved
         score, other = moved.now, moved.before
+
+
+def _get_mark(part: Score | None) -> int | None:
+    """Return a part's mark; a bonus or deduction that nobody gave is zero."""
+    if part is None:
+        return None
+    return part.units if part.effect is Effect.MARK else part.units or 0
 
 
 def _shares(score: Score) -> dict[tuple[str, int], tuple[Score, int]]:

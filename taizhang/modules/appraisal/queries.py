@@ -15,7 +15,7 @@ from taizhang.domain.records.talks import OWED_A_TALK, select_talk_status
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Effect, Score, shown
 from taizhang.kernel.scoring.nodes import measures
-from taizhang.kernel.scoring.telling import sentence
+from taizhang.kernel.scoring.telling import summarize
 from taizhang.modules.appraisal.facts import list_attendance_measures
 from taizhang.modules.appraisal.models import Appraisal
 from taizhang.modules.appraisal.rules import find_appraisal_shares
@@ -60,7 +60,7 @@ def explain(
     read = frozenset() if score.parts else measures(score.node)
     source = min(read, default="").partition(":")[0]
     rows = [line for line in attendances if _is_read(line, read, score.period)] if source.startswith("attend") else []
-    yield ScoreLine(depth, name, mark, sentence(score, active_language()), source, rows)
+    yield ScoreLine(depth, name, mark, summarize(score, active_language()), source, rows)
     for part in score.parts:
         yield from explain(part, attendances, score, depth + 1)
 

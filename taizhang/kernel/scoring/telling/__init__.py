@@ -2,5 +2,6 @@
 
 from taizhang.kernel.scoring.telling.grades import graded, kind, rule, way
 from taizhang.kernel.scoring.telling.sentences import sentence
+from taizhang.kernel.scoring.telling.summaries import summarize
 
-__all__ = ["graded", "kind", "rule", "sentence", "way"]
+__all__ = ["graded", "kind", "rule", "sentence", "summarize", "way"]

@@ -36,11 +36,14 @@ _SUM = ("各项相加", "Sum")
 _EACH = {Kind.HALF: ("每半年", "half-year"), Kind.QUARTER: ("每季度", "quarter"), Kind.MONTH: ("每月", "month")}
 
 
-def graded(scheme: Scheme, units: int | None, its: Graded, lang: str, *, ranked: bool = False) -> str:
+def graded(
+    scheme: Scheme, units: int | None, its: Graded, lang: str, *, ranked: bool = False, as_prose: bool = False
+) -> str:
     """Explain the grade of a mark; with its rank only if ranking is switched on and the group is large enough."""
     if units is None:
         return localize(lang, zh="没有得分，不定等次", en="No mark, hence no grade")
-    phrases = [_by_mark(scheme, units, its, lang), *_by_veto(scheme, its, lang), *_by_share(scheme, its, lang)]
+    by_mark = _describe_line if as_prose else _by_mark
+    phrases = [by_mark(scheme, units, its, lang), *_by_veto(scheme, its, lang), *_by_share(scheme, its, lang)]
     if ranked and its.rank is not None:
         zh, en = f"同组{its.size}个中列第{its.rank}", f"{ordinal(its.rank)} of {its.size} in its group"
         phrases.append(localize(lang, zh=zh, en=en))
@@ -56,6 +59,26 @@ def _by_mark(scheme: Scheme, units: int, result: Graded, lang: str) -> str:
         return localize(lang, zh=f"{mark} < {line}，按得分为“{name}”", en=f"{mark} < {line}: “{name}” by the mark")
     line = plain(band.least)
     return localize(lang, zh=f"{mark} ≥ {line}，按得分为“{name}”", en=f"{mark} ≥ {line}: “{name}” by the mark")
+
+
+def _describe_line(scheme: Scheme, units: int, result: Graded, lang: str) -> str:
+    """Say the same without signs, for pages; programs and stored exports have the formula."""
+    band = scheme.bands[result.natural]
+    mark = printed(units, [each.least for each in scheme.bands])
+    name = band.name.words(lang)
+    if result.natural == len(scheme.bands) - 1 and result.natural:
+        line = plain(scheme.bands[result.natural - 1].least)
+        return localize(
+            lang,
+            zh=f"得分{mark}，不足{line}分，等次为“{name}”",
+            en=f"{mark} is below {line} points, which means “{name}”",
+        )
+    line = plain(band.least)
+    return localize(
+        lang,
+        zh=f"得分{mark}，达到“{name}”的分数线（{line}分）",
+        en=f"{mark} reaches the {line} points needed for “{name}”",
+    )
 
 
 def _by_veto(scheme: Scheme, result: Graded, lang: str) -> list[str]:

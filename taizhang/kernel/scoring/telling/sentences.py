@@ -28,7 +28,7 @@ from taizhang.kernel.scoring.nodes import (
 
 MOST_TERMS = 6  # of a sum that is easy to read; beyond it equal marks are grouped
 NAMED = 3  # so many omitted parts are named; of more only the number is given
-_SPANS = {Kind.HALF: ("个半年", "half-year"), Kind.QUARTER: ("个季度", "quarter"), Kind.MONTH: ("个月", "month")}
+SPANS = {Kind.HALF: ("个半年", "half-year"), Kind.QUARTER: ("个季度", "quarter"), Kind.MONTH: ("个月", "month")}
 
 
 def parted(terms: str, divisor: str, lang: str) -> str:
@@ -264,7 +264,7 @@ def _not_added(parts: Sequence[Score], lang: str) -> list[str]:
 def _mean(score: Score, by: Kind, lang: str) -> str:
     marks = [part.units for part in score.parts if part.units is not None]
     units = score.units or 0
-    zh, en = _SPANS.get(by, ("期", "period"))
+    zh, en = SPANS.get(by, ("期", "period"))
     if len(set(marks)) == 1:
         periods = plural(len(marks), en)
         return localize(lang, zh=f"{shown(units)}，{len(marks)}{zh}都是此分", en=f"{shown(units)} in each of {periods}")
@@ -363,7 +363,7 @@ def _left_out(parts: Sequence[Score], lang: str) -> list[str]:
 
 def _spans_left_out(score: Score, by: Kind, lang: str) -> list[str]:
     """Say how many months or quarters do not apply, are unknown, or partly known."""
-    zh, en = _SPANS.get(by, ("期", "period"))
+    zh, en = SPANS.get(by, ("期", "period"))
     outcomes = [part.outcome for part in score.parts]
     absent, unknown = outcomes.count(Outcome.NOT_APPLICABLE), outcomes.count(Outcome.UNKNOWN)
     partly = sum(part.outcome is Outcome.KNOWN and not part.complete for part in score.parts)

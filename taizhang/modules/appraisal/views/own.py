@@ -139,7 +139,7 @@ def _explain(scheme_file: SchemeFile, score: MemberScore, period: Period, on: da
     why = reasons(scheme, result.units, vetoed(scheme, facts, period), score.grade, size)
     attendances = find_counted_attendances([score.person_id], period, on).select_related("activity")
     parts = list(explain(result, attendances.order_by("activity__held_on", "id")))
-    return {**context, "parts": parts, "verdict": graded(scheme, result.units, why, active_language())}
+    return {**context, "parts": parts, "verdict": graded(scheme, result.units, why, active_language(), as_prose=True)}
 
 
 def _list_marks(scheme_file: SchemeFile, person_id: UUID, period: Period, on: date) -> list[tuple[str, Any]]:

@@ -1,6 +1,6 @@
 """Compare a score with earlier periods and its group, count grades and find the largest gaps."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from fractions import Fraction
@@ -24,15 +24,16 @@ from taizhang.domain.assessments.scores import (
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import UNCAPPED, Least, Outcome, Scheme, Score, ceiling, evaluate, rounded
-from taizhang.kernel.scoring.comparing import Difference, quartiles, since
+from taizhang.kernel.scoring import UNCAPPED, Least, Scheme, Score, ceiling, evaluate, rounded
+from taizhang.kernel.scoring.comparing import MarkPair, pair_parts, quartiles
 from taizhang.kernel.scoring.nodes import Adjusted
+from taizhang.kernel.scoring.telling.sentences import quoted
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.labels import unscored_label
 from taizhang.web.assessments.scores.navigation import overlay_code
 from taizhang.web.ui.formats import format_period as written
 
-MOST_PARTS = 3  # parts that moved the mark most
+MOST_PARTS = 3  # parts that changed most
 Trend = Sequence[tuple[Period, int | None]]
 MOST_GAPS = 5
 
@@ -52,7 +53,7 @@ class ScoreComparison:
 
     before: str  # the period
     mark: str  # what it came to then
-    moved: tuple[tuple[str, str], ...]  # a part, and by how much it moved the mark
+    changes: tuple[str, ...]  # sentences about its parts
     group: GroupPosition | None
     now: str  # the URL of its group while the mark is live
 
@@ -66,7 +67,7 @@ def compare_score(place: Placement, found: OrganizationScore, score: Score) -> S
     return ScoreComparison(
         before=written(found.period.previous) if mark is not None else "",
         mark=labels.mark(mark),
-        moved=_largest_changes(score, before) if before else (),
+        changes=tuple(_describe_changes(pair_parts(score, before))) if before else (),
         group=_frozen_group_position(found),
         now=_live_group_url(place, found, score),
     )
@@ -95,17 +96,20 @@ def _previous_score(place: Placement, found: OrganizationScore, score: Score) ->
     return (live.units, live) if live else (None, None)
 
 
-def _largest_changes(score: Score, before: Score) -> tuple[tuple[str, str], ...]:
-    """List the parts that moved the mark most since an earlier score."""
-    largest = [difference for difference in since(score, before) if difference.moved][:MOST_PARTS]
-    return tuple((_part_label(difference), labels.format_difference(difference.moved)) for difference in largest)
-
-
-def _part_label(difference: Difference) -> str:
-    """Name a part, and say if it moves the mark only because it has none yet."""
-    name = in_words(difference.node.name)
-    unknown = difference.now is not None and difference.now.outcome is Outcome.UNKNOWN
-    return gettext("{name} (no data yet)").format(name=name) if unknown else name
+def _describe_changes(pairs: Sequence[MarkPair]) -> Iterator[str]:
+    """Describe the largest changes of the parts that both periods have, and name those that only one has."""
+    changed = [pair for pair in pairs if labels.mark(pair.now) != labels.mark(pair.before)]
+    compared = [pair for pair in changed if pair.now is not None and pair.before is not None]
+    compared.sort(key=lambda pair: -abs((pair.now or 0) - (pair.before or 0)))
+    for pair in compared[:MOST_PARTS]:
+        if (pair.now or 0) > (pair.before or 0):
+            sentence = gettext("“{name}” rose from {before} to {now}.")
+        else:
+            sentence = gettext("“{name}” fell from {before} to {now}.")
+        yield sentence.format(name=in_words(pair.node.name), before=labels.mark(pair.before), now=labels.mark(pair.now))
+    if names := [in_words(pair.node.name) for pair in changed if pair not in compared]:
+        sentence = gettext("Only one of the two periods has a score for {names}, so there is no comparison.")
+        yield sentence.format(names=quoted(names, active_language()))
 
 
 def _frozen_group_position(score: OrganizationScore) -> GroupPosition | None:

@@ -1,5 +1,6 @@
 """What would change the grade: everything still possible until the period ends counts, what is not issued yet too."""
 
+import re
 from datetime import date
 
 import pytest
@@ -86,3 +87,18 @@ def test_a_step_says_which_of_its_duties_are_late_and_names_another_year(demo_da
         assert deadline_text([late], TODAY) == "已逾期，2019年3月31日前还能补录"
         assert deadline_text([late, june], TODAY) == "其中1次已逾期，2019年3月31日前还能补录；6月16日前办结"
         assert deadline_text([june, june], TODAY) == "首次6月16日前办结"
+
+
+def test_a_step_has_the_deadline_of_the_home_page_and_calls_the_grace_by_its_name(demo_day):
+    duty = Duty(due_on=date(2018, 6, 30), grace_until=date(2018, 7, 15))
+    with override("zh-hans"):
+        assert deadline_text([duty], date(2018, 6, 30)) == "6月30日前办结；宽限至7月15日"
+        assert deadline_text([duty], date(2018, 7, 1)) == "宽限至7月15日"
+
+
+def test_a_way_starts_from_the_score_with_nothing_done_and_stays_below_that_with_all_done(secretary):
+    page = read(secretary, "/scores/ways/?organization=HJ1")
+    best, worst = re.findall(r"到期末为([\d.]+)分", page)
+    start, reached = re.search(r"在([\d.]+)分的基础上，.*?得([\d.]+)分", page).groups()
+    assert "不含尚未到期的" in page
+    assert float(worst) == float(start) < float(reached) <= float(best)

@@ -23,7 +23,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import UNCAPPED, ByCount, ByRate, ByVotes, Effect, Score, ceiling, evaluate
-from taizhang.kernel.scoring.changing import Gain, Gained, Lift, OpenItem, Way, duty, on_top, ways
+from taizhang.kernel.scoring.changing import Gain, Gained, Lift, OpenItem, Rescoring, Way, duty, on_top, ways
 from taizhang.kernel.scoring.grading import Graded
 from taizhang.kernel.scoring.telling import way
 from taizhang.web.assessments.scores import labels
@@ -215,14 +215,30 @@ def find_improvements(request: PageRequest, place: Placement, found: Organizatio
     chosen_items = [lift.item for lift in first.lifts]
     builder = StepBuilder(place.organization.code, found.period, judged)
     return ImprovementPlan(
-        ends=gettext("If nothing more is done, the score at the end of the period will be %(mark)s.")
-        % {"mark": labels.mark(missed.units)},
-        lift=way(found.scheme, first, active_language()),
+        ends=_describe_outlook(request, score, missed, open_),
+        lift=gettext("Starting from %(mark)s, %(way)s.")
+        % {"mark": labels.mark(missed.units or 0), "way": way(found.scheme, first, active_language())},
         steps=(*_steps(request, first, {str(each.pk): each for each in open_}), *builder.steps(first.lifts)),
         further=tuple(way(found.scheme, each, active_language()) for each in further),
         others=builder.steps(on_top(missed, [item for item in judged_items if item not in chosen_items], chosen_items)),
         stands=builder.standing(score),
     )
+
+
+def _describe_outlook(request: PageRequest, score: Score, missed: Score, open_duties: Sequence[Duty]) -> str:
+    """Say why today's score is not the final one, and between which scores the open duties decide."""
+    sentences = []
+    ahead = sum(row.due_on > request.on for row in open_duties)
+    if ahead and score.units is not None:
+        text = gettext("Today's %(mark)s leaves out the open duties that are not due yet (%(count)s).")
+        sentences.append(text % {"mark": labels.mark(score.units), "count": ahead})
+    items = [_open_item(row, request) for row in open_duties]
+    best = Rescoring(missed, items).with_(missed, items)
+    if best.units != missed.units:
+        text = gettext("If all open duties are completed, the period will end at %(mark)s.")
+        sentences.append(text % {"mark": labels.mark(best.units)})
+    text = gettext("If nothing more is done, the score at the end of the period will be %(mark)s.")
+    return localized(zh="", en=" ").join([*sentences, text % {"mark": labels.mark(missed.units)}])
 
 
 def _possible_ways(
@@ -307,5 +323,9 @@ def deadline_text(rows: Sequence[Duty], on: date) -> str:
         )
     if ahead:
         text = gettext("the first by %(day)s") if len(ahead) > 1 else gettext("until %(day)s")
-        parts.append(text % {"day": format_day(ahead[0].grace_until, "short")})
+        first = ahead[0]
+        if first.due_on >= on:
+            parts.append(text % {"day": format_day(first.due_on, "short")})
+        if first.grace_until > first.due_on:
+            parts.append(gettext("grace period until %(day)s") % {"day": format_day(first.grace_until, "short")})
     return gettext("; ").join(parts)

@@ -37,7 +37,7 @@ from taizhang.kernel import trees
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByCount, ByRate, Scheme, Score, walk
-from taizhang.kernel.scoring.telling import graded, sentence
+from taizhang.kernel.scoring.telling import graded, sentence, summarize
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.lookups import VIEW, standing_results
 from taizhang.web.assessments.scores.navigation import (
@@ -117,11 +117,14 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
     return {
         "teller": teller,
         "row": teller.row(score),
-        "sentence": explain_missing_mark(place, found) if units is None else sentence(score, active_language()),
+        "sentence": explain_missing_mark(place, found) if units is None else summarize(score, active_language()),
+        "formula": "" if units is None else sentence(score, active_language()),
         "units": units,
         "overridden": result is not None and units != score.units,
         "grade": labels.grade_name(found.scheme, grade),
-        "because": graded(found.scheme, units, calculated, active_language()) if calculated and grade else "",
+        "because": graded(found.scheme, units, calculated, active_language(), as_prose=True)
+        if calculated and grade
+        else "",
         "bands": grade_lines(found.scheme, grade),
         "compared": compare_score(place, found, score),
         "beyond": labels.next_band(found.scheme.bands, units)
