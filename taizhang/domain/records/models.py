@@ -53,14 +53,21 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
         return self.filter(submission__state=State.APPROVED)
 
     def with_parts(self) -> Self:
-        """Add `has_ballots`, `has_decisions`, `has_files` and `may_be_locked`, which spare a page needless queries."""
+        """Add the flags that spare a page needless queries.
+
+        They are `has_ballots`, `has_decisions`, `has_files`, `has_void_ballot`, `may_be_locked`, and `shares_day` if
+        the organisation has another record of the day.
+        """
         parts = {"has_ballots": "Ballot", "has_decisions": "Decision", "has_files": "Evidence"}
         models_of = {name: apps.get_model("records", model) for name, model in parts.items()}
         seals = Seal.objects.standing()
         claims = Claim.objects.filter(
             Exists(seals.filter(last_on__gte=OuterRef("duty__due_on"))), activity=OuterRef("pk")
         )
+        same_day = Activity.objects.filter(organization=OuterRef("organization"), held_on=OuterRef("held_on"))
         return self.annotate(
+            has_void_ballot=Exists(Ballot.objects.filter(activity=OuterRef("pk"), valid=False)),
+            shares_day=Exists(same_day.exclude(pk=OuterRef("pk"))),
             may_be_locked=Exists(seals.filter(last_on__gte=OuterRef("held_on"))) | Exists(claims),
             **{name: Exists(model._base_manager.filter(activity=OuterRef("pk"))) for name, model in models_of.items()},
         )

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date
-from itertools import combinations
+from decimal import Decimal
 from typing import NamedTuple
 from uuid import UUID
 
@@ -20,8 +20,9 @@ from taizhang.domain.records.attendance import (
 )
 from taizhang.domain.records.birthdays import Honoured, find_birthday_warnings
 from taizhang.domain.records.context import CandidateDuty, EntryContext, RecordedEntry
+from taizhang.domain.records.doubts import RecordFacts, describe_doubts, find_doubts
 from taizhang.domain.records.entry import Outcome, RecordEntry, check_quorums, count_vote, find_shares
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.domain.records.queries import RECORDED_STATES, WITHOUT_POINTS, find_duplicates
 from taizhang.domain.records.validation import find_problems
 from taizhang.kernel.errors import N_, Refused
@@ -94,11 +95,23 @@ def _count_votes(entry: RecordEntry, came: Turnout, context: EntryContext) -> tu
     return tuple(outcomes)
 
 
-def find_warnings(
-    plan: Plan, known: EntryContext, twins: Sequence[Activity], verdicts: Sequence[Verdict]
-) -> Iterator[Refused]:
-    """Find what the recorder should check again."""
-    if twins:
+def _find_doubts(plan: Plan, context: EntryContext, twins: Sequence[Activity]) -> list[Refused]:
+    entry = plan.entry
+    facts = RecordFacts(
+        gathering=entry,
+        has_attachments=bool(entry.decisions or entry.ballots or entry.evidence_ids),
+        has_amounts=entry.dues.paid is not None,
+        has_void_ballot=any(not outcome.present.holds for outcome in plan.outcomes),
+        present=plan.turnout.present,
+        expected=plan.turnout.expected,
+        twins=[twin for twin in twins if twin.submission.state in STANDING_STATES],
+    )
+    return find_doubts(facts, context.pack(entry.held_on))
+
+
+def _find_remarks(plan: Plan, twins: Sequence[Activity]) -> Iterator[Refused]:
+    """Find what the recorder should know although it casts no doubt on the gathering."""
+    if twins and not any(twin.submission.state in STANDING_STATES for twin in twins):
         yield Refused(
             N_("“{title}” has already been recorded for this day."),
             N_("Open the existing record, unless this was another gathering."),
@@ -113,25 +126,27 @@ def find_warnings(
             code="records.late",
             days=(plan.by.on - plan.entry.held_on).days,
         )
-    if plan.asked.dues and plan.entry.dues.paid is None:
+    yield from _find_dues_remarks(plan.asked, plan.entry.dues.paid)
+    if plan.roll.lines:
+        yield from find_birthday_warnings(_find_honoured(plan))
+
+
+def find_stored_remarks(activity: Activity, asked: RecordRequirements) -> Iterator[Refused]:
+    """Find the remarks on dues and birthdays that the recorder of a stored record has read; they may name people."""
+    yield from _find_dues_remarks(asked, activity.dues_paid)
+    if codes := [code for code, asks in asked.named.items() if asks == BIRTHDAYS]:
+        people = set(activity.mentions.filter(institution__in=codes).values_list("person_id", flat=True))
+        yield from find_birthday_warnings(Honoured(activity.pk, activity.held_on, codes, people))
+
+
+def _find_dues_remarks(asked: RecordRequirements, paid: Decimal | None) -> Iterator[Refused]:
+    """Remark on dues without amounts at a meeting; in a record of their own they are a doubt."""
+    if asked.dues and asked.roll and paid is None:
         yield Refused(
             N_("The Party dues owed and paid are missing."),
             N_("Enter both amounts if you have them."),
             code="records.dues",
         )
-    for verdict in verdicts:
-        if not verdict.holds:
-            yield Refused(
-                N_("{got} of {base} came; at least {needed} are needed."),
-                N_("Check the roll, or hold the meeting again."),
-                code="records.too-few",
-                got=verdict.got,
-                base=verdict.base,
-                needed=verdict.needed,
-            )
-    if plan.roll.lines:
-        yield from _combinations(plan, known)
-        yield from find_birthday_warnings(_find_honoured(plan))
 
 
 def _find_honoured(plan: Plan) -> Honoured:
@@ -140,29 +155,13 @@ def _find_honoured(plan: Plan) -> Honoured:
     return Honoured(plan.entry.id, plan.entry.held_on, codes, {key for code in codes for key in mentions[code]})
 
 
-def _combinations(plan: Plan, context: EntryContext) -> Iterator[Refused]:
-    """Institutions that are not usually one gathering."""
-    pack = context.pack(plan.entry.held_on)
-    if pack is None:
-        return
-    for one, other in combinations(dict.fromkeys(plan.entry.institutions), 2):
-        if other not in pack.institution(one).combines_with:
-            yield Refused(
-                N_("{one} and {other} are not usually held as one gathering."),
-                N_("If there were two gatherings, record them separately."),
-                code="records.combination",
-                one=one,
-                other=other,
-            )
-
-
 @dataclass(frozen=True)
 class Preview:
     """The effects of an entry in its current state.
 
     `fulfils` are the duties it counts for; `unowed` the institutions for which nothing is due (it is recorded as
     them all the same); `could` what it could make up for by the recorder's choice; `twins` the possible duplicates;
-    `problems` what would be refused; `warnings` what is odd but allowed.
+    `problems` what would be refused; `doubts` what marks it for the reviewer; `remarks` what is only worth knowing.
     """
 
     roll: Roll
@@ -175,9 +174,15 @@ class Preview:
     outcomes: tuple[Outcome, ...]
     verdicts: tuple[Verdict, ...]
     twins: tuple[Activity, ...]
-    warnings: tuple[Refused, ...]
+    doubts: tuple[Refused, ...]
+    remarks: tuple[Refused, ...]
     problems: tuple[Refused, ...]
     late: bool
+
+    @property
+    def doubt(self) -> str:
+        """The sentence that the reviewer will read; empty if nothing is doubtful."""
+        return describe_doubts(self.doubts)
 
     @property
     def organization_points(self) -> int:
@@ -244,7 +249,8 @@ def _build_preview(
         outcomes=plan.outcomes,
         verdicts=verdicts,
         twins=tuple(alike),
-        warnings=tuple(find_warnings(plan, context, alike, verdicts)),
+        doubts=tuple(_find_doubts(plan, context, alike)),
+        remarks=tuple(_find_remarks(plan, alike)),
         problems=plan.problems,
         late=plan.late,
     )

@@ -242,12 +242,13 @@ class BatchPreview:
     people: int
     decisions: int
     skipped: tuple[Skipped, ...]
+    doubtful: frozenset[UUID]  # submissions that could be approved if chosen; the numbers leave them out
 
 
-def preview_approvals(submission_ids: Iterable[UUID], by: Actor) -> BatchPreview:
-    """Preview this person's approval of these records; write nothing."""
+def preview_approvals(submission_ids: Iterable[UUID], by: Actor, doubtful: Collection[UUID] = ()) -> BatchPreview:
+    """Preview this person's approval of these records, except the doubtful ones; write nothing."""
     possible, skipped = _split_approvable(submission_ids, by)
-    gatherings = load_gatherings(possible)
+    gatherings = load_gatherings(key for key in possible if key not in doubtful)
     awards = list(award_gatherings(gatherings, PacksByDay.load()))
     of_people = [award for award in awards if award.person_id is not None]
     return BatchPreview(
@@ -258,6 +259,7 @@ def preview_approvals(submission_ids: Iterable[UUID], by: Actor) -> BatchPreview
         people=len({award.person_id for award in of_people}),
         decisions=sum(len(gathering.decisions) for gathering in gatherings),
         skipped=tuple(skipped),
+        doubtful=frozenset(possible).intersection(doubtful),
     )
 
 

@@ -29,6 +29,7 @@ from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import PointSource, calculate_awards
 from taizhang.domain.records.attendance import GROUND_BY_CODE, RecordRequirements
+from taizhang.domain.records.doubts import describe_doubts, find_stored_doubts
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Claim, Decision, Evidence, Presence
 from taizhang.domain.records.queries import WITHOUT_POINTS
@@ -218,6 +219,13 @@ class RecordDetail:
     def institutions(self) -> list[str]:
         """What it was."""
         return institution_names(self.pack, self.activity.institutions)
+
+    @cached_property
+    def doubt(self) -> str:
+        """What is doubtful about it, until it is approved or withdrawn."""
+        if self.activity.submission.state not in (State.SUBMITTED, State.RETURNED):
+            return ""
+        return describe_doubts(find_stored_doubts([self.activity])[self.activity.pk])
 
     @cached_property
     def named(self) -> bool:

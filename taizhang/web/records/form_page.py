@@ -277,13 +277,6 @@ class FormPage:
         """Return the short name of an institution."""
         return institution_names(self.pack, [code])[0]
 
-    def spoken(self, refusal: Refused) -> str:
-        """Return a refusal that calls institutions by their names."""
-        values = {
-            key: self.name_of(str(value)) if key in ("one", "other") else value for key, value in refusal.values.items()
-        }
-        return Refused(refusal.rule, refusal.remedy, code=refusal.code, **values).sentence(gettext)
-
     @property
     def shares(self) -> Shares:
         """The shares that a vote needs by what the gathering is."""

@@ -25,6 +25,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
 from taizhang.web.records import labels
 from taizhang.web.records.labels import name_themes
+from taizhang.web.records.summaries import summarize_records
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.chips import build_chips
 from taizhang.web.ui.lists.filters import Filter, Options, applied_by_view, condition
@@ -124,7 +125,8 @@ def records(request: PageRequest) -> HttpResponseBase:
         chips=STATE_CHIPS,
         sources=find_own_subtree(request.account, request.today),
     )
-    context = {"words": labels, "drafts": prepare_all(Draft).filter(person=request.account.person_id).count()}
+    drafts = prepare_all(Draft).filter(person=request.account.person_id).count()
+    context = {"words": labels, "drafts": drafts, "summarize": summarize_records}
     rows = prepare(_select_chosen, request, chosen, place).select_related("submission")
     return render_list(request, listing, chosen, rows, options=_list_options(request, chosen, place), context=context)
 

@@ -20,13 +20,16 @@ from taizhang.domain.records.actions.reviews import (
     undo_approvals,
 )
 from taizhang.domain.records.models import Activity, ActivityQuerySet
+from taizhang.domain.records.plan import find_stored_remarks
 from taizhang.domain.records.queries import find_duplicates, preview_approvals
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move, State
 from taizhang.web.records import labels
 from taizhang.web.records.detail import RecordDetail
+from taizhang.web.records.forms import parse_identifiers
 from taizhang.web.records.lookups import record_not_found
+from taizhang.web.records.summaries import summarize_records
 from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
 from taizhang.web.reviews.lists import (
@@ -58,6 +61,7 @@ def reviews(request: PageRequest) -> HttpResponseBase:
     offered = filter_choices(request, queue)
     context = {
         "queue": queue,
+        "summarize": summarize_records,
         "steps": _count_waiting_steps(request),
         "find_approved": partial(find_approved_lately, request),
     }
@@ -83,6 +87,7 @@ def review(request: PageRequest, key: UUID) -> HttpResponse:
     context |= {"next": find_following(request, queue, activity) if waits else None, "state": state}
     context |= {"own": activity.submission.submitted_by_id == request.account.person_id, "on": request.on}
     context["twins"] = find_duplicates([activity])[activity.pk] if waits else ()
+    context["remarks"] = list(find_stored_remarks(activity, detail.asked)) if waits and detail.named else ()
     return render_page(request, "reviews/review.html", context)
 
 
@@ -166,9 +171,12 @@ def approvals(request: PageRequest) -> HttpResponse:
     if request.method == "POST":
         return _approve(request, _chosen(request))
     keys = _chosen(request)
-    preview = preview_approvals(keys, request.by)
-    titles = dict(Activity.objects.filter(submission_id__in=keys).values_list("submission_id", "title"))
-    context: dict[str, Any] = {"found": preview, "titles": titles, "names": _names(request, keys)}
+    chosen = Activity.objects.filter(submission_id__in=keys).select_related("submission").placed(request.on)
+    records = {activity.submission_id: activity for activity in chosen.order_by("held_on", "id")}
+    summaries = summarize_records(records.values())
+    doubtful = {key for key, activity in records.items() if summaries[activity.pk].doubt}
+    preview = preview_approvals(keys, request.by, doubtful)
+    context: dict[str, Any] = {"found": preview, "records": records, "summaries": summaries}
     context["conditions"] = QueueFilter.carried(request.GET)
     return render_page(request, "reviews/approvals.html", context)
 
@@ -192,10 +200,14 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
 
 
 def _approve(request: PageRequest, keys: list[UUID]) -> HttpResponse:
-    result = approve_selected(submission_ids=keys, by=request.by)
+    checked = parse_identifiers(request.POST.getlist("checked"))
+    result = approve_selected(submission_ids=keys, checked_ids=checked, by=request.by)
     message = ngettext(
         "%(n)s record approved, %(met)s duties met.", "%(n)s records approved, %(met)s duties met.", result.count
     ) % {"n": result.count, "met": result.met}
+    if result.doubtful:
+        left = gettext("Records that need checking and are still waiting: %(n)s.")
+        message += " " + left % {"n": result.doubtful}
     for skipped in result.skipped:
         message += " " + skipped.why.sentence(gettext)
     undoing = reverse("reviews:reversal", args=[batch_number(request.by.at)]) + QueueFilter.carried(request.GET)
@@ -213,12 +225,6 @@ def _chosen(request: PageRequest) -> list[UUID]:
     if not keys:
         raise Refused(N_("No record was selected."), N_("Tick records in the review queue."), code="reviews.none")
     return keys
-
-
-def _names(request: PageRequest, keys: list[UUID]) -> dict[UUID, str]:
-    """Return the names of the organisations concerned."""
-    rows = Activity.objects.filter(submission_id__in=keys).placed(request.on)
-    return dict(rows.values_list("pk", "org_name"))
 
 
 def _to_queue(request: PageRequest) -> HttpResponse:

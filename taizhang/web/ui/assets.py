@@ -39,6 +39,7 @@ STYLE_SHEETS = (
         "gallery",
         "search",
         "record",
+        "record-review",
         "effect",
         "seat",
         "ledger",

@@ -63,7 +63,7 @@ def test_dues_keep_both_sums_and_who_has_not_paid():
     assert (dues.dues_owed, dues.dues_paid) == sums
     assert dues.mentions.get().person_id == late
     assert not dues.attendances.exists()  # nobody met
-    assert "records.dues" in {each.code for each in preview_entry(branch.entry("L14"), branch.recorder).warnings}
+    assert "records.dues" in {each.code for each in preview_entry(branch.entry("L14"), branch.recorder).doubts}
 
 
 def test_a_theme_day_with_dues_and_birthdays_has_its_roll_and_the_lists():

@@ -17,10 +17,10 @@ pytestmark = pytest.mark.django_db
 
 def test_it_names_duties_and_points_and_writes_nothing():
     branch = records.branch(9)
-    shown = preview_entry(branch.entry("L05", "L04"), branch.recorder)
+    shown = preview_entry(branch.entry("L05", "L04", topics=("学习党章",)), branch.recorder)
     assert {duty.institution for duty in shown.fulfils} == {"L04", "L05"}
     assert (shown.organization_points, shown.people_with_points, shown.points_each) == (2 + 2, 9, 2 + 3)
-    assert (shown.problems, shown.warnings) == ((), ())
+    assert (shown.problems, shown.doubts, shown.remarks) == ((), (), ())
     assert not Activity.objects.exists()
 
 
@@ -40,6 +40,12 @@ def test_it_says_where_nothing_is_owed():
     assert shown.unowed == ("L02",)
 
 
+def test_a_committee_meeting_of_one_person_is_doubtful():
+    branch = records.branch(9, posts=(PostKind.SECRETARY,))
+    shown = preview_entry(branch.entry("L02", topics=("研究七一活动",)), branch.recorder)
+    assert [doubt.code for doubt in shown.doubts] == ["records.committee-of-one"]
+
+
 def test_it_shows_every_problem_at_once():
     branch = records.branch(9)
     entry = branch.entry("L01", title="", ballots=(BallotEntry(question="决议", yes=1),))
@@ -57,7 +63,7 @@ def test_the_same_gathering_typed_twice_is_a_warning_and_no_refusal():
     branch = records.branch(9)
     branch.submit("L05")
     entry = branch.entry("L05")
-    assert "records.twin" in {warning.code for warning in preview_entry(entry, branch.recorder).warnings}
+    assert "records.twin" in {warning.code for warning in preview_entry(entry, branch.recorder).doubts}
     submit_record(entry=entry, by=branch.recorder)
     assert Activity.objects.count() == 2
 
@@ -67,9 +73,10 @@ def test_late_and_too_few_and_odd_combinations_are_warnings():
     late = branch.recorder.later(EVENING + timedelta(days=9))
     absences = {member.pk: ("absent", "") for member in branch.members[:2]}
     shown = preview_entry(branch.entry("L02", absences=absences), late)
-    assert {warning.code for warning in shown.warnings} == {"records.late", "records.too-few"}
+    assert [remark.code for remark in shown.remarks] == ["records.late"]
+    assert [doubt.code for doubt in shown.doubts] == ["records.no-content", "records.too-few"]
     odd = preview_entry(branch.entry("L08", "L14"), branch.recorder)
-    assert "records.combination" in {warning.code for warning in odd.warnings}
+    assert "records.combination" in {warning.code for warning in odd.doubts}
 
 
 def test_what_is_overdue_may_be_made_up_for_by_the_recorders_word():

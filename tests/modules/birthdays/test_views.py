@@ -100,7 +100,7 @@ def test_the_recorder_is_warned_and_nothing_is_refused(cast, members):
     )
     preview = preview_entry(entry, actor(cast.secretary))
     assert not preview.problems
-    assert {warning.code: warning.values["names"] for warning in preview.warnings} == {
+    assert {warning.code: warning.values["names"] for warning in preview.remarks} == {
         "records.birthday-twice": ["赵闰日"],
         "records.birthday-probation": ["孙预备"],
         "records.birthday-unknown": ["钱不详"],

@@ -91,7 +91,7 @@ def test_of_a_batch_in_which_one_lies_behind_a_locked_result_nothing_is_taken_ba
     april = gathering(cast, title="四月主题党日", held_on=date(2018, 4, 16))
     may = gathering(cast, of=cast.second, by=cast.other_secretary, title="五月主题党日")
     keys = [each.submission_id for each in (april, may)]
-    page = office.post("/reviews/approvals/", {"id": keys}, follow=True).content.decode()
+    page = office.post("/reviews/approvals/", {"id": keys, "checked": keys}, follow=True).content.decode()
     undo = page.split('action="/reviews/approvals/')[1].split('"')[0]
     assert Fulfilment.objects.standing().values("duty__organization").distinct().count() == 2
     sealed(cast, "2018-M04")

@@ -14,6 +14,7 @@ from taizhang.domain.reviews.models import Submission
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
+TOPICS = ("学习党章",)
 
 
 def state(activity: Activity) -> str:
@@ -24,9 +25,11 @@ def state(activity: Activity) -> str:
 def waiting(cast) -> list[Activity]:
     """Three records that wait for the street's office."""
     return [
-        gathering(cast, title="一支部主题党日"),
-        gathering(cast, of=cast.second, by=cast.other_secretary, title="二支部主题党日"),
-        gathering(cast, of=cast.joint, by=cast.secretary, title="联合支部主题党日", held_on=date(2018, 5, 3)),
+        gathering(cast, title="一支部主题党日", topics=TOPICS),
+        gathering(cast, of=cast.second, by=cast.other_secretary, title="二支部主题党日", topics=TOPICS),
+        gathering(
+            cast, of=cast.joint, by=cast.secretary, title="联合支部主题党日", topics=TOPICS, held_on=date(2018, 5, 3)
+        ),
     ]
 
 
@@ -63,7 +66,8 @@ def test_an_office_elsewhere_finds_nothing_to_decide(signed_in, cast):
     office = signed_in("street_officer")
     assert office.get(f"/reviews/{unit.submission_id}/").status_code == 404
     assert office.post(f"/reviews/{unit.submission_id}/approval/").status_code == 404
-    assert office.post("/reviews/approvals/", {"id": [unit.submission_id]}).status_code in (303, 404)
+    chosen = {"id": unit.submission_id, "checked": unit.submission_id}
+    assert office.post("/reviews/approvals/", chosen).status_code in (303, 404)
     assert state(unit) == "submitted"
 
 

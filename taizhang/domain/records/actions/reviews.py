@@ -22,6 +22,7 @@ from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award
 from taizhang.domain.records.actions.facts import return_to_facts, yield_to_gatherings
 from taizhang.domain.records.claims import list_approved_claims
 from taizhang.domain.records.context import PacksByDay
+from taizhang.domain.records.doubts import find_doubtful_submissions
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.records.queries import (
     SubmittedGathering,
@@ -46,6 +47,7 @@ class ApprovalResult:
     points: int  # entries of the ledger, for organisations and people
     decisions: int
     skipped: tuple[Skipped, ...] = ()
+    doubtful: int = 0  # records that were left waiting because nobody had checked them
 
 
 @action
@@ -75,12 +77,17 @@ def approve_records(*, submission_ids: Iterable[UUID], by: Actor) -> ApprovalRes
 
 
 @action
-def approve_selected(*, submission_ids: Iterable[UUID], by: Actor) -> ApprovalResult:
-    """Approve what was ticked in a list; what may be the same gathering as another record waits until it is read."""
+def approve_selected(*, submission_ids: Iterable[UUID], checked_ids: Iterable[UUID] = (), by: Actor) -> ApprovalResult:
+    """Approve what was selected in a list, but a doubtful record only if the reviewer has `checked` it.
+
+    What may be the same gathering as another record always waits until it is read.
+    """
     ids = set(submission_ids)
     apart = find_unread_duplicates(ids)
-    result = approve_records(submission_ids=ids - {skipped.submission_id for skipped in apart}, by=by)
-    return replace(result, skipped=(*result.skipped, *apart))
+    ids -= {skipped.submission_id for skipped in apart}
+    doubtful = find_doubtful_submissions(ids.difference(checked_ids))
+    result = approve_records(submission_ids=ids - doubtful, by=by)
+    return replace(result, skipped=(*result.skipped, *apart), doubtful=len(doubtful))
 
 
 def _refuse_others(submissions: Iterable[Submission]) -> None:

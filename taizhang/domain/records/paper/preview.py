@@ -301,19 +301,16 @@ def _describe_effects(preview: Preview, pack: PackFile, left_out: str) -> dict[s
         "organization_points": preview.organization_points,
         "points_each": preview.points_each,
         "people": preview.people_with_points,
-        "warnings": [_format_warning(warning, names) for warning in preview.warnings],
+        "warnings": _list_warnings(preview),
         "carried": [[outcome.ballot.question, outcome.holds] for outcome in preview.outcomes],
         "late": preview.late,
         "left_out": left_out,
     }
 
 
-def _format_warning(warning: Refused, names: dict[str, str]) -> str:
-    """Return a warning as text, with institutions by name."""
-    values = {
-        key: names.get(str(value), value) if key in ("one", "other") else value for key, value in warning.values.items()
-    }
-    return Refused(warning.rule, warning.remedy, code=warning.code, **values).sentence(gettext)
+def _list_warnings(preview: Preview) -> list[str]:
+    remarks = [remark.sentence(gettext) for remark in preview.remarks]
+    return [preview.doubt, *remarks] if preview.doubts else remarks
 
 
 def _names(pack: PackFile) -> dict[str, str]:

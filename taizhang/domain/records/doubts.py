@@ -1,0 +1,149 @@
+"""Decide what is doubtful about a record. Its recorder and its reviewer read the same sentence.
+
+A doubt refuses nothing and is not stored. It only keeps the record out of a bulk approval until it is chosen.
+"""
+
+from collections.abc import Collection, Iterator, Sequence
+from dataclasses import dataclass
+from typing import Any
+from uuid import UUID
+
+from django.utils.text import capfirst
+from django.utils.translation import gettext
+
+from taizhang.core.statements import bind_keys, prepare_all
+from taizhang.domain.duties.packfile.definitions import InstitutionRule
+from taizhang.domain.duties.packs import PackRules
+from taizhang.domain.records.attendance import BIRTHDAYS, DUES, ROLL, TALK, is_committee_meeting
+from taizhang.domain.records.context import PacksByDay
+from taizhang.domain.records.entry import check_quorums
+from taizhang.domain.records.models import Activity, ActivityQuerySet
+from taizhang.domain.records.queries import Held, find_duplicates
+from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.tables.vocabulary import says_nothing
+
+MOST_KINDS = 7  # A full theme day has a general meeting, groups, a lecture, a visiting leader, birthdays and dues.
+WITHOUT_TOPICS = (TALK, BIRTHDAYS, DUES)  # Names or amounts are all that such a record states.
+PARTS = ("has_ballots", "has_decisions", "has_files", "has_void_ballot", "shares_day")
+OPENING = 40  # The first characters of a text show whether it says anything.
+
+
+@dataclass(frozen=True, kw_only=True, slots=True)
+class RecordFacts:
+    """What the rule needs to know of a record, whether it is being typed or is stored."""
+
+    gathering: Held
+    has_attachments: bool  # decisions, votes or files
+    has_amounts: bool
+    has_void_ballot: bool
+    present: int
+    expected: int
+    twins: Sequence[Activity]
+
+
+def find_doubts(facts: RecordFacts, pack: PackRules | None) -> list[Refused]:
+    """Find the doubts about a record under the rules of its day, each as a clause for `describe_doubts`."""
+    if pack is None:
+        return []
+    rules = [rule for rule in pack.institutions if rule.code in facts.gathering.institutions]
+    doubts = [*_check_content(facts, rules), *_check_combination(rules), *_check_turnout(facts, rules, pack)]
+    if facts.twins:
+        clause = N_("it may repeat “{title}” of the same day")
+        doubts.append(Refused(clause, code="records.twin", title=facts.twins[0].title))
+    return doubts
+
+
+def describe_doubts(doubts: Sequence[Refused]) -> str:
+    """Join doubts into one sentence; empty if there are none."""
+    if not doubts:
+        return ""
+    clauses = gettext("; ").join(doubt.sentence(gettext) for doubt in doubts)
+    return gettext("%(clauses)s.") % {"clauses": capfirst(clauses)}
+
+
+def find_stored_doubts(activities: Collection[Any]) -> dict[UUID, list[Refused]]:
+    """Find the doubts about records that were loaded `with_parts()`; one query if any shares its day with another."""
+    sharing = [activity for activity in activities if activity.shares_day]
+    twins = find_duplicates(sharing) if sharing else {}
+    packs = PacksByDay.load()
+    return {
+        activity.pk: find_doubts(_read_facts(activity, twins.get(activity.pk, ())), packs.on(activity.held_on))
+        for activity in activities
+    }
+
+
+def load_doubts(activities: Collection[Activity]) -> dict[UUID, list[Refused]]:
+    """Find the doubts about the rows of a list, which were loaded without their parts."""
+    by_id = {activity.pk: activity for activity in activities}
+    if not by_id:
+        return {}
+    rows = prepare_all(Activity).then(ActivityQuerySet.with_parts).filter(pk__in=bind_keys(by_id))
+    for key, *values in rows.order_by().values_list("pk", *PARTS).fetch_tuples():
+        for name, value in zip(PARTS, values, strict=True):
+            setattr(by_id[key], name, value)
+    return find_stored_doubts(activities)
+
+
+def find_doubtful_submissions(submission_ids: Collection[UUID]) -> set[UUID]:
+    """Find those of some submissions that wait and are doubtful."""
+    activities = list(Activity.objects.waiting().filter(submission_id__in=submission_ids).with_parts())
+    doubts = find_stored_doubts(activities)
+    return {activity.submission_id for activity in activities if doubts[activity.pk]}
+
+
+def _read_facts(activity: Any, twins: Sequence[Activity]) -> RecordFacts:
+    return RecordFacts(
+        gathering=activity,
+        has_attachments=activity.has_decisions or activity.has_ballots or activity.has_files,
+        has_amounts=activity.dues_paid is not None,
+        has_void_ballot=activity.has_void_ballot,
+        present=activity.present,
+        expected=activity.expected,
+        twins=twins,
+    )
+
+
+def _check_content(facts: RecordFacts, rules: Sequence[InstitutionRule]) -> Iterator[Refused]:
+    asked = {rule.asks for rule in rules}
+    if asked.difference(WITHOUT_TOPICS) and not _has_content(facts):
+        yield Refused(N_("there are no topics or minutes"), code="records.no-content")
+    if DUES in asked and ROLL not in asked and not facts.has_amounts:
+        yield Refused(N_("the amount of dues paid is missing"), code="records.dues")
+
+
+def _has_content(facts: RecordFacts) -> bool:
+    texts = (*facts.gathering.topics, facts.gathering.minutes)
+    has_text = any(not says_nothing(text.strip()[:OPENING]) for text in texts)
+    return has_text or facts.has_attachments or bool(facts.gathering.served)
+
+
+def _check_combination(rules: Sequence[InstitutionRule]) -> Iterator[Refused]:
+    """Look for one meeting that may include all the other kinds; these need not go with each other."""
+    if not any(_list_strangers(rule, rules) for rule in rules):
+        return
+    if len(rules) > MOST_KINDS:
+        clause = N_("one gathering is recorded as {number} kinds")
+        yield Refused(clause, code="records.combination", number=len(rules))
+        return
+    meetings = [rule for rule in rules if rule.asks == ROLL] or rules
+    host = min(meetings, key=lambda rule: len(_list_strangers(rule, rules)))
+    if strangers := _list_strangers(host, rules):
+        clause = N_("{one} is not usually held together with {others}")
+        yield Refused(clause, code="records.combination", one=host.short, others=[rule.short for rule in strangers])
+
+
+def _list_strangers(host: InstitutionRule, rules: Sequence[InstitutionRule]) -> list[InstitutionRule]:
+    return [rule for rule in rules if rule is not host and rule.code not in host.combines_with]
+
+
+def _check_turnout(facts: RecordFacts, rules: Sequence[InstitutionRule], pack: PackRules) -> Iterator[Refused]:
+    codes = [rule.code for rule in rules]
+    if facts.expected == 1 and codes and is_committee_meeting(pack, codes):
+        clause = N_("the roll has one person, which is no meeting of a committee")
+        yield Refused(clause, code="records.committee-of-one")
+    verdicts = check_quorums(pack, codes, facts.present, facts.expected)
+    if needed := [verdict.needed for verdict in verdicts if not verdict.holds]:
+        clause = N_("{got} of {base} came, but {needed} are needed")
+        yield Refused(clause, code="records.too-few", got=facts.present, base=facts.expected, needed=max(needed))
+    elif facts.has_void_ballot:
+        yield Refused(N_("too few voters were present for a vote"), code="records.void-vote")

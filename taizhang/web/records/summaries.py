@@ -1,0 +1,42 @@
+"""Say in a list what each record is about, and what is doubtful about those that wait."""
+
+from collections.abc import Iterable
+from typing import NamedTuple
+from uuid import UUID
+
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.records.context import PacksByDay
+from taizhang.domain.records.doubts import describe_doubts, load_doubts
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.workflow import State
+
+TOPIC_LENGTH = 40
+
+
+class RecordSummary(NamedTuple):
+    """The kinds and the first topic of a record, as far as its title does not say them, and its doubts."""
+
+    content: str
+    doubt: str
+
+
+def summarize_records(rows: Iterable[Activity]) -> dict[UUID, RecordSummary]:
+    """Summarise records that were loaded with their submissions."""
+    activities, packs = list(rows), PacksByDay.load()
+    doubts = load_doubts([activity for activity in activities if activity.submission.state == State.SUBMITTED])
+    return {
+        activity.pk: RecordSummary(_describe_content(activity, packs), describe_doubts(doubts.get(activity.pk, ())))
+        for activity in activities
+    }
+
+
+def _describe_content(activity: Activity, packs: PacksByDay) -> str:
+    pack = packs.on(activity.held_on)
+    names = {rule.code: rule.short for rule in pack.institutions} if pack else {}
+    kinds = gettext(", ").join(in_words(names[code]) if code in names else code for code in activity.institutions)
+    topic = activity.topics[0] if activity.topics else activity.minutes.strip().partition("\n")[0]
+    if len(topic) > TOPIC_LENGTH:
+        topic = topic[:TOPIC_LENGTH] + "…"
+    return " · ".join(text for text in (kinds, topic) if text not in ("", activity.title))

@@ -1,0 +1,106 @@
+"""A reviewer reads what the recorder was warned of, and approves such a record only by choosing it."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.ids import uuid7
+from tests.web.district import browser_of, gathering
+
+MARK = "需核实"
+EMPTY = "未填写议题或会议记录。"
+TOPIC = {"topics": "学习党章"}
+FULL_DAY = "L01 L03 L04 L05 L09 L11 L14"
+APPROVALS = "/reviews/approvals/"
+
+
+def submit_and_read(town, kinds, values):
+    """Submit a record, and return the form's preview and every page that shows the record to either side."""
+    secretary, office = browser_of(town.secretary), browser_of(town.street_officer)
+    sent = {"id": uuid7(), "organization": "HJ1", "institutions": kinds.split(), "held_on": "2018-05-16", **values}
+    preview = secretary.post("/records/preview/", sent).text
+    address = secretary.post("/records/new/?organization=HJ1", sent).url
+    review = f"/reviews/{Activity.objects.get(pk=sent['id']).submission_id}/"
+    own = [secretary.get(page).text for page in (address, "/records/")]
+    return [preview, *own, *(office.get(page).text for page in ("/reviews/", review, f"{APPROVALS}?all=1"))]
+
+
+@pytest.mark.parametrize(
+    ("kinds", "values", "sentence"),
+    [
+        ("L02", {}, EMPTY),
+        ("L05", {"topics": "无", "minutes": "无"}, EMPTY),
+        ("L14", {}, "未填写党费已交金额。"),
+        ("L05 L04 L06 L17", TOPIC, "党课一般不与组织生活会、组织关系合并开展。"),
+        ("L01 L02 L13", TOPIC, "党员大会一般不与支委会合并开展。"),
+        (f"{FULL_DAY} L12", TOPIC, "一次活动同时记为8项制度。"),
+        ("L05 L06 L07 L12 L13 L16 L17 L18 L19", {}, "未填写议题或会议记录；一次活动同时记为9项制度。"),
+    ],
+)
+def test_both_sides_read_the_same_sentence_once_on_every_page(town, kinds, values, sentence):
+    assert [page.count(sentence) for page in submit_and_read(town, kinds, values)] == [1] * 6
+
+
+@pytest.mark.parametrize(
+    ("kinds", "sentence"),
+    [("L15", "应到9人，实到1人，不足规定的8人。"), ("L01", "表决时有表决权的党员到会人数不足。")],
+)
+def test_a_meeting_or_a_vote_without_its_quorum_is_marked(town, kinds, sentence):
+    others = town.first.memberships.exclude(person=town.secretary.person_id).values_list("person_id", flat=True)
+    absences = {"absent": list(others), **{f"why-{key}": "9" for key in others}}
+    pages = submit_and_read(town, kinds, {"ballot-0-question": "年度计划", "ballot-0-yes": 1, **absences})
+    assert [page.count(sentence) for page in pages] == [1] * 6
+
+
+@pytest.mark.parametrize(
+    ("kinds", "values"),
+    [
+        (FULL_DAY, TOPIC),
+        ("L02", {"minutes": "研究了七一活动。"}),
+        ("L02", {"decision-0-text": "修好楼道灯"}),
+        ("L14", {"dues_paid": "0"}),
+    ],
+)
+def test_an_ordinary_record_is_not_marked(town, kinds, values):
+    preview, *pages = submit_and_read(town, kinds, values)
+    assert "审核人也会看到" not in preview
+    assert [MARK in page for page in pages] == [False] * 5
+
+
+def test_a_talk_needs_no_topic(town):
+    pages = submit_and_read(town, "L08", {"named-L08": [town.secretary.person_id, town.member.person_id]})
+    assert not any(EMPTY in page for page in pages)
+
+
+def test_the_queue_marks_a_possible_duplicate(town):
+    gathering(town, title="上午的活动", topics=("学习党章",))
+    assert all("可能与当天的“上午的活动”重复。" in page for page in submit_and_read(town, "L05", TOPIC)[:5])
+
+
+def test_the_reviewer_reads_the_remarks_that_mark_nothing(town):
+    record = gathering(town, "L05", "L14", topics=("学习党章",))
+    page = browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
+    assert "党费" in page.split("填报时的提示")[1].split("</p>")[0]
+
+
+def test_the_lists_show_the_kinds_and_the_first_topic_as_text(town):
+    gathering(town, "L05", "L04", topics=("学习<b>党章", "研究楼道灯"))
+    for address in ("/reviews/", f"{APPROVALS}?all=1", "/records/"):
+        page = browser_of(town.street_officer).get(address).text
+        assert "主题党日、党课 · 学习&lt;b&gt;党章" in page
+        assert "研究楼道灯" not in page
+
+
+def test_approving_all_leaves_marked_records_waiting_unless_they_are_ticked(town):
+    ordinary = gathering(town, topics=("学习党章",))
+    ticked, left = (gathering(town, "L02", held_on=date(2018, 5, day)) for day in (14, 15))
+    office = browser_of(town.street_officer)
+    page = office.get(APPROVALS, {"all": 1}).text
+    assert "通过 1 条及勾选的记录" in page
+    assert f'name="checked" value="{left.submission_id}">' in page
+    assert "另有2条需核实" in office.post(APPROVALS, {"all": 1}, follow=True).text
+    assert list(Activity.objects.approved()) == [ordinary]
+    office.post(APPROVALS, {"id": [ticked.submission_id, left.submission_id], "checked": ticked.submission_id})
+    assert list(Activity.objects.waiting()) == [left]
+    assert EMPTY not in office.get(f"/records/{ticked.pk}/").text
