@@ -2,7 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, date, datetime
 from itertools import count
 from uuid import UUID
@@ -26,6 +26,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme, divided, evaluate
 from taizhang.kernel.scoring.grading import Judged, grade
+from taizhang.kernel.scoring.scheme import COMMITTEES
 from taizhang.kernel.trees import above
 
 COLUMNS = ("id", "assessment_id", "revision", "organization_id", "path", "category", "kind")
@@ -67,7 +68,10 @@ def settled(on: date) -> District:
     assessment, _made = Assessment.objects.get_or_create(**asked, defaults=values)
     last = Result.objects.filter(assessment=assessment).order_by("-revision").first()
     branch = Placement.objects.on(on).branches().select_related("organization").order_by("path")[0]
-    district = District(on, load_scheme_file(version).scheme, assessment, branch.organization.code)
+    scheme = load_scheme_file(version).scheme
+    own_duties = {category: tree for category, tree in scheme.trees.items() if category != COMMITTEES}
+    scheme = replace(scheme, trees=own_duties, fewest_duties=0)  # the baseline reads only an organisation's own duties
+    district = District(on, scheme, assessment, branch.organization.code)
     district.revisions = count(last.revision + 1 if last else 1)
     return district
 

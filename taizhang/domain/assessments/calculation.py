@@ -19,11 +19,12 @@ from taizhang.core.bulk import insert_many
 from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.engine import score
 from taizhang.domain.assessments.models import Assessment, Deviation, FrozenFacts, Override, Result
+from taizhang.domain.assessments.rules import find_tree
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Facts, Scheme, Score, evaluate
-from taizhang.kernel.scoring.grading import Graded, alone, ranks, reasons, vetoed
+from taizhang.kernel.scoring.grading import Graded, alone, gradable, ranks, reasons, vetoed
 
 if TYPE_CHECKING:
     from taizhang.domain.assessments.facts.table import FactTable
@@ -143,13 +144,13 @@ def _ranked(lines: tuple[ResultLine, ...]) -> tuple[ResultLine, ...]:
     """Recalculate the sizes of groups, and the ranks in groups that have them."""
     marks: dict[Group, list[int]] = {}
     for line in lines:
-        if line.units is not None:
+        if line.units is not None and line.grade:
             marks.setdefault(line.group, []).append(line.units)
     ranked = {line.group for line in lines if line.rank is not None}
     above = {group: ranks(its) for group, its in marks.items()}
     return tuple(
         line
-        if line.units is None
+        if line.units is None or not line.grade
         else replace(
             line,
             rank=above[line.group][line.units] if line.group in ranked else None,
@@ -203,8 +204,7 @@ def facts_date(result: Result) -> date:
 
 def explain_result(result: Result) -> Score:
     """Explain a result by the facts from which it was calculated."""
-    tree = load_scheme_file(result.assessment.scheme).scheme.trees[result.category]
-    return evaluate(tree, facts_of_result(result), Period.parse(result.assessment.period))
+    return evaluate(find_tree(result), facts_of_result(result), Period.parse(result.assessment.period))
 
 
 def confirmed_overrides(assessment: Assessment, revision: int) -> list[OverrideValues]:
@@ -262,7 +262,7 @@ def _line_of_result(row: Result) -> ResultLine:
 
 def grade_provisionally(scheme: Scheme, units: int | None, facts: Facts, period: Period) -> Graded:
     """Return the provisional grade of a running period by mark and vetoes; its reasons say which shares are open."""
-    return alone(scheme, units, vetoed(scheme, facts, period))
+    return alone(scheme, gradable(scheme, units, facts, period), vetoed(scheme, facts, period))
 
 
 def explain_grade(result: Result, scheme: Scheme, facts: Facts) -> Graded | None:
@@ -273,4 +273,4 @@ def explain_grade(result: Result, scheme: Scheme, facts: Facts) -> Graded | None
     ):
         return None
     vetoes = vetoed(scheme, facts, Period.parse(result.assessment.period))
-    return reasons(scheme, result.units, vetoes, result.grade, result.group_size)
+    return reasons(scheme, result.units if result.grade else None, vetoes, result.grade, result.group_size)

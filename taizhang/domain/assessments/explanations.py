@@ -114,7 +114,7 @@ def _explain_provisional_score(organization: Organization, period: Period, on: d
     live = period.last >= on
     tree_on, measure_codes = min(period.last, on), scheme.measures
     fact_table = facts.load_only([organization.pk], period.year, on, live=live, tree_on=tree_on, measures=measure_codes)
-    tree = scheme.trees.get(fact_table.categories[0]) if len(fact_table) else None
+    tree = scheme.find_tree(fact_table.categories[0], fact_table.kinds[0]) if len(fact_table) else None
     if tree is None:
         raise not_judged_error(organization, period)
     organization_facts = fact_table.facts(0)

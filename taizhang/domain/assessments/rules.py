@@ -203,7 +203,8 @@ def _reopened_organizations(assessment: Assessment, organizations: set[UUID]) ->
 
 def find_tree(result: Result) -> Node:
     """Return the tree by which an organisation was judged."""
-    return load_scheme_file(result.assessment.scheme).scheme.trees[result.category]
+    scheme = load_scheme_file(result.assessment.scheme).scheme
+    return scheme.find_tree(result.category, result.kind) or scheme.trees[result.category]
 
 
 def find_node(tree: Node, code: str) -> Node | None:

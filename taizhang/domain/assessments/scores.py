@@ -170,7 +170,7 @@ def calculate_live_score(
     tree_on = min(period.last, on)
     fact_table = facts.load_only([place.organization_id], period.year, on, live=True, tree_on=tree_on, measures=read)
     judged = trees.depth(place.path) > 1  # there is no office above the top to judge it
-    tree = scheme.as_of(period, on).trees.get(place.category) if judged else None
+    tree = scheme.as_of(period, on).find_tree(place.category, place.kind) if judged else None
     where = fact_table.places.get(place.organization_id)
     if tree is None or where is None:
         return OrganizationScore(version, scheme, period, on, None)
@@ -186,9 +186,9 @@ def find_clauses(version: SchemeVersion) -> dict[str, str]:
     return {code: in_words(basis) for code, basis in bases.items() if basis and basis.article}
 
 
-def list_part_names(version: SchemeVersion, category: str) -> list[tuple[str, str]]:
+def list_part_names(version: SchemeVersion, category: str, kind: str) -> list[tuple[str, str]]:
     """List the parts of a score to choose from, without duplicates."""
-    tree = load_scheme(version).trees.get(category)
+    tree = load_scheme(version).find_tree(category, kind)
     found = {node.code: in_words(node.name) for node in walk(tree)} if tree is not None else {}
     return list(found.items())
 

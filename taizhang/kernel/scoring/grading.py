@@ -61,6 +61,13 @@ def vetoed(scheme: Scheme, facts: Facts, period: Period) -> tuple[str, ...]:
     return tuple(code for code, measure in found if measure is not None and measure.numerator > 0)
 
 
+def gradable(scheme: Scheme, units: int | None, facts: Facts, period: Period) -> int | None:
+    """Return the mark by which an organisation is graded and ranked; None if it rests on too few facts."""
+    values = ((facts.read(measure, period), factor) for measure, factor in scheme.evidence.items())
+    count = sum(value.denominator * factor for value, factor in values if value is not None)
+    return units if count >= scheme.fewest_duties else None
+
+
 def capped(scheme: Scheme, place: int, vetoes: Sequence[str]) -> int:
     """Return a band's place after vetoes: each lowers to its grade at best, none lifts."""
     caps = [_place(scheme.bands, veto.grade) for veto in scheme.vetoes if veto.code in vetoes]

@@ -10,7 +10,14 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.nodes import FULL, Adjusted, Label, Node, as_of, ceiling, measures, walk
 
-DONE = ("duty:", "attendance", "points", "mark:bonus:", "review:good")  # measures of which more is better
+OWN_DUTIES = "duty:*"
+DUTIES_BELOW = "duties_below"
+REVIEWING = "reviewing"
+VISIT = "mark:visit"
+# The measures of which more is better.
+DONE = ("duty:", DUTIES_BELOW, REVIEWING, "attendance", "points", "mark:bonus:", "review:good")
+COMMITTEES = "committees"  # the key of the tree that judges these kinds, which lead others and have no members
+COMMITTEE_KINDS = ("district", "street", "unit", "community", "general")
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,16 +49,25 @@ class Scheme:
 
     `period` is what is graded at once (a month, a quarter, a year). Organisations are compared within their group:
     category and kind. A group smaller than `fewest` is neither ranked nor bound by shares: there each would be known.
+    A mark that rests on fewer duties than `fewest_duties`, and on no visit, gets no grade.
     """
 
     code: str
     version: int
     name: Label
     period: Kind
-    trees: Mapping[str, Node]  # by the code of the category, or the class of member
+    trees: Mapping[str, Node]  # by the code of the category, the class of member, or COMMITTEES
     bands: tuple[Band, ...]
     vetoes: tuple[Veto, ...] = ()
     fewest: int = 5
+    fewest_duties: int = 0
+
+    def find_tree(self, category: str, kind: str) -> Node | None:
+        """Return the tree that judges an organisation; None if its category is not judged."""
+        tree = self.trees.get(category)
+        if tree is not None and kind in COMMITTEE_KINDS:
+            return self.trees.get(COMMITTEES, tree)
+        return tree
 
     def as_of(self, period: Period, on: date) -> Scheme:
         """Return the scheme for a period on a day: while it runs, a mean leaves out what has not begun."""
@@ -68,7 +84,15 @@ class Scheme:
     def measures(self) -> frozenset[str]:
         """Everything it reads."""
         below = frozenset().union(*(measures(tree) for tree in self.trees.values()))
-        return below | {veto.measure for veto in self.vetoes}
+        counted = {OWN_DUTIES} if self.fewest_duties else set()
+        return below | counted | {veto.measure for veto in self.vetoes}
+
+    @property
+    def evidence(self) -> dict[str, int]:
+        """The measures whose denominators count towards `fewest_duties`, each with its factor; a visit is enough."""
+        factors = {OWN_DUTIES: 1, DUTIES_BELOW: 1, VISIT: self.fewest_duties}
+        read = self.measures if self.fewest_duties else frozenset()
+        return {measure: factor for measure, factor in factors.items() if measure in read}
 
 
 def helps(scheme: Scheme, measure: str) -> bool:

@@ -15,7 +15,8 @@ documents:
     title: {zh: 本方案的建议, en: Proposal of this scheme}
     grade: C
 source: {document: proposal}
-proposed: [bands]
+proposed: [weights, bands]
+fewest_duties: 2
 trees:
   - categories: [A, B, C, D]
     tree:
@@ -24,6 +25,30 @@ trees:
       clause: 各项制度按制度标准权重计分；不适用的不计入应办总数
       source: {document: proposal}
       institutions: pack
+committees:
+  code: committee-month
+  name: {zh: 党委月度得分, en: Committee's mark of the month}
+  clause: 主要看下级党组织的任务完成情况和本级的审核
+  source: {document: proposal}
+  weighted:
+    - weight: 70
+      code: below
+      name: {zh: 下级党组织任务完成, en: Duties met by the organisations below}
+      clause: 下级各党组织应办任务的完成比例
+      read: rate
+      measure: duties_below
+    - weight: 20
+      code: reviewing
+      name: {zh: 按时审核, en: Reviewing in time}
+      clause: 报送本级的记录在7天内通过或退回的比例；不承担审核的不计此项
+      read: rate
+      measure: reviewing
+    - weight: 10
+      code: own-duties
+      name: {zh: 本级任务完成, en: Own duties}
+      clause: 本级应办任务的完成比例
+      read: rate
+      measure: "duty:*"
 bands:
   - {code: good, name: {zh: 好, en: good}, from: 90}
   - {code: fairly, name: {zh: 较好, en: fairly good}, from: 80, below: 90}

@@ -23,7 +23,7 @@ cases:
     marks: {quarter: 93.162393, ledger: 93.162393, visit: null}
     complete: false
     grade: good
-  - what: 街道党工委本季度没有到期的任务，走访评分27分（满分30分）
+  - what: 新成立的支部本季度没有到期的任务，走访评分27分（满分30分）
     how: 台账各项不适用，不计入应办总数；只计走访：27÷30 = 90
     category: A
     period: 2018-Q1
@@ -33,10 +33,28 @@ cases:
     marks: {quarter: 90, ledger: null, visit: 90}
     complete: true
     grade: good
-  - what: 街道党工委本季度没有到期的任务，也未走访：没有得分，不是零分
+  - what: 新成立的支部本季度没有到期的任务，也未走访：没有得分，不是零分
     category: A
     period: 2018-Q1
     facts: []
     marks: {quarter: null, ledger: null, visit: null}
     complete: false
+    grade: –
+  - what: 街道党工委本级任务已办，下级完成八成，一半记录按时审核，尚未走访
+    how: (55×80 + 20×50 + 15×100) ÷ 90 = 6900 ÷ 90 = 76.666667
+    category: committees
+    period: 2018-Q1
+    facts:
+      - periods: [2018-Q1]
+        measures: {duties_below: 160/200, reviewing: 40/80, duty:L04: 1/1}
+    marks: {committee-quarter: 76.666667, below: 80, reviewing: 50, own-duties: 100}
+    complete: false
+    grade: fair
+  - what: 只有两项任务，也未走访：有得分，不定等次
+    category: A
+    period: 2018-Q1
+    facts:
+      - periods: [2018-Q1]
+        measures: {duty:L05: 1/1, duty:L14: 1/1}
+    marks: {quarter: 100}
     grade: –

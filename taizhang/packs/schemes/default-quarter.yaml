@@ -15,6 +15,7 @@ documents:
     grade: C
 source: {document: proposal}
 proposed: [weights, bands]
+fewest_duties: 3
 trees:
   - categories: [A, B, C, D]
     tree:
@@ -34,6 +35,36 @@ trees:
           clause: 走访评分，满分为评分表总分
           read: mark
           measure: mark:visit
+committees:
+  code: committee-quarter
+  name: {zh: 党委季度得分, en: Committee's mark of the quarter}
+  clause: 主要看下级党组织的任务完成情况和本级的审核
+  source: {document: proposal}
+  weighted:
+    - weight: 55
+      code: below
+      name: {zh: 下级党组织任务完成, en: Duties met by the organisations below}
+      clause: 下级各党组织应办任务的完成比例
+      read: rate
+      measure: duties_below
+    - weight: 20
+      code: reviewing
+      name: {zh: 按时审核, en: Reviewing in time}
+      clause: 报送本级的记录在7天内通过或退回的比例；不承担审核的不计此项
+      read: rate
+      measure: reviewing
+    - weight: 15
+      code: own-duties
+      name: {zh: 本级任务完成, en: Own duties}
+      clause: 本级应办任务的完成比例
+      read: rate
+      measure: "duty:*"
+    - weight: 10
+      code: own-visit
+      name: {zh: 本级实地评分, en: Visit to the committee}
+      clause: 上级对本级的实地评分
+      read: mark
+      measure: mark:visit
 bands:
   - {code: good, name: {zh: 好, en: good}, from: 90}
   - {code: fairly, name: {zh: 较好, en: fairly good}, from: 80, below: 90}

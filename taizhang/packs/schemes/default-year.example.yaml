@@ -106,6 +106,25 @@ cases:
         measures: {mark:veto:discipline: 1}
     marks: {year: 91.443254}
     grade: fair
+  - what: 十一月中旬起记台账的小支部，两个月的主题党日和党费都已完成：照常定等次
+    category: B
+    period: "2018"
+    facts:
+      - periods: [2018-M11, 2018-M12]
+        measures: {duty:L05: 1/1, duty:L14: 1/1}
+      - periods: [2018-Q4]
+        measures: {duty:L05: 2/2, duty:L14: 2/2}
+    marks: {year: 100}
+    grade: good
+  - what: 乡镇党委，下级完成九成，四分之一的记录按时审核，本级任务完成一半，整改逾期一项
+    how: (50×90 + 20×25 + 10×50) ÷ 80 = 68.75；扣1：67.75
+    category: committees
+    period: "2018"
+    facts:
+      - periods: [2018]
+        measures: {duties_below: 90/100, reviewing: 10/40, duty:L12: 1/2, mark:deduction:overdue: 1}
+    marks: {committee-year: 67.75}
+    grade: fair
 groups:
   - what: 六个支部，“好”最多 6×1/3 = 2 个；并列第二的不拆开，一起退到“较好”
     marks: [96, 93, 93, 91, 85, 59.999999]

@@ -28,6 +28,7 @@ documents:
 source: {document: proposal}
 proposed: [weights, bands, share, bonuses, deductions, vetoes]
 fewest: 5
+fewest_duties: 4
 objection_days: 5
 parts:
   ledger:
@@ -128,6 +129,69 @@ trees:
           measure: mark:deduction:false_records
           each: 2
           most: 10
+committees:
+  code: committee-year
+  name: {zh: 党委年度得分, en: Committee's mark of the year}
+  clause: 主要看下级党组织的任务完成情况和本级的审核
+  source: {document: proposal}
+  adjusted:
+    code: committee-composed
+    name: {zh: 党委基本得分, en: Committee's mark before bonus and deductions}
+    weighted:
+      - weight: 50
+        code: below
+        name: {zh: 下级党组织任务完成, en: Duties met by the organisations below}
+        clause: 下级各党组织应办任务的完成比例
+        read: rate
+        measure: duties_below
+      - weight: 20
+        code: reviewing
+        name: {zh: 按时审核, en: Reviewing in time}
+        clause: 报送本级的记录在7天内通过或退回的比例；不承担审核的不计此项
+        read: rate
+        measure: reviewing
+      - weight: 10
+        code: own-duties
+        name: {zh: 本级任务完成, en: Own duties}
+        clause: 本级应办任务的完成比例
+        read: rate
+        measure: "duty:*"
+      - weight: 5
+        code: own-visit
+        name: {zh: 本级实地评分, en: Visit to the committee}
+        clause: 上级对本级的实地评分
+        read: mark
+        measure: mark:visit
+      - {weight: 15, use: year_end}
+  bonuses:
+    - code: own-commended
+      name: {zh: 受上级表彰, en: Commended from above}
+      clause: 以文件为据，每次由考核人员核定，最多4分
+      read: points
+      measure: mark:bonus:commended
+      most: 4
+    - code: own-innovation
+      name: {zh: 特色品牌, en: Distinctive work}
+      clause: 经验被市级以上推广，最多3分
+      read: points
+      measure: mark:bonus:innovation
+      most: 3
+  most_bonus: 5
+  deductions:
+    - code: own-overdue
+      name: {zh: 整改逾期, en: Findings not remedied in time}
+      clause: 每项扣1分，最多5分
+      read: events
+      measure: mark:deduction:overdue
+      each: 1
+      most: 5
+    - code: own-false-records
+      name: {zh: 台账失实, en: Records that were not true}
+      clause: 每件扣2分，最多10分
+      read: events
+      measure: mark:deduction:false_records
+      each: 2
+      most: 10
 vetoes:
   - code: discipline
     name: {zh: 班子成员严重违纪违法, en: Grave breach of discipline or law in the team}

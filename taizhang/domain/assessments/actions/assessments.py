@@ -32,6 +32,7 @@ from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import measures
+from taizhang.kernel.scoring.scheme import COMMITTEES, DUTIES_BELOW
 
 CALENDAR_AHEAD = timedelta(days=120)  # longer than the sixty working days that a scheme may give, with every holiday
 
@@ -245,13 +246,18 @@ def count_waiting_objections(assessment: Assessment) -> int:
 
 def recalculate_organizations(assessment: Assessment, organizations: Collection[UUID], by: Actor) -> None:
     """Add a revision in which these organisations are calculated from today's facts; only within an action."""
+    from taizhang.domain.assessments.facts.below import update_duties_below
     from taizhang.domain.assessments.facts.table import replace_rows  # numpy comes with it
 
     before = load_frozen_calculation(assessment)
     day, measure_codes = before.period.last, before.scheme.measures
     lock_audit_trail()  # a mark that is being given is either read here or refused
     fresh = facts.load_only(organizations, day.year, by.on, tree_on=day, measures=measure_codes)
-    freeze_next_revision(assessment, Calculation(replace_rows(before.facts, fresh), before.scheme, before.period), by)
+    freeze_next_revision(
+        assessment,
+        Calculation(update_duties_below(replace_rows(before.facts, fresh)), before.scheme, before.period),
+        by,
+    )
 
 
 def freeze_next_revision(assessment: Assessment, reckoning: Calculation, by: Actor) -> None:
@@ -299,7 +305,8 @@ def _seal_judged_records(assessment: Assessment, by: Actor) -> None:
     """
     period = Period.parse(assessment.period)
     judged = JudgedScope(
-        duties=_find_reading_categories(assessment, "duty:"), visits=_find_reading_categories(assessment, VISIT_MARK)
+        duties=_find_reading_categories(assessment, "duty:", DUTIES_BELOW),
+        visits=_find_reading_categories(assessment, VISIT_MARK),
     )
     label = name_assessment(assessment)
     seal_duties(
@@ -307,12 +314,11 @@ def _seal_judged_records(assessment: Assessment, by: Actor) -> None:
     )
 
 
-def _find_reading_categories(assessment: Assessment, beginning: str) -> str:
-    """Return the categories whose trees read a measure with this prefix."""
+def _find_reading_categories(assessment: Assessment, *beginnings: str) -> str:
+    """Return the categories whose trees, or whose committees' tree, read a measure with one of these prefixes."""
     trees = load_scheme_file(assessment.scheme).scheme.trees
-    return "".join(
-        sorted(key for key, tree in trees.items() if any(name.startswith(beginning) for name in measures(tree)))
-    )
+    reading = {key for key, tree in trees.items() if any(name.startswith(beginnings) for name in measures(tree))}
+    return "".join(sorted(trees.keys() - {COMMITTEES} if COMMITTEES in reading else reading))
 
 
 def _digest(assessment: Assessment) -> str:

@@ -6,7 +6,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.assessments.actions.assessments import freeze_next_revision, recalculate_organizations
-from taizhang.domain.assessments.calculation import facts_of_result, grade_provisionally, load_frozen_calculation
+from taizhang.domain.assessments.calculation import facts_of_result, load_frozen_calculation
 from taizhang.domain.assessments.models import Assessment, Deviation, Override, Result, Stage
 from taizhang.domain.assessments.notifications import notify_proposed_override, notify_published
 from taizhang.domain.assessments.rules import (
@@ -23,7 +23,7 @@ from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import plain
-from taizhang.kernel.scoring.grading import natural
+from taizhang.kernel.scoring.grading import alone, natural, vetoed
 
 OPEN = (Stage.PREVIEW, Stage.SECOND, Stage.PUBLISHED)
 
@@ -138,9 +138,13 @@ def _grade_for_mark(assessment: Assessment, entry: OverrideEntry) -> str:
     if entry.units is None or entry.organization is None:
         return ""
     scheme, result = load_scheme_file(assessment.scheme).scheme, find_standing_result(assessment, entry.organization)
-    if result.units is not None and natural(scheme.bands, result.units) == natural(scheme.bands, entry.units):
+    if (
+        result.grade
+        and result.units is not None
+        and natural(scheme.bands, result.units) == natural(scheme.bands, entry.units)
+    ):
         return ""
-    return grade_provisionally(scheme, entry.units, facts_of_result(result), Period.parse(assessment.period)).grade
+    return alone(scheme, entry.units, vetoed(scheme, facts_of_result(result), Period.parse(assessment.period))).grade
 
 
 def _refuse_second(assessment: Assessment, entry: OverrideEntry) -> None:

@@ -15,11 +15,13 @@ from taizhang.domain.assessments.engine.columns import RowBlock, mark_column
 from taizhang.domain.assessments.facts.table import BoolArray, FactTable, IntArray, RowSelection
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Band, Node, Scheme
+from taizhang.kernel.scoring.scheme import COMMITTEES
 
 GradeArray = NDArray[np.int8]
 MarkArray = NDArray[np.unsignedinteger[Any]]
 OrderArray = NDArray[np.int32]
 T = TypeVar("T")
+NO_GRADE = 127  # the cap of a mark that rests on too few facts
 BLOCK_SIZE = 1 << 15  # organisations at once: their columns stay in the cache of a processor
 
 
@@ -122,7 +124,7 @@ class Scores:
     complete: BoolArray
     grade: GradeArray
     rank: NDArray[np.int32]
-    size: NDArray[np.int32]  # of the group: how many of it have a mark
+    size: NDArray[np.int32]  # of the group: how many of it have a grade
 
 
 def score_organizations(scheme: Scheme, facts: FactTable, period: Period) -> Scores:
@@ -147,7 +149,8 @@ def mark_organizations(scheme: Scheme, facts: FactTable, period: Period) -> Rang
 def grade_marks(scheme: Scheme, facts: FactTable, found: RangeMarks, period: Period) -> Scores:
     """Grade and rank each group separately once all marks are known."""
     stand = ungraded(len(facts))
-    _run_parallel(lambda members: grade_group(stand, scheme, members, found.units, found.cap), facts.groups, len(facts))
+    units = np.where(found.cap == NO_GRADE, -1, found.units) if scheme.fewest_duties else found.units
+    _run_parallel(lambda members: grade_group(stand, scheme, members, units, found.cap), facts.groups, len(facts))
     return Scores(period, found.units, found.complete, stand.grade, stand.rank, stand.size)
 
 
@@ -172,16 +175,29 @@ def _blocks(scheme: Scheme, facts: FactTable) -> Iterator[tuple[Node, RowSelecti
             same_tree.append(number)
         elif tree is not None:
             trees.append((tree, [number]))
-    if len(trees) == 1 and len(trees[0][1]) == len(categories):
+    if COMMITTEES not in scheme.trees and len(trees) == 1 and len(trees[0][1]) == len(categories):
         for start in range(0, len(facts), BLOCK_SIZE):
             stop = min(start + BLOCK_SIZE, len(facts))
             yield trees[0][0], slice(start, stop), stop - start
         return
-    for tree, numbers in trees:
-        places = np.flatnonzero(np.isin(category_of, numbers))
+    by_category = [(tree, np.isin(category_of, numbers)) for tree, numbers in trees]
+    for tree, is_judged in _separate_committees(scheme, facts, by_category):
+        places = np.flatnonzero(is_judged)
         for start in range(0, len(places), BLOCK_SIZE):
             part = places[start : start + BLOCK_SIZE]
             yield tree, part, len(part)
+
+
+def _separate_committees(
+    scheme: Scheme, facts: FactTable, by_category: list[tuple[Node, BoolArray]]
+) -> Iterator[tuple[Node, BoolArray]]:
+    """Give the committees among those whom a tree judges to their own tree, if the scheme has one."""
+    for tree, is_judged in by_category:
+        if COMMITTEES in scheme.trees:
+            yield tree, is_judged & ~facts.is_committee
+            yield scheme.trees[COMMITTEES], is_judged & facts.is_committee
+        else:
+            yield tree, is_judged
 
 
 def _caps(scheme: Scheme, facts: FactTable, period: Period) -> GradeArray:
@@ -190,6 +206,10 @@ def _caps(scheme: Scheme, facts: FactTable, period: Period) -> GradeArray:
     for veto in scheme.vetoes:
         read = RowBlock(facts, slice(0, len(facts)), len(facts)).read(veto.measure, period)
         caps[read.numerator > 0] = np.maximum(caps[read.numerator > 0], place_of[veto.grade])
+    if scheme.fewest_duties:
+        rows = RowBlock(facts, slice(0, len(facts)), len(facts))
+        counts = [rows.read(measure, period).denominator * factor for measure, factor in scheme.evidence.items()]
+        caps[np.add.reduce(counts) < scheme.fewest_duties] = NO_GRADE
     return caps
 
 

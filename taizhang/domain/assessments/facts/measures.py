@@ -9,9 +9,10 @@ from datetime import date
 from taizhang.domain.assessments.facts.measure_form import MeasureForm
 from taizhang.domain.duties.packs import find_pack
 from taizhang.kernel.scoring import Label
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING, VISIT
 
 _CODE = r"[a-z0-9][a-z0-9_-]*"
-VISIT_MARK = "mark:visit"  # entered by hand, or calculated from the visits of the period
+VISIT_MARK = VISIT  # entered by hand, or calculated from the visits of the period
 SHARED_MARKS: Mapping[str, Label] = {
     VISIT_MARK: Label("实地走访评分", "visit"),
     "mark:key_tasks": Label("重点任务", "key tasks"),
@@ -42,6 +43,18 @@ MEASURE_FORMS: Mapping[str, MeasureForm] = {
         Label("应办的任务中按期完成的", "of the duties owed, those met within their days of grace"),
         "duties",
         re.compile(r"duty:(\*|[A-Z][A-Z0-9]{0,7}):on_time"),
+    ),
+    DUTIES_BELOW: MeasureForm(
+        Label("下级党组织任务完成", "duties met by the organisations below"),
+        Label("下级党组织应办的任务中已完成的", "of the duties that the organisations below owe, those met"),
+        "duties",
+        re.compile(DUTIES_BELOW),
+    ),
+    REVIEWING: MeasureForm(
+        Label("按时审核", "records reviewed in time"),
+        Label("报送本级的记录中，一周内审核的", "of the records submitted to it, those decided within a week"),
+        "records",
+        re.compile(REVIEWING),
     ),
     "attendance": MeasureForm(
         Label("到会", "attendance"),

@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Callable, Mapping
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
+from posixpath import commonpath
 from typing import Any
 from uuid import UUID
 
@@ -28,10 +29,11 @@ from django.db.models import (
     Sum,
     Value,
 )
-from django.db.models.functions import Cast, ExtractMonth
+from django.db.models.functions import Cast, ExtractMonth, TruncDate
 from numpy.typing import NDArray
 
 from taizhang.core.days import end_of_day
+from taizhang.domain.assessments.facts.below import sum_duties_below
 from taizhang.domain.assessments.facts.measures import REVIEW_GRADES, VISIT_MARK
 from taizhang.domain.assessments.facts.table import (
     MONTHS_OF_KIND,
@@ -56,10 +58,13 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reviews.models import LATE_AFTER, Step
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.points import Book
 from taizhang.kernel.points import Kind as RuleKind
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING
+from taizhang.kernel.workflow import Move
 
 FactReader = Callable[[FactQuery, CountBuilder], dict[str, tuple[PeriodCounts, ...]]]
 _HEAD, _TAIL = 19, 2  # bytes before the first row and after the last one
@@ -76,6 +81,15 @@ SELECT key, code,
        coalesce(sum(once) FILTER (WHERE early AND on_time), 0)::bigint,
        coalesce(sum(once) FILTER (WHERE NOT early AND on_time), 0)::bigint
   FROM ({} OFFSET 0) AS duty(key, code, once, early, met, on_time) GROUP BY key, code"""
+# A submission waits until the next step of its review. It counts once it is decided, or has waited too long.
+_REVIEWING_SQL = """
+SELECT key, extract(month FROM day)::smallint,
+       count(*) FILTER (WHERE is_decided AND waited <= allowed), count(*) FILTER (WHERE is_decided OR waited > allowed)
+  FROM (SELECT key, day, submits, allowed, lead(decides) OVER review AS is_decided,
+               coalesce(lead(day) OVER review, today) - day AS waited
+          FROM ({}) AS step(key, submission, at, id, day, submits, decides, today, allowed)
+        WINDOW review AS (PARTITION BY submission ORDER BY at, id)) AS wait
+ WHERE submits GROUP BY 1, 2"""
 _RULE_WIDTH = 40  # of a code of a rule
 
 
@@ -156,7 +170,11 @@ def load_duties(asked: FactQuery, keys: tuple[UUID, ...]) -> dict[str, tuple[Dut
 
     The same duties count as in domain/duties/measures.py: of standards, due within the year, not waived.
     """
-    rows = _count_duties(asked)
+    return build_layers(tally_duties(asked, find_counted_duties(asked)), keys)
+
+
+def build_layers(rows: NDArray[Any], keys: tuple[UUID, ...]) -> dict[str, tuple[DutyLayer, ...]]:
+    """Build the layers of each institution from the rows of `tally_duties`."""
     place = find_row_indexes(rows, keys)
     rows, place = rows[place >= 0], place[place >= 0]
     codes, code = encode_texts(rows["institution"])
@@ -174,18 +192,14 @@ def find_counted_duties(asked: FactQuery) -> DutyQuerySet:
     return asked.within(rows)
 
 
-def _count_duties(query: FactQuery) -> NDArray[Any]:
+def tally_duties(query: FactQuery, duties: DutyQuerySet) -> NDArray[Any]:
     """Return a row per organisation and institution: how many duties of each month are due, met, met in time."""
-    listed = (
-        find_counted_duties(query)
-        .order_by()
-        .annotate(
-            code=pad_column("institution", _INSTITUTION_WIDTH),
-            once=_month_digit(query.year),
-            early=_as_number(Q(due_on__lt=date(query.year, 7, 1))),
-            is_met=_as_number(met(query.on)),
-            in_time=_as_number(met_in_time(query.on)),
-        )
+    listed = duties.order_by().annotate(
+        code=pad_column("institution", _INSTITUTION_WIDTH),
+        once=_month_digit(query.year),
+        early=_as_number(Q(due_on__lt=date(query.year, 7, 1))),
+        is_met=_as_number(met(query.on)),
+        in_time=_as_number(met_in_time(query.on)),
     )
     rows = listed.values_list("organization_id", "code", "once", "early", "is_met", "in_time")
     forms = dict.fromkeys((f"{part}_{half}" for part in DUTY_STATES for half in _HALF_YEAR_STARTS), ">i8")
@@ -362,6 +376,40 @@ def _votes_of_grade(votes: dict[UUID, ReviewVotes], grade: str, counts: CountBui
     return counts.of(Kind.YEAR, rows, known=False)
 
 
+def count_reviewing(asked: FactQuery, facts: FactTable) -> PeriodCounts:
+    """Count the records that each office decided within a week, of those submitted to it in each month."""
+    year = Period.of_year(asked.year)
+    offices = [facts.keys[place] for place in np.flatnonzero(facts.is_committee)]
+    steps = Step.objects.filter(
+        submission__subject_kind="activity",
+        submission__reviewer__in=offices,
+        at__gte=end_of_day(year.previous.last),
+        at__lt=end_of_day(asked.on),
+    )
+    columns = {
+        "day": TruncDate("at"),
+        "submits": _as_number(Q(move=Move.SUBMIT, at__lt=end_of_day(year.last))),
+        "decides": _as_number(Q(move__in=(Move.APPROVE, Move.RETURN))),
+        "today": Value(asked.on),
+        "allowed": Value(LATE_AFTER.days),
+    }
+    listed = (
+        steps.order_by().annotate(**columns).values_list("submission__reviewer", "submission", "at", "id", *columns)
+    )
+    rows = copy_rows(listed, within=_REVIEWING_SQL, key="V16", month=">i2", timely=">i8", counted=">i8")
+    sums = ((UUID(bytes=row["key"].tobytes()), row["month"], row["timely"], row["counted"]) for row in rows)
+    return CountBuilder(facts.places).of(Kind.MONTH, sums, known=True)
+
+
+def count_duties_below(asked: FactQuery, facts: FactTable) -> PeriodCounts:
+    """Count the duties below each committee; if only some organisations were loaded, load the subtree around them."""
+    if asked.only is None or not facts.is_committee.any():
+        return sum_duties_below(facts)
+    path = commonpath(facts.paths).rstrip("/") + "/"
+    subtree = load_fact_table(replace(asked, path=path, only=None, measures=frozenset({DUTIES_BELOW})))
+    return subtree.counts[DUTIES_BELOW][0].at(np.array([subtree.places[key] for key in facts.keys], np.intp))
+
+
 def load_fact_table(asked: FactQuery) -> FactTable:
     """Load the fact table of the organisations requested."""
     counts: dict[str, tuple[PeriodCounts, ...]] = {}
@@ -378,6 +426,10 @@ def load_fact_table(asked: FactQuery) -> FactTable:
     for word, read in readers.items():
         if asked.wants(word):
             counts.update(read(asked, CountBuilder(facts.places)))
-    if asked.wants("duty"):
+    if asked.wants("duty") or asked.wants(DUTIES_BELOW):
         owed.update(load_duties(asked, facts.keys))
+    if asked.wants(DUTIES_BELOW):
+        counts[DUTIES_BELOW] = (count_duties_below(asked, facts),)
+    if asked.wants(REVIEWING):
+        counts[REVIEWING] = (count_reviewing(asked, facts),)
     return facts

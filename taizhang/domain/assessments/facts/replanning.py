@@ -10,6 +10,7 @@ from datetime import date
 import numpy as np
 from numpy.typing import NDArray
 
+from taizhang.domain.assessments.facts.below import update_duties_below
 from taizhang.domain.assessments.facts.queries import DUTY_STATES, DutyTally, stack_layers
 from taizhang.domain.assessments.facts.table import ALL_INSTITUTIONS, DutyLayer, FactTable, find_duty_layers
 from taizhang.domain.assessments.pack_trial import (
@@ -33,7 +34,8 @@ class ReplannedDuties:
         """Replace the duties in the facts, and remove institutions that the pack drops."""
         codes = {rule.code for rule in pack.institutions}
         kept = {code: layers for code, layers in facts.duties.items() if code in codes}
-        return replace(facts, duties={code: layers for code, layers in {**kept, **self.duties}.items() if layers})
+        duties = {code: layers for code, layers in {**kept, **self.duties}.items() if layers}
+        return update_duties_below(replace(facts, duties=duties))
 
 
 def replan_duties(pack: PackFile, facts: FactTable, on: date, until: date) -> ReplannedDuties:

@@ -22,6 +22,7 @@ from numpy.typing import NDArray
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 
 if TYPE_CHECKING:  # the workers of Spark read this file without Django
     from taizhang.domain.orgs.models import PlacedQuerySet
@@ -105,6 +106,12 @@ class FactTable:
     def kinds(self) -> tuple[str, ...]:
         """Their kinds."""
         return tuple(self._head("kind"))
+
+    @cached_property
+    def is_committee(self) -> BoolArray:
+        """Which of them lead other organisations instead of members."""
+        kinds, kind = self._numbered("kind")
+        return np.array([name in COMMITTEE_KINDS for name in kinds], np.bool_).take(kind)
 
     @cached_property
     def categories_numbered(self) -> tuple[tuple[str, ...], IntArray]:

@@ -9,14 +9,16 @@ from pathlib import Path
 from taizhang.core.yaml_cursor import Cursor
 from taizhang.core.yaml_syntax import Problem, ProblemLog, read_yaml
 from taizhang.domain.assessments.schemefile.file import FILE_KIND, SchemeFile
-from taizhang.domain.assessments.schemefile.leaves import parse_points
+from taizhang.domain.assessments.schemefile.leaves import ON_TIME_SUFFIX, parse_points
 from taizhang.domain.duties.packfile.sections import read_wording
 from taizhang.kernel.errors import N_
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Score, evaluate, plain
-from taizhang.kernel.scoring.grading import Judged, grade, vetoed
+from taizhang.kernel.scoring.grading import Judged, gradable, grade, vetoed
+from taizhang.kernel.scoring.scheme import OWN_DUTIES
 
+SHORTEST_MONTH = 28  # days
 EXAMPLE_SUFFIX = ".example.yaml"
 
 
@@ -28,8 +30,21 @@ class ExampleFacts:
 
     def read(self, measure: str, period: Period) -> Measure | None:
         """So many of so many within a period."""
+        if measure == OWN_DUTIES and (measure, period) not in self.known:
+            return self._sum_duties(period)
         otherwise = Measure(0, 0) if measure.startswith("duty:") else None
         return self.known.get((measure, period), otherwise)
+
+    def _sum_duties(self, period: Period) -> Measure:
+        """Add up the duties of all requirements, as they are given for the longest periods within one."""
+        duties = [
+            (within.span.days // SHORTEST_MONTH, value)
+            for (name, within), value in self.known.items()
+            if name.startswith("duty:") and not name.endswith(ON_TIME_SUFFIX) and period.contains(within)
+        ]
+        longest = max((months for months, _value in duties), default=0)
+        values = [value for months, value in duties if months == longest]
+        return Measure(sum(value.numerator for value in values), sum(value.denominator for value in values))
 
 
 def find_example(path: Path | str) -> Path | None:
@@ -102,7 +117,7 @@ def _compare_mark(place: Cursor, name: str, score: Score) -> None:
 
 def _compare_grade(place: Cursor, scheme: SchemeFile, score: Score, facts: ExampleFacts) -> None:
     rules = scheme.scheme
-    judged = Judged(("", ""), score.units, vetoed(rules, facts, score.period))
+    judged = Judged(("", ""), gradable(rules, score.units, facts, score.period), vetoed(rules, facts, score.period))
     came = grade(rules, [judged])[0].grade or "–"
     if came != place.plain():
         rule, remedy = N_("The result for “{name}” is {came}, not {wanted}."), N_("Correct the scheme or the example.")

@@ -39,6 +39,7 @@ from taizhang.kernel.errors import N_
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import FULL, Band, Label, Node, Scheme, Veto, plain
+from taizhang.kernel.scoring.scheme import COMMITTEES
 from taizhang.packs import DEFAULT
 
 FILE_KIND = "scheme"
@@ -48,12 +49,14 @@ OPTIONAL = (
     "valid_to", "note", "overlay", "judges", "for", "fewest", "objection_days", "vetoes", "parts", "marks", "pack",
     "proposed",
 )  # fmt: skip
+ORGANIZATION_KEYS = (COMMITTEES, "fewest_duties")  # optional, and unknown in a scheme of members
 DEFAULT_FEWEST, DEFAULT_OBJECTION_DAYS = 5, 5  # organisations of a group: among fewer each would be known; working days
 PackLookup = Callable[[date], PackFile | None]  # the rule pack of a day
 _KEY_ORDER = (
     "scheme", "version", "period", "valid_from", "valid_to", "overlay", "judges", "for", "weight", "use",
     "code", "name", "title", "zh", "en", "clause", "note", "documents", "issued", "grade", "url", "document",
-    "article", "quote", "source", "proposed", "fewest", "objection_days", "marks", "parts", "trees",
+    "article", "quote", "source", "proposed", "fewest", "fewest_duties", "objection_days", "marks", "parts",
+    "trees", "committees",
     "categories", "classes", "tree", "of", "read", "measure", "target", "full_at", "base", "each", "per_miss",
     "floor", "most", "out_of", "worth", "good", "fairly", "fair", "poor", "adjusted", "bonuses", "most_bonus",
     "deductions", "most_deducted", "mean", "least", "weighted", "sum", "institutions", "by", "vetoes", "bands",
@@ -147,18 +150,25 @@ def read_trees(root: Cursor, reader: TreeReader, at: NodeContext) -> dict[str, N
     key, groups = ("classes", tuple(MEMBER_CLASSES)) if by_class else ("categories", tuple(CATEGORIES))
     for place in places:
         place.keys(key, "tree")
-        node = reader.read(place.at("tree"), at)
-        if count_nodes(node) > MAX_NODES:
-            rule, remedy = N_("This set has more than {limit} indicators."), N_("Use fewer parts.")
-            place.at("tree").problem(rule, remedy, code="too_large", limit=MAX_NODES)
+        node = _read_tree(place.at("tree"), reader, at)
         for category in place.at(key).choices(groups):
             if category in trees:
                 rule = N_("Category {category} has two sets of indicators.")
                 place.at(key).problem(rule, N_("Keep one of them."), code="category_twice", category=category)
             trees[category] = node
     _require_every_category(root, trees, groups, partial=by_class)
+    if root.at(COMMITTEES).given:
+        trees[COMMITTEES] = _read_tree(root.at(COMMITTEES), reader, at)
     _check_unused_parts(reader, at)
     return trees
+
+
+def _read_tree(cursor: Cursor, reader: TreeReader, at: NodeContext) -> Node:
+    node = reader.read(cursor, at)
+    if count_nodes(node) > MAX_NODES:
+        rule, remedy = N_("This set has more than {limit} indicators."), N_("Use fewer parts.")
+        cursor.problem(rule, remedy, code="too_large", limit=MAX_NODES)
+    return node
 
 
 def _require_every_category(root: Cursor, trees: dict[str, Node], groups: tuple[str, ...], *, partial: bool) -> None:
@@ -308,7 +318,7 @@ def _read_scheme(item: YamlItem | None, log: ProblemLog, rules: PackLookup) -> S
     """Read the scheme of these items; problems go to the log."""
     if item is None:
         return None
-    root = Cursor(item, "", log).keys(*REQUIRED, optional=OPTIONAL)
+    root = _check_keys(Cursor(item, "", log))
     if not isinstance(item.value, dict):
         return None
     period = Kind(_choice(root.at("period"), PERIODS, "year"))
@@ -328,13 +338,14 @@ def _read_scheme(item: YamlItem | None, log: ProblemLog, rules: PackLookup) -> S
     bands = read_bands(root.at("bands"), min(MOST_POINTS, max(map(find_ceiling, trees.values()), default=FULL)))
     vetoes = read_vetoes(root.at("vetoes"), reader, at, bands)
     fewest = _number_or(root.at("fewest"), DEFAULT_FEWEST, DEFAULT_FEWEST, 1000)
+    fewest_duties = _number_or(root.at("fewest_duties"), 0, 0, 1000)
     if log.problems:
         return None
     code_, version = root.at("scheme").text(40), root.at("version").whole(1, 10_000)
     name = Label(head["title"].zh, head["title"].en)
     content = _include_institutions(root.mapping(), collected, known_names, pack)
     return SchemeFile(
-        scheme=Scheme(code_, version, name, period, trees, bands, vetoes, fewest),
+        scheme=Scheme(code_, version, name, period, trees, bands, vetoes, fewest, fewest_duties),
         source=at.basis,
         bases=collected.bases,
         clauses=collected.clauses,
@@ -343,6 +354,11 @@ def _read_scheme(item: YamlItem | None, log: ProblemLog, rules: PackLookup) -> S
         sha256=calculate_digest(content),
         **head,
     )
+
+
+def _check_keys(root: Cursor) -> Cursor:
+    is_of_members = root.at("judges").plain() == MEMBERS
+    return root.keys(*REQUIRED, optional=OPTIONAL if is_of_members else (*OPTIONAL, *ORGANIZATION_KEYS))
 
 
 def _read_header(root: Cursor) -> dict[str, Any]:

@@ -15,6 +15,7 @@ from taizhang.domain.duties.packfile.definitions import Basis, Document
 from taizhang.kernel.errors import N_, Word
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.scoring import FULL, POINT, UNCAPPED, ByCount, ByRate, ByVotes, Label, Leaf, plain
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING
 
 PERIOD_NAMES = {
     Kind.YEAR: Word(N_("year")),
@@ -23,7 +24,7 @@ PERIOD_NAMES = {
     Kind.MONTH: Word(N_("month")),
 }
 ORGANIZATIONS, MEMBERS = "organizations", "members"
-COUNTED_MEASURES = ("attendance", "points")
+COUNTED_MEASURES = ("attendance", "points", DUTIES_BELOW, REVIEWING)
 OPEN_MARKS = ("mark:bonus:", "mark:deduction:", "mark:veto:")  # with any suffix: each office chooses its own names
 RECOUNT_CODES = tuple(f"recount:{part}" for part in RECOUNT_MEASURES)
 REVIEW_MEASURES = tuple(f"review:{grade}" for grade in REVIEW_GRADES)

@@ -25,6 +25,7 @@ from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
+from taizhang.kernel.scoring.scheme import COMMITTEES
 
 if TYPE_CHECKING:
     from taizhang.domain.assessments.engine.batch import Scores
@@ -94,6 +95,8 @@ def trees(content: Content) -> Iterator[tuple[tuple[str, ...], list[SchemeLine]]
     for number, tree in enumerate(entries(content, "trees")):
         categories = tuple(str(each) for each in tree.get("categories") or tree.get("classes") or ())
         yield categories, list(list_lines(content, tree.get("tree"), f"trees[{number}].tree"))
+    if COMMITTEES in content:
+        yield (COMMITTEES,), list(list_lines(content, content[COMMITTEES], COMMITTEES))
 
 
 def shared(content: Content) -> list[SchemeLine]:

@@ -11,12 +11,13 @@ from django_stubs_ext import StrPromise
 from taizhang.core.language import in_words, localized
 from taizhang.domain.assessments.facts.measures import MEASURE_FORMS, RECOUNT_MEASURES, REVIEW_GRADES, SHARED_MARKS
 from taizhang.domain.assessments.members import MEMBER_CLASSES, list_member_measures
-from taizhang.domain.assessments.schemefile.leaves import MEMBERS, NO_CAP
+from taizhang.domain.assessments.schemefile.leaves import COUNTED_MEASURES, MEMBERS, NO_CAP
 from taizhang.domain.assessments.succession import Start
 from taizhang.domain.duties.packfile.definitions import CATEGORIES
 from taizhang.domain.duties.packfile.sections import LAST_DAY
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.scoring import Label
+from taizhang.kernel.scoring.scheme import COMMITTEES
 from taizhang.kernel.tables.values import read_exact_day
 from taizhang.web.assessments.schemes.content import (
     Content,
@@ -83,6 +84,7 @@ KEY_LABELS: Mapping[str, StrPromise] = {
     "share": _("Maximum share of a group"),
     "grade": _("Highest possible grade"),
     "fewest": _("Smallest group for ranks and shares"),
+    "fewest_duties": _("Fewest duties for a grade"),
     "objection_days": _("Working days for objections"),
     "valid_to": _("Valid until"),
 }
@@ -146,6 +148,8 @@ def parameters(line: SchemeLine, measures: Mapping[str, str]) -> list[tuple[str,
 
 def categories(codes: tuple[str, ...]) -> str:
     """Return the categories that a tree judges."""
+    if codes == (COMMITTEES,):
+        return gettext("committees and general branches, instead of the above")
     if set(codes) == set(CATEGORIES):
         return gettext("all four categories")
     if set(codes) <= set(MEMBER_CLASSES):
@@ -192,7 +196,7 @@ def list_measures(content: Content) -> list[tuple[str, str]]:
     institutions = [("*", gettext("All requirements")), *list_institutions(content)]
     found = [(f"duty:{code}", f"{name} · {duty}") for code, name in institutions]
     found += [(f"duty:{code}:on_time", f"{name} · {on_time}") for code, name in institutions]
-    found += [(code, in_words(MEASURE_FORMS[code].name)) for code in ("attendance", "points")]
+    found += [(code, in_words(MEASURE_FORMS[code].name)) for code in COUNTED_MEASURES]
     found += [(f"recount:{code}", in_words(label)) for code, label in RECOUNT_MEASURES.items()]
     found += [(code, in_words(label)) for code, label in SHARED_MARKS.items()]
     found += [(f"mark:{code}", name) for code, name in list_own_marks(content)]

@@ -54,7 +54,10 @@ class ExplainedChange:
 def explain_change(found: WhatIf, one: ScoreChange) -> ExplainedChange:
     """Explain both scores of an organisation, in the plain evaluator's words."""
     category = found.facts.categories[one.place]
-    sides = ((scheme.trees.get(category), facts.facts(one.place)) for scheme, facts in found.sides)
+    sides = (
+        (scheme.find_tree(category, found.facts.kinds[one.place]), facts.facts(one.place))
+        for scheme, facts in found.sides
+    )
     before, after = (evaluate(tree, facts, found.period) if tree else None for tree, facts in sides)
     parts = tuple(_part_changes(before, after))
     reasons = [*_largest_moves(parts), *_grade_reasons(found, one)]
@@ -120,7 +123,10 @@ def _grade_reasons(what_if: WhatIf, change: ScoreChange) -> Iterator[str]:
     yield from _moved_line(what_if, change)
     for side, (scheme, _facts) in enumerate(what_if.sides):
         units, grade = change.units[side], change.grades[side]
-        if units is None or grade == NO_GRADE:
+        if units is None:
+            continue
+        if grade == NO_GRADE:
+            yield gettext("fewer than {count} duties give no grade").format(count=scheme.fewest_duties)
             continue
         by_mark = scheme.bands[natural(scheme.bands, units)]
         if by_mark.code != grade:

@@ -11,7 +11,7 @@ from django.utils.translation import get_language, gettext, pgettext
 
 from taizhang.core.yaml_syntax import Problem
 from taizhang.domain.assessments.schemefile.file import DEFAULT_FEWEST, DEFAULT_OBJECTION_DAYS
-from taizhang.domain.assessments.schemefile.leaves import NO_CAP
+from taizhang.domain.assessments.schemefile.leaves import MEMBERS, NO_CAP
 from taizhang.web.assessments.schemes import labels
 from taizhang.web.assessments.schemes.content import Content, SchemeLine, entries, named, shared, trees, value_at
 
@@ -137,7 +137,8 @@ class Sheet:
         self.rows: dict[str, SheetRow] = {}  # by identity
         self._paths: set[str] = set()
         self._changed: list[SheetInput] = []
-        keys = HEADING_KEYS + (NOTE_KEYS if content.get("note") else ())
+        minimum = () if content.get("judges") == MEMBERS else ("fewest_duties",)
+        keys = HEADING_KEYS + minimum + (NOTE_KEYS if content.get("note") else ())
         self.heading = self._add_row(SchemeLine("", "scheme", 0, {"name": content.get("title")}, "", keys))
         self.trees = [(labels.categories(codes), self._add_rows(lines)) for codes, lines in trees(content)]
         self.shared = self._add_rows(shared(content))

@@ -72,5 +72,5 @@ def next_band(bands: tuple[Band, ...], units: int | None) -> tuple[Band, int] | 
 
 
 def unscored_label() -> str:
-    """Return the label of an organisation without a mark."""
-    return gettext("no mark")
+    """Return the label of an organisation without a grade: it has no mark, or one that rests on too few facts."""
+    return gettext("no grade given")

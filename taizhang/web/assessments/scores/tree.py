@@ -14,6 +14,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Adjusted, ByCount, ByRate, ByVotes, Outcome, Scheme, Score, Weighted, shown, walk
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING
 from taizhang.web.assessments.scores.labels import mark
 from taizhang.web.ui.formats import format_day, format_number, format_period
 
@@ -49,6 +50,15 @@ def evidence_links(
         return (EvidenceLink(gettext("Review meetings"), "/review-meetings/"),)
     if kind == "recount":
         return (EvidenceLink(gettext("Recounts"), _link("/visits/recounts/", **query)),)
+    return _committee_links(measure, query, day)
+
+
+def _committee_links(measure: str, query: dict[str, str], day: dict[str, date]) -> tuple[EvidenceLink, ...]:
+    """Link to the organisations below a committee, or to the records that it reviews."""
+    if measure == DUTIES_BELOW:
+        return (EvidenceLink(gettext("Scores of organisations below"), _link("/scores/below/", **query, **day)),)
+    if measure == REVIEWING:
+        return (EvidenceLink(gettext("Records"), _link("/records/", **query, reviewer=query["organization"], **day)),)
     return ()
 
 

@@ -11,7 +11,8 @@ import pyarrow as pa
 from taizhang.domain.assessments.facts.table import DutyLayer, FactTable, PeriodCounts, periods_of_year
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from tests.kernel.scoring.strategies import INSTITUTIONS, KEPT, YEAR, facts_of, scheme_of, unbound
+from taizhang.kernel.scoring.scheme import COMMITTEES
+from tests.kernel.scoring.strategies import INSTITUTIONS, KEPT, YEAR, facts_of, scheme_of, tree_of, unbound
 
 KINDS = ("branch", "general")
 PERIODS = {"year": ("2018",), "quarter": ("2018-Q1", "2018-Q4"), "month": ("2018-M02", "2018-M12")}
@@ -24,6 +25,10 @@ def case(seed: int):
     period = Period.parse(random.choice(PERIODS[scheme.period]))
     if seed % 4 == 1:
         scheme = replace(scheme, trees={category: unbound(tree, random) for category, tree in scheme.trees.items()})
+    if seed % 7 < 2:
+        scheme = replace(scheme, trees={**scheme.trees, COMMITTEES: tree_of(random, scheme.period)})
+    if seed % 7 in (1, 2):
+        scheme = replace(scheme, fewest_duties=random.randint(1, period.span.days // 6))
     return scheme if seed % 3 else scheme.as_of(period, date(YEAR, random.randint(1, 12), 15)), period
 
 

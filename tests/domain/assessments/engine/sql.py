@@ -40,7 +40,10 @@ FROM fact WHERE period <> '';
 # Of periods of several lengths the longest count for which anything is known.
 READ = """
 CREATE TABLE read AS
-WITH wanted AS (SELECT measure, since, until FROM asked UNION SELECT measure, since, until FROM veto),
+WITH wanted AS (
+    SELECT measure, since, until FROM asked UNION SELECT measure, since, until FROM veto
+    UNION SELECT measure, since, until FROM evidence
+),
 months AS (
     SELECT *, (1 << until) - (1 << since - 1) AS mask, suffix(measure, ':on_time') AS timely,
         CASE WHEN timely THEN measure[:-9] ELSE measure END AS owed
@@ -67,6 +70,7 @@ WITH taken AS (
         sum(count)::BIGINT AS count, sum(whole)::BIGINT AS whole, sum(worth * count)::BIGINT AS worth
     FROM asked JOIN node USING (node) JOIN tree USING (tree) JOIN head USING (category)
     LEFT JOIN read USING (measure, since, until, place)
+    WHERE leads IS NULL OR (leads = 0) = suffix(kind, 'branch')
     GROUP BY node, place
 ),
 counted AS (
@@ -118,15 +122,21 @@ hit AS (
     SELECT scheme, place, max(grade) AS cap FROM veto JOIN read USING (measure, since, until) WHERE count > 0
     GROUP BY ALL
 ),
+founded AS (
+    SELECT scheme, place, sum(whole * factor) AS duties FROM evidence JOIN read USING (measure, since, until)
+    GROUP BY ALL
+),
 lined AS (
     SELECT scheme, place, category, kind, units, coalesce(complete, true) AS complete, fewest,
+        CASE WHEN coalesce(duties, 0) >= fewest_duties THEN units END AS graded,
         greatest(cap, coalesce(min(grade) FILTER (units >= least), max(grade))) AS reached
     FROM band CROSS JOIN head LEFT JOIN own USING (scheme, place) LEFT JOIN hit USING (scheme, place)
-    GROUP BY scheme, place, category, kind, units, complete, fewest, cap
+    LEFT JOIN founded USING (scheme, place)
+    GROUP BY scheme, place, category, kind, units, complete, fewest, cap, duties, fewest_duties
 )
-SELECT *, CASE WHEN units IS NULL THEN -1 ELSE reached END AS grade,
-    CASE WHEN units IS NULL THEN 0 ELSE count(units) OVER (PARTITION BY scheme, category, kind) END AS size,
-    rank() OVER (PARTITION BY scheme, category, kind ORDER BY units DESC NULLS LAST) AS above
+SELECT *, CASE WHEN graded IS NULL THEN -1 ELSE reached END AS grade,
+    CASE WHEN graded IS NULL THEN 0 ELSE count(graded) OVER (PARTITION BY scheme, category, kind) END AS size,
+    rank() OVER (PARTITION BY scheme, category, kind ORDER BY graded DESC NULLS LAST) AS above
 FROM lined
 """
 
@@ -142,7 +152,7 @@ FROM standing LEFT JOIN band ON band.scheme = standing.scheme AND band.grade = s
 
 ANSWER = """
 SELECT coalesce(units, -1) AS units, complete, grade, size,
-    CASE WHEN units IS NULL OR size < fewest THEN 0 ELSE above END AS rank
+    CASE WHEN graded IS NULL OR size < fewest THEN 0 ELSE above END AS rank
 FROM standing ORDER BY scheme, place
 """
 

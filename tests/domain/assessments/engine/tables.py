@@ -17,10 +17,11 @@ NUMBERS = ("full_at", "out_of", "base", "each", "per_miss", "target", "floor", "
 FLAGS = ("as_is", "summed")
 _WORDS = {"category", "sort", "role", "measure"}
 _COLUMNS = {
-    "tree": ("tree", "scheme", "category"),
+    "tree": ("tree", "scheme", "category", "leads"),
+    "evidence": ("scheme", "measure", "since", "until", "factor"),
     "node": ("node", "tree", "height", "sort", "above", "role", "share", *NUMBERS, *FLAGS),
     "asked": ("node", "measure", "since", "until", "worth"),
-    "band": ("scheme", "grade", "least", "taken", "of", "fewest"),
+    "band": ("scheme", "grade", "least", "taken", "of", "fewest", "fewest_duties"),
     "veto": ("scheme", "grade", "measure", "since", "until"),
 }
 
@@ -35,13 +36,19 @@ class Tables:
     def add(self, scheme: Scheme, period: Period) -> None:
         """The next scheme: they are numbered as they come."""
         number = self.rows["band"][-1]["scheme"] + 1 if self.rows["band"] else 0
-        for category, tree in scheme.trees.items():
-            self.rows["tree"].append({"tree": len(self.rows["tree"]), "scheme": number, "category": category})
+        for category, leads, tree in _trees(scheme):
+            self.rows["tree"].append(
+                {"tree": len(self.rows["tree"]), "scheme": number, "category": category, "leads": leads}
+            )
             self._node(tree, period)
         for grade, band in enumerate(scheme.bands):
             taken, of = (band.share if band is not scheme.bands[-1] else None) or (None, None)  # all may have the last
             row = {"scheme": number, "grade": grade, "least": band.least, "taken": taken, "of": of}
-            self.rows["band"].append({**row, "fewest": scheme.fewest})
+            self.rows["band"].append({**row, "fewest": scheme.fewest, "fewest_duties": scheme.fewest_duties})
+        for measure, factor in scheme.evidence.items():
+            self.rows["evidence"].append(
+                {"scheme": number, "measure": measure, "factor": factor} | self._months(period)
+            )
         grades = [band.code for band in scheme.bands]
         for veto in scheme.vetoes:
             row = {"scheme": number, "grade": grades.index(veto.grade), "measure": veto.measure}
@@ -72,6 +79,16 @@ class Tables:
     def _months(self, period: Period) -> dict[str, int]:
         since, until = month_range(period, self.year)
         return {"since": since, "until": until}
+
+
+def _trees(scheme: Scheme) -> Iterator[tuple[str, int | None, Node]]:
+    """The trees of each category: of its committees (1) and its branches (0), or of both (None)."""
+    trees = dict(scheme.trees)
+    of_committees = trees.pop("committees", None)
+    for category, tree in trees.items():
+        yield category, 0 if of_committees else None, tree
+        if of_committees:
+            yield category, 1, of_committees
 
 
 def _read(node: Node) -> Iterator[tuple[str, int]]:

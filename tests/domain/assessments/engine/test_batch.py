@@ -16,7 +16,7 @@ from taizhang.domain.assessments.facts.table import METADATA_KEY, write_parquet
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, Band, ByRate, Label, Mean, Scheme, Weighted, evaluate
-from taizhang.kernel.scoring.grading import Judged, grade, vetoed
+from taizhang.kernel.scoring.grading import Judged, gradable, grade, vetoed
 from tests.domain.assessments.engine import duck
 from tests.domain.assessments.engine.drawn import case, drawn_facts
 from tests.kernel.scoring.strategies import INSTITUTIONS
@@ -27,17 +27,20 @@ FACTS = [drawn_facts(seed, size) for seed, size in enumerate((40, 24, 24, 24, 24
 
 def plainly(scheme, drawn, fact_table, period):
     """By the kernel alone, one organisation after the other: units, complete, grade, rank, size of the group."""
-    judged, complete = [], []
+    judged, complete, marks = [], [], []
     for place, facts_of_one in enumerate(drawn):
-        tree = scheme.trees.get(fact_table.categories[place])
+        tree = scheme.find_tree(fact_table.categories[place], fact_table.kinds[place])
         score = evaluate(tree, facts_of_one, period) if tree else None
         group = (fact_table.categories[place], fact_table.kinds[place])
-        judged.append(Judged(group, score.units if score else None, vetoed(scheme, facts_of_one, period)))
+        marks.append(score.units if score else None)
+        judged.append(
+            Judged(group, gradable(scheme, marks[-1], facts_of_one, period), vetoed(scheme, facts_of_one, period))
+        )
         complete.append(score.complete if score else True)
     graded = grade(scheme, judged)
     return [
-        (one.units, whole, each.index, each.rank, each.size)
-        for one, whole, each in zip(judged, complete, graded, strict=True)
+        (units, whole, each.index, each.rank, each.size)
+        for units, whole, each in zip(marks, complete, graded, strict=True)
     ]
 
 

@@ -54,7 +54,7 @@ def test_each_says_where_it_was_read_and_what_is_a_proposal(path):
     ("old", "new", "says"),
     [
         ("80", "89.9", "The result for “cases[0].grade” is fair, not fairly."),
-        ("read: mark", "read: mark\n          full_at: 90", "The result for “quarter” is"),
+        ("        read: mark", "        read: mark\n          full_at: 90", "The result for “quarter” is"),
         ("measure: mark:visit", "measure: mark:key_tasks", "The result for “visit” is –, not 85."),
         ("code: visit", "code: visited", "“visit” is not an indicator"),
     ],

@@ -99,6 +99,8 @@ def test_a_new_period_is_tried_out_on_the_one_before(draft, officer, settings):
 
 def test_a_shared_part_goes_with_its_last_use(town):
     content = remove_entry(schemes.content("default-year"), "trees[0].tree.adjusted.weighted[2]")
+    assert "year_end" in content["parts"]
+    content = remove_entry(content, "committees.adjusted.weighted[4]")
     assert set(content["parts"]) == {"ledger", "quarter"}
 
 

@@ -9,7 +9,7 @@ from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import evaluate
-from taizhang.kernel.scoring.grading import Judged, grade
+from taizhang.kernel.scoring.grading import Judged, gradable, grade
 from taizhang.web.assessments.schemes.content import check_draft, load_all_facts
 from taizhang.web.assessments.schemes.reasons import explain_change
 from taizhang.web.assessments.schemes.what_if import WhatIf
@@ -46,11 +46,12 @@ def test_both_sides_are_what_the_plain_evaluator_says(draft, visited):
     found = tried(draft, {"bands[0].from": 99, "pack.institutions.L01.weight": 14, "pack.institutions.L05.weight": 6})
     for scheme, side in ((found.before, 0), (found.after, 1)):
         scores = [
-            evaluate(scheme.trees[category], found.facts.facts(place), Q2)
+            evaluate(scheme.find_tree(category, found.facts.kinds[place]), found.facts.facts(place), Q2)
             for place, category in enumerate(found.facts.categories)
         ]
-        groups = zip(found.facts.categories, found.facts.kinds, scores, strict=True)
-        graded = grade(scheme, [Judged((category, kind), score.units) for category, kind, score in groups])
+        marks = [gradable(scheme, score.units, found.facts.facts(place), Q2) for place, score in enumerate(scores)]
+        groups = zip(found.facts.categories, found.facts.kinds, marks, strict=True)
+        graded = grade(scheme, [Judged((category, kind), units) for category, kind, units in groups])
         for one in found.standings:
             assert one.units[side] == scores[one.place].units
             assert one.grades[side] == graded[one.place].grade

@@ -67,7 +67,7 @@ def objection_create(request: PageRequest, key: UUID) -> HttpResponse:
     """Object to a preview for ?organization=, at ?node= if a part is meant."""
     assessment = find_assessment(request, key)
     place = find_organization(request, request.GET.get("organization", ""), OBJECT)
-    parts = list_part_names(assessment.scheme, place.category)
+    parts = list_part_names(assessment.scheme, place.category, place.kind)
     form = ObjectionForm(request.POST or None, parts, request.GET.get("node", ""))
     back = score_url(place.organization.code, assessment.period, assessment.scheme)
     if request.method == "POST" and form.is_valid():

@@ -1,0 +1,42 @@
+"""Add up the duties of the organisations below each committee of a table of facts."""
+
+from dataclasses import replace
+
+import numpy as np
+
+from taizhang.domain.assessments.facts.table import (
+    ALL_INSTITUTIONS,
+    FactTable,
+    IntArray,
+    MonthMasks,
+    PeriodCounts,
+    find_duty_layers,
+)
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW
+
+MONTH_BITS = np.arange(12, dtype=np.uint16).reshape(12, 1)
+
+
+def sum_duties_below(facts: FactTable) -> PeriodCounts:
+    """Count each month's duties met and owed below each organisation. The table must hold whole subtrees."""
+    layers = list(find_duty_layers(facts, ALL_INSTITUTIONS))
+    met = _sum_below(facts, [layer.met for layer in layers])
+    due = _sum_below(facts, [layer.due for layer in layers])
+    return PeriodCounts(Kind.MONTH, met, due, np.ones(due.shape, np.bool_))
+
+
+def update_duties_below(facts: FactTable) -> FactTable:
+    """Let the committees of a table follow after some of its duties were replaced."""
+    if DUTIES_BELOW not in facts.counts:
+        return facts
+    return replace(facts, counts={**facts.counts, DUTIES_BELOW: (sum_duties_below(facts),)})
+
+
+def _sum_below(facts: FactTable, layers: list[MonthMasks]) -> IntArray:
+    own = np.zeros((12, len(facts)), np.int64)
+    for months in layers:
+        own += (months >> MONTH_BITS) & 1
+    running = own.cumsum(axis=1)
+    below: IntArray = running.take(facts.ends - 1, axis=1) - running
+    return below
