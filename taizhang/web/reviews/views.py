@@ -29,6 +29,7 @@ from taizhang.web.records import labels
 from taizhang.web.records.detail import RecordDetail
 from taizhang.web.records.forms import parse_identifiers
 from taizhang.web.records.lookups import record_not_found
+from taizhang.web.records.returns import build_reason, list_part_choices
 from taizhang.web.records.summaries import summarize_records
 from taizhang.web.registers.log_lookups import find_waiting_rows
 from taizhang.web.registers.lookups import find_waiting_entries
@@ -80,7 +81,7 @@ def review(request: PageRequest, key: UUID) -> HttpResponse:
     detail = RecordDetail(request, activity)
     queue = QueueFilter.from_query(request.GET)
     last = next((step.at for step in detail.steps if step.move in (Move.RETURN, Move.REOPEN)), None)
-    context: dict[str, Any] = {"told": detail, "activity": activity, "words": labels}
+    context: dict[str, Any] = {"told": detail, "activity": activity, "words": labels, "parts": list_part_choices()}
     context |= {"changed": _since(detail, last), "last": last, "query": queue.query_string()}
     state = State(activity.submission.state)
     waits = state == State.SUBMITTED  # settled records are opened outside the queue
@@ -105,7 +106,8 @@ def approval(request: PageRequest, key: UUID) -> HttpResponse:
 def sent_back(request: PageRequest, key: UUID) -> HttpResponse:
     """Send one record back with the reason and go on to the next."""
     activity = _find(request, key)
-    send_back_record(submission_id=key, because=request.POST.get("because", ""), by=request.by)
+    because = build_reason(request.POST.get("part", ""), request.POST.get("because", ""))
+    send_back_record(submission_id=key, because=because, by=request.by)
     undoing = reverse("reviews:recall", args=[key])
     show_message(request, gettext("Sent back: %(title)s.") % {"title": activity.title}, undo=undoing)
     return _onward(request, activity)

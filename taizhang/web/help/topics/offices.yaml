@@ -7,7 +7,7 @@
     zh: "[/reviews/]里等得最久的排在最前。左边是记录，旁边是它要完成的任务和佐证；上次看过以后改动的地方有标记。自己交的不能自己审。"
     en: "In [/reviews/], the records that have waited longest come first. The record is on the left. Next to it are the duties it will fulfil and the evidence. Changes since you last looked are marked. You cannot review what you submitted yourself."
   steps:
-    - {zh: "一条一条看：{Approve}，或{Send back}并写明要补什么。", en: "One at a time: press “{Approve}”, or press “{Send back}” and say what needs to be added."}
+    - {zh: "一条一条看：{Approve}，或{Send back}并写明要补什么；选了“{Part in question}”，支部打开就是那一栏。", en: "One at a time: press “{Approve}”, or press “{Send back}” and say what needs to be added. If you choose the “{Part in question}”, the branch's form opens there."}
     - {zh: "成批审：勾选后点“{Approve selected …}”，先看会完成哪些任务、得多少分，再确认，之后还能撤销。可能是同一次活动的两条不会成批通过，要打开核对。", en: "Several at once: tick the records and press “{Approve selected …}”. Check which duties they fulfil and how many points they earn, then confirm. You can still undo this afterwards. Two records that may be of the same gathering are not approved together. Open them and compare them."}
     - {zh: "没有内容、合并不当、人数不足的记录标有“{Needs checking}”，逐条勾选才会一并通过。", en: "Records without content, with an unusual combination or with too few people are marked “{Needs checking}”. They are approved with the others only if you tick each of them."}
 

@@ -91,8 +91,7 @@ def revision(request: PageRequest, key: UUID) -> HttpResponse:
     draft = form_from_draft(request.account.person, key) if activity.has_draft and sheet.draft_url else None
     merges = [merge_record(sheet, activity, draft.data if draft else None)]
     merges += [merge_draft(sheet, draft)] if sheet.draft_url else []
-    returned = activity if activity.submission.state == State.RETURNED else None
-    return render_page(request, FORM, sheet.context(opened=effort_marker(sheet), returned=returned, edits=merges))
+    return render_page(request, FORM, sheet.context(opened=effort_marker(sheet), edits=merges))
 
 
 @page(WRITE, methods=("POST",))

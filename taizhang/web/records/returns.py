@@ -1,0 +1,43 @@
+"""The part of a record that a return is about. The reason names it in words, so notices and the API carry it too."""
+
+from django.conf import settings
+from django.utils.translation import gettext, override
+
+from taizhang.kernel.errors import N_
+
+# The inputs and sections of the record form, in its order.
+PARTS = {
+    "kinds": N_("Type of activity"),
+    "title": N_("Title"),
+    "held_on": N_("Day"),
+    "place": N_("Place"),
+    "chair": N_("Chair"),
+    "lecturer": N_("Lecturer"),
+    "topics": N_("Topics"),
+    "minutes": N_("Minutes"),
+    "roll": N_("Attendance"),
+    "outcome": N_("Decisions and votes"),
+    "files": N_("Photos and files"),
+}
+
+
+def list_part_choices() -> list[tuple[str, str]]:
+    """List the parts that a reviewer can name."""
+    return [("", "—"), *((part, gettext(label)) for part, label in PARTS.items())]
+
+
+def build_reason(part: str, because: str) -> str:
+    """Put the name of a part before a reason, unless the reason is missing or already leads to that part."""
+    if part not in PARTS or not because.strip() or find_part(because) == part:
+        return because
+    return gettext(PARTS[part]) + gettext(": ") + because.strip()
+
+
+def find_part(because: str) -> str:
+    """Find the part that a reason names first, in any language; empty if it names none."""
+    positions: dict[int, str] = {}
+    for language, _name in settings.LANGUAGES:
+        with override(language):
+            names = {part: gettext(label) for part, label in PARTS.items()}
+        positions |= {because.index(name): part for part, name in names.items() if name in because}
+    return positions[min(positions)] if positions else ""

@@ -1,0 +1,49 @@
+"""A returned record opens at the part in question, and its reason stays in sight."""
+
+import re
+
+import pytest
+from django.utils.translation import override
+
+from taizhang.domain.records.models import Activity
+from taizhang.web.records.returns import PARTS, build_reason, find_part
+from tests.web.district import browser_of, gathering
+
+REASON = "与实际不符，请核对。"
+
+
+def send_back(town, **values):
+    record = gathering(town)
+    browser_of(town.street_officer).post(f"/reviews/{record.submission_id}/return/", {"because": REASON, **values})
+    return record, f"/records/{record.pk}/revision/"
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_the_form_opens_at_the_part_that_the_reviewer_chose(town, part):
+    _record, address = send_back(town, part=part)
+    notice, following = browser_of(town.secretary).get(address).text.split('id="questioned"')[1].split("</p>", 1)
+    assert "autofocus" in notice
+    assert REASON in notice
+    assert re.findall(r' id="(?:id_)?(\w+)"', following)[0] == part
+
+
+@pytest.mark.parametrize("language", ["en", "zh-hans"])
+def test_the_chosen_part_goes_before_one_that_the_reason_mentions(language):
+    with override(language):
+        reason = build_reason("minutes", "与议题不符")
+    assert (find_part(reason), find_part("与议题不符"), find_part(REASON)) == ("minutes", "topics", "")
+
+
+def test_a_part_is_no_reason(town):
+    record, _address = send_back(town, part="topics", because=" ")
+    assert list(Activity.objects.waiting()) == [record]
+
+
+def test_the_reason_outlasts_a_refused_revision_and_is_shown_to_the_next_reviewer(town):
+    record, address = send_back(town)
+    secretary, sent = browser_of(town.secretary), {"institutions": "L05", "held_on": "2018-05-16"}
+    refused = secretary.post(address, {**sent, "starts_at": "25:00"})
+    assert (refused.status_code, REASON in refused.text) == (422, True)
+    assert secretary.post(address, sent).status_code == 303
+    review = browser_of(town.street_officer).get(f"/reviews/{record.submission_id}/").text
+    assert review.index(REASON) < review.index("tz-changes")
