@@ -40,7 +40,7 @@ from taizhang.domain.records.attendance import (
     load_roll,
 )
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, RecordEntry, Shares, find_shares
-from taizhang.domain.records.models import Activity, Ballot, Decision, Draft, Evidence, GatheringPlan, Mention, Presence
+from taizhang.domain.records.models import Activity, Ballot, Decision, Draft, Evidence, Mention, Presence
 from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, find_usual_chair
 from taizhang.kernel.errors import Refused
@@ -320,16 +320,8 @@ def _roll_of_another_pack(place: Placement, codes: Sequence[str], day: date) -> 
         return Roll(())
 
 
-def suggest_values(
-    place: Placement,
-    pack: PackFile | None,
-    owed: Sequence[Duty],
-    wanted: Duty | None,
-    on: date,
-    plan: GatheringPlan | None = None,
-) -> dict[str, list[Any]]:
-    """Suggest values for an untouched form; `wanted` is the duty from which the recorder came, `plan` the plan."""
-    day = plan.day if plan else _day(pack, [wanted] if wanted else owed, on)
+def suggest_values(place: Placement, wanted: Duty | None, day: date) -> dict[str, list[Any]]:
+    """Suggest values for an untouched form of a day; `wanted` is the duty from which the recorder came."""
     (last,) = prepare(_select_defaults, place.organization_id, day).fetch_dicts()
     values: dict[str, list[Any]] = {
         "held_on": [day.isoformat()],
@@ -342,7 +334,7 @@ def suggest_values(
     if wanted is not None:
         values["institutions"] = [wanted.institution] if wanted.standard_id else []
         values["duties"] = [wanted.pk] if not wanted.standard_id or wanted.grace_until < day else []
-    return values | list_planned_values(plan) if plan else values
+    return values
 
 
 def _suggest_absences(organization_id: UUID, day: date, leaves: Sequence[Mapping[str, str]]) -> dict[str, list[Any]]:
@@ -369,11 +361,15 @@ def _select_defaults(organization_id: UUID, day: date) -> QuerySet[Any, Any]:
     return Organization.objects.values(**columns, leaves=ArraySubquery(leaves)).filter(pk=organization_id)
 
 
-def blank_form(sheet: FormPage, duty: str, institution: str = "") -> FormData:
-    """Create a form prefilled with likely values, optionally for one duty, one institution or a plan."""
-    chosen_duty = next((_duty(sheet, key) for key in parse_identifiers([duty])), None)
+def blank_form(sheet: FormPage, duty: Duty | None, institution: str = "", held_on: date | None = None) -> FormData:
+    """Create a form prefilled with likely values, optionally for one duty and its day, one institution or a plan."""
     plan = find_named_plan(sheet.request, sheet.place)
-    values = suggest_values(sheet.place, sheet.pack, sheet.owed, chosen_duty, sheet.request.today, plan)
+    day = plan.day if plan else held_on or _day(sheet.pack, [duty] if duty else sheet.owed, sheet.request.today)
+    values = suggest_values(sheet.place, duty, day)
+    if plan:
+        values |= list_planned_values(plan)
+    if duty and held_on and duty.starts_on <= held_on:
+        values["duties"] = [duty.pk]  # By the rule, the day might count for a still earlier duty in grace.
     if sheet.pack and any(rule.code == institution for rule in sheet.pack.institutions):
         values |= {"institutions": [institution], "held_on": [sheet.request.today.isoformat()]}
     return FormData.of(values)
@@ -411,8 +407,11 @@ def form_from_record(activity: Activity) -> FormData:
     return FormData.of(values)
 
 
-def _duty(sheet: FormPage, key: UUID) -> Duty | None:
+def find_wanted_duty(sheet: FormPage) -> Duty | None:
     """Find the duty a recorder came from, if it is still open."""
+    key = next(parse_identifiers([sheet.request.GET.get("duty", "")]), None)
+    if key is None:
+        return None
     owed = next((duty for duty in sheet.owed if duty.pk == key), None)
     return owed or Duty.objects.filter(pk=key, organization_id=sheet.place.organization_id).unfinished().first()
 

@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from html import unescape
 from uuid import UUID
 
 import pytest
@@ -83,13 +84,26 @@ def test_from_a_duty_its_institution_is_chosen_and_its_name_suggested(signed_in,
 
 def test_an_overdue_duty_is_made_up_for_by_the_recorders_word(signed_in, cast):
     duty = Duty.objects.get(organization=cast.first, institution="L02", occurrence="2018-M04")
-    page = opened(signed_in("secretary"), f"{NEW}&duty={duty.pk}")
+    question = opened(signed_in("secretary"), f"{NEW}&duty={duty.pk}").text
+    assert "当时是否已经开展" in question
+    (making_up,) = re.findall(r'href="[^"?]*(\?[^"]*held_on=[^"]*)"', question)
+    page = opened(signed_in("secretary"), f"/records/new/{unescape(making_up)}")
     assert page.status_code == 200
-    assert 'value="2018-05-18"' in page.content.decode()  # it has no fixed day: today
+    assert 'value="2018-05-18"' in page.content.decode()
     assert f'name="duties" value="{duty.pk}"' in page.content.decode()
     sent = typed(institutions=["L02"], held_on="2018-05-18", duties=[str(duty.pk)])
     signed_in("secretary").post(NEW, sent)
     assert Activity.objects.get().claims.get().duty_id == duty.pk
+
+
+def test_a_late_entry_opens_with_the_day_on_which_it_was_held(signed_in, cast):
+    duty = Duty.objects.get(organization=cast.first, institution="L02", occurrence="2018-M04")
+    client, address = signed_in("secretary"), f"{NEW}&duty={duty.pk}&held_on="
+    page = opened(client, f"{address}2018-04-01").text
+    assert 'name="held_on" value="2018-04-01"' in page
+    assert f'name="duties" value="{duty.pk}"' in page
+    for day in ("2018-03-31", "2018-05-19", "2018-04-31", ""):
+        assert "请选择2018年4月内的日期" in opened(client, address + day).text
 
 
 def test_what_may_be_the_same_gathering_is_suggested(signed_in, cast):

@@ -50,6 +50,7 @@
     zh: "和平时一样点“{Record a gathering}”，把日期改成实际开会的那一天，上个月的也可以。任务按开会的日子算。"
     en: "Press “{Record a gathering}” as usual, and set the day on which it was held, even if that was last month. Duties count by that day."
   steps:
+    - {zh: "从往期任务进入时先选一次：当时开过的选好日期点“{Enter it late}”，现在才开的点“{Make up for it now}”。", en: "A duty of a past period asks first. If it was held then, choose the day and press “{Enter it late}”. Otherwise press “{Make up for it now}”."}
     - {zh: "活动后七天以上才记的，盖“补录”字样，不扣分。", en: "Records entered over seven days after the gathering are marked late, but lose no points."}
 
 - code: returned

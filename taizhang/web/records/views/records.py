@@ -24,6 +24,7 @@ from taizhang.web.records import labels
 from taizhang.web.records.attendance import add_suggestions
 from taizhang.web.records.calendar.plans import choose_draft
 from taizhang.web.records.detail import RecordDetail, find_next_steps
+from taizhang.web.records.earlier_duties import ask_for_day, needs_day, read_day
 from taizhang.web.records.editing import merge_draft, merge_record
 from taizhang.web.records.effort import effort_marker, save_effort
 from taizhang.web.records.form_page import (
@@ -32,6 +33,7 @@ from taizhang.web.records.form_page import (
     blank_form,
     find_drafts_here,
     find_place,
+    find_wanted_duty,
     form_from_draft,
 )
 from taizhang.web.records.forms import FormData
@@ -151,7 +153,11 @@ def _open(request: PageRequest, place: Placement, key: UUID) -> HttpResponse:
         return HttpResponseRedirect(reverse("records:revision", args=[key]))
     sheet = FormPage(request, place, key, form_data or FormData.of({}), fresh=form_data is None)
     if form_data is None:
-        sheet.typed = blank_form(sheet, request.GET.get("duty", ""), request.GET.get("institution", ""))
+        duty = find_wanted_duty(sheet)
+        held_on = read_day(request, duty) if duty else None
+        if duty and held_on is None and needs_day(request, duty):
+            return ask_for_day(sheet, duty)
+        sheet.typed = blank_form(sheet, duty, request.GET.get("institution", ""), held_on)
     edit = merge_draft(sheet, form_data)
     sheet.typed = add_suggestions(sheet.typed, sheet.pack, place.organization_id, request.today)
     other_drafts = drafts[:3] if form_data is None else []

@@ -1,0 +1,34 @@
+"""Ask whether the gathering for a duty of a past period was held then (补录), or is made up for now (补开)."""
+
+from datetime import date
+
+from django.core.exceptions import ValidationError
+from django.http import HttpResponse
+
+from taizhang.domain.duties.models import Duty
+from taizhang.web.records import labels
+from taizhang.web.records.form_page import FormPage
+from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.http import UNPROCESSABLE
+from taizhang.web.ui.pages import PageRequest, render_page
+
+
+def needs_day(request: PageRequest, duty: Duty) -> bool:
+    """Check whether no day can be suggested for a duty: its period has ended, and no plan gives one."""
+    return duty.standard_id is not None and duty.last_on < request.today and "plan" not in request.GET
+
+
+def read_day(request: PageRequest, duty: Duty) -> date | None:
+    """Read the day that the recorder answered; None unless a gathering of that day can count for the duty."""
+    try:
+        day: date = DayField().clean(request.GET.get("held_on", ""))
+    except ValidationError:
+        return None
+    return day if duty.first_on <= day <= min(duty.closes_on, request.today) else None
+
+
+def ask_for_day(sheet: FormPage, duty: Duty) -> HttpResponse:
+    """Show the question, with an error if it was answered with a day that does not count."""
+    is_refused = "held_on" in sheet.request.GET
+    context = {"sheet": sheet, "place": sheet.place, "duty": duty, "words": labels, "is_refused": is_refused}
+    return render_page(sheet.request, "records/earlier.html", context, status=UNPROCESSABLE if is_refused else 200)
