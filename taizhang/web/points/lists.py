@@ -26,6 +26,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.points import Balance, Book
+from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 from taizhang.web.duties.labels import short_names
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.orgs.people.past_members import find_person_as_of
@@ -187,16 +188,21 @@ class BalanceCache(dict[UUID, Balance]):
 def balance_table(counted: BalanceCache) -> Table:
     """Build the columns; none sorts by points."""
 
-    def part(row: Any, *kinds: str) -> int:
-        return sum(each.counted for each in counted[row.organization_id].parts if each.kind.value in kinds)
+    def show(row: Any, points: int) -> int | None:
+        """Leave the cells of a committee without points empty: it is its branches that earn them."""
+        has_points = any(part.counted for part in counted[row.organization_id].parts)
+        return points if has_points or row.kind not in COMMITTEE_KINDS else None
+
+    def part(row: Any, *kinds: str) -> int | None:
+        return show(row, sum(each.counted for each in counted[row.organization_id].parts if each.kind.value in kinds))
 
     return Table(
         (
             Column("name", gettext("Organisation"), by=("sort_key",), width="wide"),
             Column("awards", gettext("Awards"), lambda row: part(row, "base", "award"), align="end"),
-            Column("bonus", gettext("Bonuses"), lambda row: counted[row.organization_id].bonus, align="end"),
+            Column("bonus", gettext("Bonuses"), lambda row: show(row, counted[row.organization_id].bonus), align="end"),
             Column("deductions", gettext("Deductions"), lambda row: part(row, "deduction"), align="end"),
-            Column("total", gettext("Points"), lambda row: counted[row.organization_id].total, align="end"),
+            Column("total", gettext("Points"), lambda row: show(row, counted[row.organization_id].total), align="end"),
         ),
         order=("path", "id"),
         load=lambda rows: counted.load(row.organization_id for row in rows),
