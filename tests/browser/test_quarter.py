@@ -190,8 +190,9 @@ def _lock(screen: Page, live: str, look) -> None:
     expect(changed).to_contain_text("37.66 差")
     expect(changed).to_contain_text("51.66 差")
     look("second-preview")
-    press(screen, "公布")
-    press(screen, "定案")
+    for label in ("公布", "定案"):
+        follow(screen, label)
+        press(screen, f"确认{label}")
     expect(screen.get_by_text("已定案").first).to_be_visible()
     look("locked")
 

@@ -179,9 +179,11 @@ def _review_and_assess(screen: Page, live: str, photograph) -> None:
 def _lock(screen: Page, live: str) -> None:
     press(open_row(screen, live, "assess"), "去公布")
     press(screen, "公布")
-    expect(screen.get_by_role("button", name="定案", exact=True)).to_be_visible()
+    press(screen, "确认公布")
+    expect(screen.get_by_role("link", name="定案", exact=True)).to_be_visible()
     press(open_row(screen, live, "lock"), "去定案")
     press(screen, "定案")
+    press(screen, "确认定案")
     expect(screen.locator(".tz-messages")).to_contain_text("已定案")
     expect(open_row(screen, live, "lock")).to_contain_text("这一年已定案")
 

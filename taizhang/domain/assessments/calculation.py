@@ -177,6 +177,18 @@ def load_frozen_calculation(assessment: Assessment, revision: int | None = None)
     return Calculation(_frozen_facts(assessment.pk, revision or assessment.revision)[0], scheme, period)
 
 
+def calculate_timely_additions(assessment: Assessment, on: date) -> Calculation | None:
+    """Calculate the results with what was submitted in time and has been settled since; None if that adds nothing."""
+    from taizhang.domain.assessments.facts import timely  # numpy comes with it
+
+    keys = timely.find_timely_organizations(Period.parse(assessment.period), assessment.closed_at)
+    if not keys:
+        return None
+    before = load_frozen_calculation(assessment)
+    after = replace(before, facts=timely.add_timely_duties(before.facts, keys, before.period, assessment.closed_at, on))
+    return None if after.digest == before.digest else after
+
+
 def recalculate_results(assessment: Assessment, revision: int | None = None) -> bytes:
     """Recalculate the results of a revision from its frozen facts."""
     revision = revision or assessment.revision

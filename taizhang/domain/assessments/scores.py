@@ -16,7 +16,10 @@ from taizhang.core.language import in_words
 from taizhang.domain.assessments import engine, facts, schemes
 from taizhang.domain.assessments.calculation import (
     ResultLine,
+    apply_overrides,
     calculate_lines,
+    calculate_timely_additions,
+    confirmed_overrides,
     explain_grade,
     explain_result,
     facts_date,
@@ -78,6 +81,24 @@ def compare_revisions(assessment: Assessment, since: int = 1) -> list[ResultChan
         ResultChange(key, path, (before[key][0], units), (before[key][1], grade), (before[key][2], rank))
         for key, path, units, grade, rank in changed
     ]
+
+
+def list_coming_changes(assessment: Assessment, on: date) -> list[ResultChange]:
+    """List the marks and grades that publishing would change, because it takes in what was submitted in time."""
+    calculation = calculate_timely_additions(assessment, on)
+    if calculation is None:
+        return []
+    lines = apply_overrides(calculation.lines, confirmed_overrides(assessment, assessment.revision))
+    results = Result.objects.filter(assessment=assessment, revision=assessment.revision)
+    before = {result.organization_id: result for result in results}
+    pairs = ((before[line.organization_id], line) for line in lines)
+    changes = (
+        ResultChange(
+            new.organization_id, new.path, (old.units, new.units), (old.grade, new.grade), (old.rank, new.rank)
+        )
+        for old, new in pairs
+    )
+    return [change for change in changes if change.of_itself]
 
 
 @dataclass(frozen=True, slots=True)

@@ -16,6 +16,7 @@ from taizhang.domain.years.facts import AssessmentRow, YearFacts
 from taizhang.domain.years.models import Step, Subject
 from taizhang.domain.years.steps import REPORT_KINDS, build_lock_id, is_done
 from taizhang.web.additions import OfficeYear, ToDo
+from taizhang.web.assessments.scores.pending import Pending, describe_pending
 from taizhang.web.ui.formats import format_day
 from taizhang.web.years.rows import Button, Row, State, add_author, offer_revocation
 
@@ -41,7 +42,18 @@ class StepRows:
         if self.closing.is_district and (self.facts.assessments or self._is_to_be_assessed):
             rows.append(self._report(Step.ANNOUNCE))
         rows += [self._statistical_return(), self._archive()]
-        return [_build_review_row(waiting, is_over=self._is_over), *map(self._allow_skipping, rows)]
+        rows = [_advise_waiting(row, self) for row in map(self._allow_skipping, rows)]
+        return [_build_review_row(waiting, self.facts, is_over=self._is_over), *rows]
+
+    def find_pending(self) -> Pending:
+        """Name the duties that are in grace or wait for an office, from the end of the year until its lock."""
+        is_open = self._is_over and not self.facts.seals
+        return describe_pending(self.closing.desk.place, self.closing.period, self.today) if is_open else Pending()
+
+    @property
+    def may_lock_directly(self) -> bool:
+        """Whether the office can lock the year now, without an assessment."""
+        return not self.facts.assessments and self._lock().state is State.OPEN
 
     @property
     def _is_over(self) -> bool:
@@ -101,7 +113,8 @@ class StepRows:
             return self._postpone(step)
         if stages.keys() & {Stage.PREVIEW, Stage.SECOND} or self._is_to_be_assessed:
             return _build_row(step, State.LATER, gettext("This can be done once the results are published."))
-        button = Button(pgettext("year end", "Lock"), self.closing.build_url("years:locking"), {})
+        query = {"organization": self.closing.desk.code, "year": str(self.closing.year), "confirm": "1"}
+        button = Button(pgettext("year end", "Lock"), reverse("years:end", query=query))
         if Stage.PUBLISHED in stages:
             button = Button(
                 pgettext("year end", "Go on to lock"), reverse("scores:assessment", args=[stages[Stage.PUBLISHED]])
@@ -180,10 +193,28 @@ class StepRows:
         return replace(row, buttons=[*row.buttons, skip])
 
 
-def _build_review_row(waiting: Sequence[ToDo], *, is_over: bool) -> Row:
+def _advise_waiting(row: Row, steps: StepRows) -> Row:
+    """Name the pending duties beside the step that would leave them out. Its buttons stay."""
+    is_assessing = row.anchor == Step.ASSESS and row.state not in (State.DONE, State.SKIPPED)
+    if not is_assessing and (row.anchor, row.state) != (Step.LOCK, State.OPEN):
+        return row
+    pending = steps.find_pending()
+    if row.state is State.OPEN and pending.duties.in_grace:
+        advice = gettext("It is better to wait until the grace ends on {day}. {note}")
+        row = replace(
+            row, state=State.LATER, note=advice.format(day=format_day(pending.duties.grace_until), note=row.note)
+        )
+    return replace(row, counts=pending.lines)
+
+
+def _build_review_row(waiting: Sequence[ToDo], facts: YearFacts, *, is_over: bool) -> Row:
     title = pgettext("year end", "Review what waits")
     if waiting:
         note = gettext("Only what has been approved counts in the results and reports.")
+        if facts.seals:
+            note = gettext("The year is locked. What is approved now is kept, but changes no result or report.")
+        elif is_done(Step.ASSESS, facts):
+            note = gettext("The results are published. What is approved now counts only in the ledger and reports.")
         return Row("review", title, State.OPEN, note, [Button(gettext("Review"), waiting[0].action_url)], "", waiting)
     if is_over:
         return Row("review", title, State.DONE, gettext("Nothing waits for a review."))

@@ -33,6 +33,9 @@ def year_end(request: PageRequest) -> HttpResponse:
     """Show what ends with a year, and where each step of closing it stands."""
     closing, today = find_office_year(request), request.today
     facts = load_year_facts(closing.desk.place, closing.year)
+    steps = StepRows(closing, facts, today)
+    if "confirm" in request.GET and steps.may_lock_directly:
+        return render_page(request, "years/locking.html", {"closing": closing, "pending": steps.find_pending()})
     is_current = closing.year >= find_closing_year(today)
     additions = year_end_page.collect(request, closing) if is_current else []
     waiting, reminders = read_groups([list_waiting(request, closing), additions])
@@ -46,7 +49,7 @@ def year_end(request: PageRequest) -> HttpResponse:
         "rules": list_rule_rows(closing, facts, today),
         "registers": find_ending_registers(closing.desk.place, closing.year),
         "reminders": reminders,
-        "steps": StepRows(closing, facts, today).build(waiting),
+        "steps": steps.build(waiting),
     }
     return render_page(request, "years/end.html", context)
 

@@ -161,6 +161,24 @@ def test_a_district_without_a_yearly_scheme_locks_its_year_and_a_street_sees_tha
     assert not Seal.objects.standing().exists()
 
 
+def test_the_page_advises_waiting_for_duties_in_grace_and_asks_before_the_lock(county, settings):
+    settings.TODAY = JANUARY
+    issue_duties(period=Period.parse("2018-M12"), on=DECEMBER, by=job(DECEMBER))
+    gathering(county, "L02", held_on=DECEMBER, at=job(DECEMBER).at)
+    office = browser_of(county.district_officer)
+    assert "/year-end/locking/" not in office.get("/year-end/").text
+    question = office.get("/year-end/?confirm=1").text
+    assert "/year-end/locking/" in question
+    assert "最晚到2019年1月31日" in question
+    schemes.published("default-year")
+    assert "建议等2019年1月31日宽限期满后再办" in read_row(office, "assess")
+    assert "1项任务已登记，等待审核" in read_row(office, "assess")
+    settings.TODAY = date(2019, 2, 1)
+    assert "宽限期" not in read_row(office, "assess")
+    office.post("/year-end/locking/")
+    assert "不再改变考核结果和报告" in read_row(office, "review")
+
+
 def test_an_assessment_that_was_begun_must_lock_the_year_itself(county, settings):
     settings.TODAY = JANUARY
     schemes.published("default-year")

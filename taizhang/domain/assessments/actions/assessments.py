@@ -12,6 +12,7 @@ from taizhang.domain.assessments import facts
 from taizhang.domain.assessments.calculation import (
     Calculation,
     calculate_period,
+    calculate_timely_additions,
     freeze_results,
     load_frozen_calculation,
     stored_results,
@@ -176,15 +177,19 @@ def _lock_office(office: Organization) -> None:
 
 @action
 def publish_second_preview(*, assessment: Assessment, by: Actor) -> Assessment:
-    """Publish the second preview after the window: recalculate where an objection was upheld; the rest stays frozen."""
+    """Publish the second preview after the window, with upheld objections and with what was submitted in time."""
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.PREVIEW])
     _require_over(assessment, by)
     upheld = set(assessment.objections.filter(upheld=True).values_list("organization_id", flat=True))
     assessment.stage = Stage.SECOND
     assessment.save(update_fields=["stage"])
+    lock_audit_trail()  # no review comes between reading and freezing
+    timely = calculate_timely_additions(assessment, by.on)
     if upheld:
-        recalculate_organizations(assessment, upheld, by)
+        recalculate_organizations(assessment, upheld, by, timely)
+    elif timely:
+        freeze_next_revision(assessment, timely, by)
     details = {"upheld": len(upheld), "changed": len(compare_revisions(assessment)), "revision": assessment.revision}
     note(_note("assessments.second-preview", assessment, by, **details))
     return assessment
@@ -192,10 +197,13 @@ def publish_second_preview(*, assessment: Assessment, by: Actor) -> Assessment:
 
 @action
 def publish_results(*, assessment: Assessment, by: Actor) -> Assessment:
-    """Publish the results of the second preview and notify each organisation."""
+    """Publish the results of the second preview, with what was submitted in time, and notify each organisation."""
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.SECOND])
     _refuse_proposed(assessment)
+    lock_audit_trail()  # no review comes between reading and freezing
+    if timely := calculate_timely_additions(assessment, by.on):
+        freeze_next_revision(assessment, timely, by)
     assessment.stage = Stage.PUBLISHED
     assessment.published_at, assessment.published_by_name = by.at, by.name
     assessment.save(update_fields=["stage", "published_at", "published_by_name"])
@@ -244,12 +252,14 @@ def count_waiting_objections(assessment: Assessment) -> int:
     return Objection.objects.waiting().filter(assessment=assessment).count()
 
 
-def recalculate_organizations(assessment: Assessment, organizations: Collection[UUID], by: Actor) -> None:
+def recalculate_organizations(
+    assessment: Assessment, organizations: Collection[UUID], by: Actor, before: Calculation | None = None
+) -> None:
     """Add a revision in which these organisations are calculated from today's facts; only within an action."""
     from taizhang.domain.assessments.facts.below import update_duties_below
     from taizhang.domain.assessments.facts.table import replace_rows  # numpy comes with it
 
-    before = load_frozen_calculation(assessment)
+    before = before or load_frozen_calculation(assessment)
     day, measure_codes = before.period.last, before.scheme.measures
     lock_audit_trail()  # a mark that is being given is either read here or refused
     fresh = facts.load_only(organizations, day.year, by.on, tree_on=day, measures=measure_codes)

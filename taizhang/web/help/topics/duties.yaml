@@ -97,5 +97,5 @@
   steps:
     - {zh: "“{What would change the grade}”列出还能办、办了就能升等次的事项和各自的分。", en: "“{What would change the grade}” lists what you can still do to reach a higher grade, and how many points each item would bring."}
     - {zh: "公示期内点“{Object}”，写清哪一部分、哪里不对；由没有给过这些评分的人书面答复。", en: "During the preview, press “{Object}” and say which part is wrong and why. Someone who gave none of these marks will answer in writing."}
-    - {zh: "成立的更正后再次公示，列出变动；公布后看得到结果用在哪里。", en: "If an objection is upheld, the score is corrected and a second preview lists the changes. After publication, you can see what the results are used for."}
+    - {zh: "再次公示时计入成立的异议和按时报送的记录，列出变动；公布后看得到结果用在哪里。", en: "A second preview takes in upheld objections and records that were submitted in time, and lists the changes. After publication, you can see what the results are used for."}
     - {zh: "不按得分列名单、不排名；确有依据打开排名开关的，也只在同类、达到最少数量时显示位次。", en: "Organisations are not listed by score or ranked. Ranking can be switched on only if there is a documented basis. Even then, a rank is shown only within the same category, and only if it has enough organisations."}

@@ -19,12 +19,14 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.past_scopes import covered
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import lock_results, publish_results, publish_second_preview
-from taizhang.domain.assessments.models import Assessment, FrozenFacts, Override, Result, SchemeVersion
+from taizhang.domain.assessments.models import Assessment, FrozenFacts, Override, Result, SchemeVersion, Stage
 from taizhang.domain.assessments.schemes import find_next_judged
 from taizhang.domain.assessments.scores import (
+    ResultChange,
     compare_revisions,
     find_judging_schemes,
     find_organization_names,
+    list_coming_changes,
     load_scheme,
 )
 from taizhang.domain.orgs.models import Placement
@@ -33,6 +35,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW
 from taizhang.web.assessments.scores import form_actions, labels
 from taizhang.web.assessments.scores.lookups import (
     VIEW,
@@ -44,6 +47,7 @@ from taizhang.web.assessments.scores.lookups import (
     visible_assessments,
 )
 from taizhang.web.assessments.scores.navigation import PERIOD_KINDS, overlay_code, scheme_tabs
+from taizhang.web.assessments.scores.pending import Pending, describe_pending
 from taizhang.web.assessments.scores.statistics import grade_distribution
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.ui.formats import format_period as written
@@ -99,6 +103,9 @@ def scheme_title(scheme: Any) -> str:
 def assessment_detail(request: PageRequest, key: UUID) -> HttpResponse:
     """Show one assessment, limited to the user's scope."""
     found = find_assessment(request, key)
+    allowed = _allowed_actions(request, found)
+    if allowed["may_close"] and "confirm" in request.GET and found.stage in (Stage.SECOND, Stage.PUBLISHED):
+        return _confirmation_page(request, found)
     scheme = load_scheme(found.scheme)
     rows = Result.objects.filter(assessed_in_scope(request), assessment=found, revision=found.revision)
     counts = {row["grade"]: row["n"] for row in rows.order_by().values("grade").annotate(n=Count("pk"))}
@@ -108,14 +115,13 @@ def assessment_detail(request: PageRequest, key: UUID) -> HttpResponse:
         "words": labels,
         "spread": grade_distribution(scheme, counts),
         "objections": _objection_counts(request, found),
-        "changed": _changed_results(request, found),
+        "changed": _changed_results(request, found, compare_revisions(found)),
         "facts_kept": FrozenFacts.objects.filter(assessment=found, revision=found.revision).defer("content").first(),
         "overrides": _override_rows(request, found),
         "deviations": list(labels.DEVIATIONS.items()),
         "grades": [(band.code, in_words(band.name)) for band in scheme.bands],
-        **_allowed_actions(request, found),
     }
-    return render_page(request, "assessments/scores/assessment.html", context)
+    return render_page(request, "assessments/scores/assessment.html", context | allowed)
 
 
 @page(CLOSE, methods=("POST",))
@@ -131,7 +137,11 @@ def assessment_second_preview(request: PageRequest, key: UUID) -> HttpResponse:
 
 @page(CLOSE, methods=("POST",))
 def assessment_publication(request: PageRequest, key: UUID) -> HttpResponse:
-    """Publish the results."""
+    """Publish the results; while duties wait for a review, only if the user has accepted that they do not count."""
+    assessment = find_own_assessment(request, key, CLOSE)
+    must_check = assessment.stage == Stage.SECOND and not request.POST.get("unreviewed")
+    if must_check and _find_pending_of(request, assessment).duties.unreviewed:
+        return _confirmation_page(request, assessment, status=422)
     return _take_step(request, key, publish_results, gettext("The results have been published."))
 
 
@@ -230,10 +240,10 @@ def _objection_counts(request: PageRequest, assessment: Assessment) -> dict[str,
     return counts
 
 
-def _changed_results(request: PageRequest, assessment: Assessment) -> Any:
-    """List the results in scope that changed since the first preview."""
+def _changed_results(request: PageRequest, assessment: Assessment, changes: list[ResultChange]) -> Any:
+    """List those of some changes of marks and grades that are in scope."""
     scheme, reach = load_scheme(assessment.scheme), policy.scope(request.account, VIEW, on=request.today)
-    changes = [change for change in compare_revisions(assessment) if change.of_itself and covered(reach, change.path)]
+    changes = [change for change in changes if change.of_itself and covered(reach, change.path)]
     shown = cap_list(changes, MOST_CHANGES)
     names = find_organization_names([each.organization_id for each in shown], Period.parse(assessment.period).last)
     rows = [
@@ -268,6 +278,31 @@ def _override_rows(request: PageRequest, assessment: Assessment) -> list[dict[st
     ]
 
 
+def _confirmation_page(request: PageRequest, assessment: Assessment, status: int = 200) -> HttpResponse:
+    """Ask before publishing or locking, and name what would be taken in or left out."""
+    changes = list_coming_changes(assessment, request.today) if assessment.stage == Stage.SECOND else []
+    context = {
+        "assessment": assessment,
+        "scheme_title": scheme_title(assessment.scheme),
+        "pending": _find_pending_of(request, assessment),
+        "changed": _changed_results(request, assessment, changes),
+    }
+    return render_page(request, "assessments/scores/confirmation.html", context, status=status)
+
+
+def _find_pending_of(request: PageRequest, assessment: Assessment) -> Pending:
+    period = Period.parse(assessment.period)
+    return _find_pending(
+        request, find_nearest_place(assessment.organization_id, period.last), period, assessment.scheme
+    )
+
+
+def _find_pending(request: PageRequest, place: Placement, period: Period, version: SchemeVersion) -> Pending:
+    """Name the pending duties of a period, unless its scheme reads no duties."""
+    reads_duties = any(measure.startswith(("duty:", DUTIES_BELOW)) for measure in load_scheme(version).measures)
+    return describe_pending(place, period, request.today) if reads_duties else Pending()
+
+
 def _take_step(request: PageRequest, key: UUID, step: Callable[..., Assessment], message: str) -> HttpResponse:
     step(assessment=find_own_assessment(request, key, CLOSE), by=request.by)
     show_message(request, message)
@@ -290,6 +325,7 @@ def _closing_page(request: PageRequest, place: Placement, data: Mapping[str, str
         "schemes": scheme_tabs(request, versions, overlay_code(version)) if version else [],
         "scheme": overlay_code(version) if version else "",
         "found": _closing_numbers(request, place, period, version) if period and version else None,
+        "pending": _find_pending(request, place, period, version) if period and version else None,
         "refusal": refusal,
         "coming": {}
         if period

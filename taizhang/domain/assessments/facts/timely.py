@@ -1,0 +1,52 @@
+"""Add to frozen facts the duties that were submitted in time, but met or waived only after the period was closed."""
+
+from dataclasses import replace
+from datetime import date, datetime
+from uuid import UUID
+
+import numpy as np
+from django.db.models import Q
+
+from taizhang.domain.assessments.deadlines import recorded_in_time, waived_in_time
+from taizhang.domain.assessments.facts.below import update_duties_below
+from taizhang.domain.assessments.facts.queries import build_layers, tally_duties
+from taizhang.domain.assessments.facts.table import DutyLayer, FactQuery, FactTable, MonthMasks, month_mask
+from taizhang.domain.duties.models import Duty
+from taizhang.kernel.periods import Period
+
+Layers = tuple[DutyLayer, ...]
+
+
+def find_timely_organizations(period: Period, closed_at: datetime) -> set[UUID]:
+    """Find the organisations that have such duties."""
+    is_met = Q(fulfilment__learnt_at__gt=closed_at) & recorded_in_time(closed_at)
+    is_waived = Q(waiver__at__gt=closed_at) & waived_in_time(closed_at)
+    duties = Duty.objects.filter(is_met | is_waived, standard__isnull=False).in_period(period)
+    return set(duties.order_by().values_list("organization_id", flat=True))
+
+
+def add_timely_duties(frozen: FactTable, keys: set[UUID], period: Period, closed_at: datetime, on: date) -> FactTable:
+    """Return the facts with such duties of some organisations. A duty that was met stays met."""
+    query = FactQuery("/", period.year, on)
+    duties = Duty.objects.filter(~waived_in_time(closed_at), standard__isnull=False, organization__in=keys).in_period(
+        period
+    )
+    owed = build_layers(tally_duties(query, duties), frozen.keys)
+    timely = build_layers(tally_duties(query, duties.filter(recorded_in_time(closed_at))), frozen.keys)
+    months = np.zeros(len(frozen), np.uint16)
+    months[[key in keys for key in frozen.keys]] = month_mask(period.first.month, period.last.month)
+    merged = {
+        code: _merge(layers, owed.get(code, ()), timely.get(code, ()), months) for code, layers in frozen.duties.items()
+    }
+    return update_duties_below(replace(frozen, duties=merged))
+
+
+def _merge(frozen: Layers, owed: Layers, timely: Layers, months: MonthMasks) -> Layers:
+    """Take the smaller number owed and the larger number met, in the given months of each organisation."""
+    nothing = np.zeros_like(months)
+    padding = (DutyLayer(nothing, nothing, nothing),) * len(frozen)
+    merged = []
+    for old, still, new in zip(frozen, owed + padding, timely + padding, strict=False):
+        due = old.due & (still.due | ~months)
+        merged.append(DutyLayer(due, (old.met | new.met) & due, (old.on_time | new.on_time) & due))
+    return tuple(merged)
