@@ -28,7 +28,7 @@ documents:
 source: {document: proposal}
 proposed: [weights, bands, share, bonuses, deductions, vetoes]
 fewest: 5
-fewest_duties: 4
+fewest_duties: 3
 objection_days: 5
 parts:
   ledger:

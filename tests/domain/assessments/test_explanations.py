@@ -57,7 +57,8 @@ def test_the_scores_of_a_month(branches, capsys):
     share = weights["duty:L05"], weights["duty:L05"] + weights["duty:L14"]
     assert lines["B0"]["units"] == (2 * share[0] * 100_000_000 + share[1]) // (2 * share[1])
     assert lines["B1"]["score"] == "0.00" and lines["B1"]["ranked"] and lines["B1"]["category"] == "A"
-    assert lines["S"]["score"] is None and lines["S"]["grade"] is None and not lines["S"]["ranked"]
+    assert (lines["S"]["score"], lines["S"]["grade"]) == ("8.33", "poor")  # one of its branches' twelve duties
+    assert not lines["S"]["ranked"]
 
 
 def test_a_file_weighs_the_institutions_of_the_pack_in_force_as_it_would_when_published(db):

@@ -31,7 +31,8 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)
 MAY, Q2 = Period.parse("2018-M05"), Period.parse("2018-Q2")
 END_OF_MAY, MIDDLE_OF_JUNE = date(2018, 5, 31), date(2018, 6, 15)
-QUERIES = 9  # heads, attendance, packs and their rules for points, points, marks with visits, votes, recounts, duties
+# Heads, attendance, packs and their rules for points, points, marks with visits, votes, recounts, duties, reviews.
+QUERIES = 10
 
 
 @pytest.fixture

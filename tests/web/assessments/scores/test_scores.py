@@ -63,7 +63,7 @@ def test_every_way_out_of_a_tree_leads_somewhere(secretary):
 
 def test_a_committee_of_which_nothing_was_due_reads_why_it_has_no_mark_and_what_is_due_next(schemed):
     street = browser_of(schemed.street_officer)
-    page = read(street, "/scores/410103010/2018-M05/")
+    page = read(street, "/scores/410103010/2018-M05/?on=2018-05-02")
     assert "2018年5月至今，五里堡街道没有到期的考核事项，也没有登记评分。因此没有得分，不按零分计，也不定等次。" in page
     owed = Duty.objects.filter(organization=schemed.street, standard__isnull=False)
     first = owed.filter(due_on__gte=date(2018, 5, 1)).order_by("due_on", "institution").first()
