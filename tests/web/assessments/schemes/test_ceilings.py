@@ -1,6 +1,7 @@
 """Supplied schemes without a cap or with another total, from the draft to an organisation's score."""
 
 import pytest
+from django.urls import reverse
 
 from taizhang.domain.assessments.actions.schemes import create_draft
 from taizhang.domain.assessments.models import SchemeVersion
@@ -24,9 +25,9 @@ def test_a_total_of_110_is_typed_tried_out_published_and_shown(town, officer):
     assert "106.76" in read(officer, here(draft, "what-if/"))  # 33 ÷ 34 × 110
     assert officer.post(here(draft, "publication/"), {"valid_from": "2018-01-01"}).status_code == 303
     page = read(browser_of(town.secretary), "/scores/?kind=year")
-    assert all(
-        text in page for text in ("得分106.76，达到", "分数线（105分）", "（2 × 100.00 + 32 × 96.88）÷ 34 × 110%")
-    )
+    assert all(text in page for text in ("得分106.76，达到", "分数线（105分）", "计6.47分", "计100.29分"))
+    detail = read(browser_of(town.secretary), reverse("scores:tree", args=["HJ1", "2018"]))
+    assert "（2 × 100.00 + 32 × 96.88）÷ 34 × 110%" in detail
 
 
 def test_a_scheme_of_members_is_edited_and_published_like_any_other(town, officer):
