@@ -73,6 +73,7 @@ class ToDo:
     links: tuple[Act, ...] = ()  # other ways to deal with it, after the note
     about: UUID | None = None  # of several lines about one row, the list shows the first
     meets: tuple[str, ...] = ()  # requirements for whose duties of its day, or of today, it stands in the list
+    affects_light: bool = False
 
     def is_late(self, on: date) -> bool:
         """Check whether its deadline has passed."""

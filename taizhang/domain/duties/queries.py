@@ -56,6 +56,11 @@ class LightStatus:
     spared: int = 0
     reviews: int = 0
 
+    @property
+    def own_duties(self) -> int:
+        """How many of the items that decide the colour are the organisation's own duties."""
+        return self.unfinished - self.spared - self.reviews
+
 
 class Lights(dict[UUID, LightStatus]):
     """The lights of many organisations; one without duties is green."""
@@ -158,6 +163,12 @@ def _left(late: QuerySet[Any], offices: Any, count: Count) -> QuerySet[Any, Any]
     rows = late.filter(addressee__in=offices).order_by().values_list("addressee", Value(False))
     counts: QuerySet[Any, Any] = rows.annotate(duties=count, of_month=Value(0), spared=Value(0), reviews=count)
     return counts
+
+
+def find_left_waiting(office_id: UUID, on: date) -> tuple[QuerySet[Any], QuerySet[Any]]:
+    """Find the submitted records, and the explanations, that an office has let wait for over a week."""
+    records, explanations = (late.filter(addressee=office_id) for late, _count in _late(on))
+    return records, explanations
 
 
 def count_left_waiting(on: date, office: str) -> Combinable:

@@ -110,6 +110,7 @@ class Named(NamedTuple):
     kind: str
     name: str
     code: str
+    organization_id: UUID
 
 
 def named_under(place: Placement, on: date) -> list[Named]:
@@ -120,7 +121,9 @@ def named_under(place: Placement, on: date) -> list[Named]:
 @cached(*TREE_TABLES)
 def _name_children(parent_id: UUID, on: date) -> list[Named]:
     rows = _right_under(parent_id, on).order_by(*BY_NAME)
-    return [Named(*row) for row in rows.values_list("path", "kind", "short_name", "organization__code")]
+    return [
+        Named(*row) for row in rows.values_list("path", "kind", "short_name", "organization__code", "organization_id")
+    ]
 
 
 def _right_under(parent_id: UUID, on: date) -> PlacementQuerySet:

@@ -49,15 +49,16 @@ class Queue:
     count: int
     late: int
     oldest: datetime
+    late_as_seen: int  # of the late ones, those that the light shown to the offices above counts
 
 
-def find_queues(request: PageRequest, desk: Desk) -> list[Queue]:
-    """Find the offices at and below a desk for which records wait, by name; one query."""
-    queues = prepare(_select_queues, request, desk.place.path, desk.may(Permission.RECORDS_REVIEW))
+def find_queues(request: PageRequest, desk: Desk, seen: date) -> list[Queue]:
+    """Find the offices at and below a desk for which records wait, by name; `seen` is the day of their lights."""
+    queues = prepare(_select_queues, request, desk.place.path, desk.may(Permission.RECORDS_REVIEW), seen)
     return [Queue(*row) for row in queues.fetch_tuples()]
 
 
-def _select_queues(request: PageRequest, path: str, may_review: bool) -> Any:
+def _select_queues(request: PageRequest, path: str, may_review: bool, seen: date) -> Any:
     own = is_reviewed_by(path, request.today) if may_review else Value(False)
     waits = {"state": State.SUBMITTED, "subject_kind": "activity", "submitted_at__date__lte": request.on}
     offices = Placement.objects.on(request.on).under(path)
@@ -68,31 +69,32 @@ def _select_queues(request: PageRequest, path: str, may_review: bool) -> Any:
     rows = rows.annotate(
         count=Count(SUBMISSIONS), late=Count(SUBMISSIONS, filter=late), oldest=Min(f"{SUBMISSIONS}__submitted_at")
     )
-    return rows.order_by(*names.BY_NAME)
+    was_late = Q(**{f"{SUBMISSIONS}__submitted_at__date__lt": seen - LATE_AFTER})
+    return rows.annotate(late_as_seen=Count(SUBMISSIONS, filter=was_late)).order_by(*names.BY_NAME)
 
 
-def describe_queues(queues: Sequence[Queue], today: date) -> Iterator[Concern]:
+def describe_queues(queues: Sequence[Queue], today: date, seen: date) -> Iterator[Concern]:
     """Yield the office below that has let most records wait too long; the reader's own are on the to-do list."""
-    if slow := [queue for queue in queues if queue.late and not queue.own]:
-        slowest = max(slow, key=lambda queue: queue.late)
+    if slow := [queue for queue in queues if queue.late_as_seen and not queue.own]:
+        slowest = max(slow, key=lambda queue: queue.late_as_seen)
         note = gettext("They are recorded and only need a review. The oldest was submitted on %(day)s.")
         yield Concern(
-            *_describe_late(slowest, today),
+            *_describe_late(slowest, seen),
             note % {"day": format_day(slowest.oldest, "short")},
             offer_call(slowest.phone, _find_contact(slowest.code, today)) if slowest.phone else [],
-            others=[Act(*_describe_late(queue, today)) for queue in slow if queue is not slowest],
+            others=[Act(*_describe_late(queue, seen)) for queue in slow if queue is not slowest],
         )
 
 
-def _describe_late(queue: Queue, today: date) -> tuple[str, str]:
+def _describe_late(queue: Queue, seen: date) -> tuple[str, str]:
     """Return the statement about an office's late records, and their address."""
     title = ngettext(
         "%(name)s: %(count)s record has waited for over a week",
         "%(name)s: %(count)s records have waited for over a week",
-        queue.late,
+        queue.late_as_seen,
     )
-    query = {"state": State.SUBMITTED.value, "reviewer": queue.code, "submitted_before": str(today - LATE_AFTER)}
-    return title % {"name": queue.name, "count": format_number(queue.late)}, f"/records/?{urlencode(query)}"
+    query = {"state": State.SUBMITTED.value, "reviewer": queue.code, "submitted_before": str(seen - LATE_AFTER)}
+    return title % {"name": queue.name, "count": format_number(queue.late_as_seen)}, f"/records/?{urlencode(query)}"
 
 
 def describe_gaps(progress: MonthProgress, behind: Sequence[Part], code: str) -> Iterator[Concern]:

@@ -33,6 +33,14 @@ def list_duties(request: PageRequest, desk: Desk) -> list[DutyDetail]:
     return cached_for_user(request, ("own duties", desk.code), read, (desk.place.path,))
 
 
+def describe_office_light(request: PageRequest, desk: Desk) -> LightDetail | None:
+    """Return an office's own light with its unfinished duties."""
+    light = find_office_light(request, desk)
+    if light is None or light.line.unfinished == light.line.reviews:
+        return light
+    return replace(light, listed=list_duties(request, desk))
+
+
 def find_office_light(request: PageRequest, desk: Desk) -> LightDetail | None:
     """Find an office's own light of the day, in which the reviews that it lets wait count too; None without rules."""
     key, rules = desk.place.organization_id, find_pack(request.on)
@@ -53,7 +61,15 @@ def add_duties(request: PageRequest, desk: Desk, lines: Sequence[ToDo]) -> list[
         _describe_backlog(row, code, may_act) if isinstance(row, Backlog) else _describe(row, code, may_act, on)
         for row in group_backlog(left, on)
     ]
-    return [*_take_due_days(lines, owed, on), *added]
+    return [_mark_if_counted(line, owed, on) for line in (*_take_due_days(lines, owed, on), *added)]
+
+
+def _mark_if_counted(line: ToDo, owed: Sequence[DutyDetail], on: date) -> ToDo:
+    """Mark a line that stands for a duty which the light counts."""
+    counted = (detail for detail in owed if detail.duty.presses(on))
+    if any(line.about == (detail.mends or detail.duty.pk) or _meets(line, detail.duty, on) for detail in counted):
+        return replace(line, affects_light=True)
+    return line
 
 
 def _link_to_ledger(desk: Desk, unfinished: int) -> Iterator[ToDo]:
@@ -120,6 +136,7 @@ def _describe_backlog(backlog: Backlog, code: str, may_act: bool) -> ToDo:
         action_url,
         due_on=oldest.duty.due_on,
         links=(*ways, _offer_explanation(oldest)) if ways else (),
+        affects_light=True,
     )
 
 

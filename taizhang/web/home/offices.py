@@ -38,6 +38,7 @@ MOST_ROWS = 30  # of the map; others with something left are folded below it
 MOST_FOLDED = 60
 MOST_CONCERNS = 3
 MOST_HELPED = 4
+MOST_SLOW = 2
 TURN_OF_YEAR = (11, 12, 1, 2)  # months in which the holidays of a new year are entered
 
 
@@ -49,6 +50,7 @@ class StrugglingOrganization:
     line: LightStatus
     to_green: int
     acts: list[Act]
+    is_slow: bool  # it would be green but for its late reviews
 
 
 def build_office_home(request: PageRequest, desk: Desk) -> dict[str, object]:
@@ -78,12 +80,13 @@ def _build_overview(
     place, on = desk.place, request.on
     running = count_parts(find_viewer(request), place, Period.containing(on, period_kind.Kind.MONTH))
     progress = MonthProgress(running, rules, on, "" if on == request.today else f"&on={on}")
-    parts, _total = _survey(place.organization_id, place.path, on, queries.find_published_day(on))
+    seen = queries.find_published_day(on)
+    parts, _total = _survey(place.organization_id, place.path, on, seen)
     behind = [part for part in parts if progress.by_part[part.path].unrecorded]
     shown = ([part for part in parts if part.kind == Kind.STREET] or behind)[:MOST_ROWS]
     others = [part for part in behind if part not in shown]
-    queues = find_queues(request, desk)
-    concerns = chain(describe_queues(queues, request.today), describe_gaps(progress, behind, desk.code))
+    queues = find_queues(request, desk, seen)
+    concerns = chain(describe_queues(queues, request.today, seen), describe_gaps(progress, behind, desk.code))
     return {
         "rules": rules,
         "progress": progress,
@@ -121,10 +124,14 @@ def describe_lights(place: Placement, on: date) -> list[tuple[str, int, str]]:
 
 
 def _find_struggling(request: PageRequest, office: Placement, rules: PackRules) -> list[StrugglingOrganization]:
-    """Find the few below an office that have most unfinished; those who are green need no help. One query."""
+    """Find the few below an office with most unfinished duties, and then those with most late reviews. One query."""
     lines = queries.calculate_lights([office.path], queries.find_published_day(request.on))
     wanting = [key for key, line in lines.items() if key != office.organization_id and line.light is not Light.GREEN]
-    chosen = sorted(wanting, key=lambda key: (-lines[key].unfinished, key))[:MOST_HELPED]
+    slow = {key for key in wanting if lines[key].own_duties <= rules.lights.green_up_to}
+    chosen = [
+        *sorted(set(wanting) - slow, key=lambda key: (-lines[key].own_duties, key))[:MOST_HELPED],
+        *sorted(slow, key=lambda key: (-lines[key].reviews, key))[:MOST_SLOW],
+    ]
     if not chosen:
         return []
     places = prepare(_select_with_acts, request, bind_keys(chosen)).select_related("organization")
@@ -132,7 +139,8 @@ def _find_struggling(request: PageRequest, office: Placement, rules: PackRules) 
     for place in places.fetch():
         line = lines[place.organization_id]
         to_green = line.unfinished - line.spared - rules.lights.green_up_to
-        helped.append(StrugglingOrganization(place, line, max(1, to_green), list_acts(request, place)))
+        is_slow = place.organization_id in slow
+        helped.append(StrugglingOrganization(place, line, max(1, to_green), list_acts(request, place), is_slow))
     return sorted(helped, key=lambda organization: -organization.line.unfinished)
 
 

@@ -9,7 +9,7 @@ from taizhang.domain.duties.months import is_choice_due
 from taizhang.web.additions import Section, read_lines
 from taizhang.web.help.views import get_offered_tour
 from taizhang.web.home.administrator import build_admin_home
-from taizhang.web.home.duty_lines import find_office_light
+from taizhang.web.home.duty_lines import describe_office_light
 from taizhang.web.home.inbox import read_inbox
 from taizhang.web.home.offices import build_district_home, build_office_home
 from taizhang.web.home.organization import build_organization_home
@@ -51,10 +51,15 @@ def home(request: PageRequest) -> HttpResponse:
 def _build_home(request: PageRequest, current_desk: Desk, build: Callable[[PageRequest, Desk], Shown]) -> Shown:
     if current_desk.view not in (View.BELOW, View.DISTRICT):
         return build(request, current_desk)
-    lamp = find_office_light(request, current_desk)
+    lamp = describe_office_light(request, current_desk)
     with recent_counts(request):
         is_due = current_desk.may(Permission.DUTIES_ISSUE) and is_choice_due(request.today)
-        return {"lamp": lamp, "is_choice_due": is_due, **build(request, current_desk)}
+        return {
+            "lamp": lamp,
+            "may_record": desk.may_record(request, current_desk),
+            "is_choice_due": is_due,
+            **build(request, current_desk),
+        }
 
 
 @page(signed_in=True)

@@ -90,7 +90,8 @@ class Wall:
             url = self._build_url("/organizations/", street=self.place.organization.code)
             facts = {"counts": total, "percent": tiles.calculate_green_percent(total), "seen": seen, "url": url}
             facts["own"] = lights.get(self.place.path, tiles.Spread())  # the office's own light is in no tile
-            pictures = tiles.build_pictures(self.place, self.parts, lights, self.past_day)
+            own_lights = queries.calculate_lights([self.place.path], seen)
+            pictures = tiles.build_pictures(self.place, self.parts, lights, own_lights, self.past_day)
             yield Subject("lights", gettext("Lights"), facts, pictures)
 
     def _count_month(self) -> Subject:

@@ -13,6 +13,7 @@ from urllib.parse import quote, urlencode
 from django.utils.translation import gettext, pgettext
 
 from taizhang.core.yaml_files import load_yaml
+from taizhang.domain.duties.queries import Lights, LightStatus
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, district_label
 from taizhang.domain.orgs.models import Placement
@@ -106,6 +107,12 @@ class Tile:
     url: str
     row: int = 1
     column: int = 1
+    own: LightStatus | None = None  # the light of the organisation that it is named after
+
+    @property
+    def is_slow(self) -> bool:
+        """Whether late reviews are among the reasons why that light is not green."""
+        return self.own is not None and self.own.light is not Light.GREEN and self.own.reviews > 0
 
     @property
     def light(self) -> Light | None:
@@ -119,17 +126,20 @@ class Tile:
 
     @property
     def tone(self) -> str:
-        """The class of its colour; only a single organisation is ever red."""
+        """The class of its colour, which is never better than the light of the organisation that it is named after."""
         if not self.lights:
             return "none"
-        if self.light is Light.RED:
+        own = self.own.light if self.own else self.light
+        if own is Light.RED:
             return "red"
-        return "quiet" if self.percent >= QUIET_FROM else "behind"
+        return "quiet" if self.percent >= QUIET_FROM and own is not Light.YELLOW else "behind"
 
     @property
     def words(self) -> str:
         """The same for screen readers."""
         counts = [f"{word} {self.lights[light]}" for light, word in words().items() if self.lights[light]]
+        if self.is_slow:
+            counts.append(pgettext("wall", "slow reviews"))
         return gettext("{name}: {lights}").format(name=self.whole, lights=gettext(", ").join(counts))
 
 
@@ -155,9 +165,9 @@ def find_parts(place: Placement, on: date) -> Parts:
     return Parts(own, [child for child in children if child.path not in known])
 
 
-def build_pictures(place: Placement, below: Parts, lights: dict[str, Spread], on: str) -> list[Picture]:
+def build_pictures(place: Placement, below: Parts, lights: dict[str, Spread], own: Lights, on: str) -> list[Picture]:
     """Build a tile for each part, and one for everything else together."""
-    tiles = {part.code: _part(part, lights, on) for part in below.own}
+    tiles = {part.code: replace(_part(part, lights, on), own=own[part.organization_id]) for part in below.own}
     if below.rest:
         tiles[REST] = _rest(place, below.rest, lights, on)
     pictures = []

@@ -258,7 +258,7 @@ def test_the_light_says_what_would_turn_it_green_and_leads_there(signed_in, cast
     left = sum(not duty.done for duty in find_current_duties(cast.first.pk, DAY))
     page = read(signed_in("secretary"))
     assert f"再办成{left - 2}项就是绿灯" in page  # up to two unfinished are green
-    assert page.count(f'href="/duties/{decided.pk}/#close"') == 1
+    assert page.split('id="waiting"')[1].count(f'href="/duties/{decided.pk}/#close"') == 1
 
 
 def test_the_month_counts_only_its_own_duties_and_the_tour_comes_after_the_sentence(signed_in, cast):
@@ -266,7 +266,8 @@ def test_the_month_counts_only_its_own_duties_and_the_tour_comes_after_the_sente
     of_may, earlier = duties_of_branch.filter(due_on__month=5), duties_of_branch.filter(due_on__month__lt=5)
     approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
     above_tour, _rest = read(signed_in("secretary")).split("data-tour ")
-    assert f"5月的{of_may.count()}项已办成1项。以前还欠{earlier.count()}项。" in above_tour
+    assert f"5月的{of_may.count()}项已办成1项。" in above_tour
+    assert f"本月任务{of_may.count() - 1}项、往期任务{earlier.count()}项。" in above_tour
 
 
 def test_an_office_reads_its_own_light_first(signed_in, cast, settings):

@@ -131,7 +131,7 @@ def test_a_branch_finds_its_decisions_and_its_score_and_what_is_settled_is_folde
     for duty in Duty.objects.filter(title__in=days):
         line = cut(cut(page, 'id="waiting"', "</section>"), duty.title + "</a>", "</li>")
         assert links(line) == {"办结": f"/duties/{duty.pk}/#close"}
-    assert all(page.count(f">{text}</a>") == 1 for text in days)
+    assert all(page.split('id="waiting"')[1].count(f">{text}</a>") == 1 for text in days)
     assert "主题党日" in cut(page, "<summary>本月已办结1项</summary>", "</details>")
     assert secretary.get(links(page)["本级得分"]).status_code == 200
 

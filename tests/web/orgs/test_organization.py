@@ -30,7 +30,7 @@ def test_light_list_and_number_are_one(signed_in):
     page = signed_in("secretary").get(HJ1).content.decode()
     owed = len(set(re.findall(r'href="/duties/([0-9a-f-]{36})/"', page)))  # some stand together in one line
     assert owed > 2
-    counts = re.search(r"5月的(\d+)项已办成0项。\D*(\d+)项", page)  # those of the month, and of earlier ones
+    counts = re.search(r"5月的(\d+)项已办成0项。.*?往期任务(\d+)项", page)  # those of the month, and of earlier ones
     assert sum(map(int, counts.groups())) == owed
     assert f"还有 {owed} 项" in page or f"还有{owed}项" in page
 

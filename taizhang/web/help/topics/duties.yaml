@@ -26,7 +26,7 @@
     zh: 看眼前还有几项没完成：两项以内绿，三到六项黄，再多红。颜色是提醒和帮助，不是考核结果；支部自己先看到，上级晚一天看到。
     en: "They show how many items are unfinished at the moment: up to two is green, three to six is yellow, and more is red. The colour is a reminder and an offer of help, not an assessment result. The branch sees it first; the office above sees it a day later."
   steps:
-    - {zh: "灯上写着再办成几项就是绿灯，先办哪一项最快。已提交的、已说明补不了的不算支部的，等久了算上级的。", en: "The light shows how many more items you need to complete to turn it green, and which is the quickest. Items that you have submitted, or have said can no longer be done, do not count against the branch. If they wait too long, they count against the office above."}
+    - {zh: "点“{How it is calculated}”可看到计入的每一项。已提交的、已说明补不了的不算支部的，等久了算上级的。", en: "“{How it is calculated}” lists the items that the light counts. Items that you have submitted, or have said can no longer be done, do not count against the branch. If they wait too long, they count against the office above."}
     - {zh: "红灯自动成为上级的帮扶事项：不是扣分，是要人来帮。", en: "A red light automatically becomes a support task for the office above. Its purpose is to get you help, not to deduct points."}
 
 - code: points

@@ -58,6 +58,7 @@ from taizhang.web.orgs.context import (
     visible_light_day,
 )
 from taizhang.web.orgs.figures import OrganizationFigures
+from taizhang.web.orgs.late_reviews import list_late_reviews
 from taizhang.web.orgs.lists import find_scope_paths
 from taizhang.web.orgs.views.changes import CHANGES, can_change
 from taizhang.web.ui.lists.paging import Slice, cap_list, cap_rows_at_once, slice_rows
@@ -226,6 +227,7 @@ def _status_context(request: PageRequest, place: Placement, day: date, reviews: 
         "owed": group_backlog((detail for detail in listed if detail.state != "done"), day),
         "settled": [detail for detail in listed if detail.state == "done"],
         "lamp": LightDetail(calculate_light(duties, day, reviews=reviews), rules, listed),
+        "late_reviews": list_late_reviews(request, place, day, rules) if reviews else [],
         "light_day": day,
         "delayed": day != request.on,
         "shorts": {rule.code: in_words(rule.short) for rule in rules.institutions},
