@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 from django.db.models import Model
 
+from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.actions.placements import move_organization
@@ -28,6 +29,7 @@ from tests.authorization.moved_member import LATER, get_mover
 from tests.authorization.sweeps import build_address, list_reading_routes
 from tests.authorization.world import World, world
 from tests.factories import dues, orgs, registers
+from tests.factories.access import grant
 from tests.factories.orgs import SEED, id_number
 from tests.modules.attempts import local_time
 from tests.web.district import actor
@@ -92,6 +94,7 @@ class MarkedDistrict:
 
 def build_district() -> MarkedDistrict:
     there = world()
+    grant(there.cast.street_officer, Role.RECORDER, there.cast.street, Reach.OWN)  # All new staff get this role.
     addresses = {route.name: build_address(there, route, there.cast.first) for route in list_reading_routes()}
     planters = (_plant_details, _plant_dues, _plant_appraisal, _plant_entries, _plant_moves)
     return MarkedDistrict(there, addresses, [row for plant in planters for row in plant(there)])

@@ -40,7 +40,9 @@ def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer()
     response = Client().post("/setup/", said())
     assert (response.status_code, response.headers["Cache-Control"]) == (200, "no-store")
     assert Placement.objects.get(parent=None).name == "中共二七区委"
-    assert sorted(Grant.objects.values_list("role", flat=True)) == sorted(ROLES)
+    assert sorted(Grant.objects.values_list("role", flat=True)) == sorted([*ROLES, "recorder"])
+    recorder = Grant.objects.get(role="recorder")
+    assert (recorder.person, recorder.reach) == (Grant.objects.get(role="district_office").person, "own")
     assert Pack.objects.get().code == "national"
     assert find_missing_year(clock.today()) is None
     assert {"orgs.found", "accounts.open", "grants.give", "packs.publish"} <= set(

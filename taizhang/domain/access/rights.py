@@ -41,7 +41,7 @@ ROLES: Mapping[Role, RoleForm] = {
     ),
     Role.RECORDER: RoleForm(
         _("Recorder"),
-        _("Helps the secretary record the gatherings of the branch."),
+        _("Helps the secretary record the gatherings of the branch or committee."),
         _READ
         | {_P.DUES_COLLECT}
         | {_P.RECORDS_WRITE, _P.PAPER_ENTER, _P.FORMS_FILL, _P.FINDINGS_RECTIFY, _P.EXAMS_ENTER, _P.REGISTERS_WRITE},

@@ -6,7 +6,7 @@ import secrets
 import unicodedata
 from collections import Counter
 from collections.abc import Collection, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from uuid import UUID
 
@@ -32,6 +32,7 @@ from taizhang.domain.access.rights import ADMINISTRATORS
 from taizhang.domain.access.roles import Permission, Reach, Role
 from taizhang.domain.access.sessions import end_all_sessions, end_sessions
 from taizhang.domain.access.signals import rights_ended
+from taizhang.domain.access.staffing import POSTS_WITH_ACCESS
 from taizhang.domain.orgs.actions.people import hash_ids
 from taizhang.domain.orgs.endings import refuse_deceased
 from taizhang.domain.orgs.kind_rules import KIND_RULES, OFFICE_POSTS
@@ -375,6 +376,7 @@ def build_post_grants(posts: Sequence[Post], today: date) -> list[GrantEntry]:
     for place in Placement.objects.filter(organization__in={post.organization_id for post in posts}):
         places.setdefault(place.organization_id, []).append(place)
     entries: dict[tuple[UUID, Role, UUID], GrantEntry] = {}
+    recording: dict[tuple[UUID, UUID], GrantEntry] = {}
     for post in posts:
         since = max(today, post.starts_on)
         for place in places[post.organization_id]:
@@ -382,7 +384,21 @@ def build_post_grants(posts: Sequence[Post], today: date) -> list[GrantEntry]:
                 role, reach = role_for_post(PostKind(post.kind), Kind(place.kind))
                 entry = GrantEntry(post.person, role, post.organization, reach, since)
                 entries.setdefault((post.person_id, role, post.organization_id), entry)
-    return list(entries.values())
+                if post.kind in POSTS_WITH_ACCESS and not KIND_RULES[Kind(place.kind)].members:
+                    recording.setdefault((post.person_id, post.organization_id), entry)
+    return [*entries.values(), *build_recorder_grants(recording.values())]
+
+
+def build_recorder_grants(entries: Collection[GrantEntry]) -> list[GrantEntry]:
+    """Build the grants with which the holders of some roles record for their committee, and for nothing below it."""
+    grants = Grant.objects.filter(role=Role.RECORDER, person__in=[entry.person.pk for entry in entries])
+    first_day = min((entry.starts_on for entry in entries), default=date.max)
+    held = set(grants.remaining(first_day).values_list("person", "organization"))
+    return [
+        replace(entry, role=Role.RECORDER, reach=Reach.OWN)
+        for entry in entries
+        if (entry.person.pk, entry.organization.pk) not in held
+    ]
 
 
 @action

@@ -12,6 +12,7 @@ from taizhang.domain.access.actions.accounts import (
     CODE_GROUPS,
     CODE_LIFETIME,
     AccountEntry,
+    build_recorder_grants,
     generate_code,
     make_usernames,
     open_accounts,
@@ -77,10 +78,9 @@ def create_district(
     registered = register_people(entries=[PersonEntry(first_person.name) for first_person in people], by=by)
     pairs = list(zip(people, registered, strict=True))
     accounts = _open_accounts(pairs, by)
-    give_grants(
-        entries=[GrantEntry(person, first_person.role, top, Reach.SUBTREE, by.on) for first_person, person in pairs],
-        by=by,
-    )
+    grants = [GrantEntry(person, first_person.role, top, Reach.SUBTREE, by.on) for first_person, person in pairs]
+    recorders = build_recorder_grants([grant for grant in grants if grant.role == Role.DISTRICT_OFFICE])
+    give_grants(entries=[*grants, *recorders], by=by)
     years = [year for year in (by.on.year, by.on.year + 1) if has_published_holidays(year)]
     if years:
         seed_calendar(first_year=years[0], last_year=years[-1], by=by)

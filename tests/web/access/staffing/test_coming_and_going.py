@@ -155,7 +155,7 @@ def test_a_role_that_the_security_administrator_ended_is_not_proposed_again(town
 def test_a_name_is_enough_for_staff_who_can_review(town):
     officer = browser_of(town.district_officer)
     officer.post("/organizations/410103/staff/", {"name": "冯晓燕"})
-    assert held(Person.objects.get(name="冯晓燕")) == (Role.DISTRICT_OFFICE,)
+    assert held(Person.objects.get(name="冯晓燕")) == (Role.DISTRICT_OFFICE, Role.RECORDER)
     assert Office.objects.filter(organization=town.district).exists()
     for said in (
         {"name": "冯晓燕"},
