@@ -1,10 +1,15 @@
 """Store a file that was offered for import, its preview and its end."""
 
+import re
 from typing import Any
 
 from django.db import models
+from django.utils.translation import gettext
 
 from taizhang.core.models import BaseModel
+
+LONGEST_NAME = 200
+BETWEEN_FILES = re.compile(r"\.[A-Za-z]{2,5}、")  # The name of a single file may contain the comma too.
 
 
 class ImportState(models.TextChoices):
@@ -22,7 +27,7 @@ class ImportRun(BaseModel):
     """One offered file: what it would add and change, which rows it is refused for, and how far it has come."""
 
     kind = models.CharField(max_length=20)  # divisions or people
-    file_name = models.CharField(max_length=200)
+    file_name = models.CharField(max_length=LONGEST_NAME)
     sha256 = models.CharField(max_length=64)
     stored = models.CharField(max_length=200)  # where the file lies under the evidence folder
     state = models.CharField(max_length=12, choices=ImportState.choices, default=ImportState.PREVIEWED)
@@ -46,6 +51,16 @@ class ImportRun(BaseModel):
 
     def __str__(self) -> str:
         return self.file_name
+
+    @property
+    def title(self) -> str:
+        """The name of the file, or the number of several; of very many only the last names are stored."""
+        count = len(BETWEEN_FILES.split(self.file_name))
+        if count == 1:
+            return self.file_name
+        if len(self.file_name) >= LONGEST_NAME:
+            return gettext("Several files")
+        return gettext("%(number)s files") % {"number": count}
 
     @property
     def open_questions(self) -> list[dict[str, Any]]:

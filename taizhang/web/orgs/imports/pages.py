@@ -118,13 +118,13 @@ class ImportPages:
         """Give an import up."""
         run = import_runs.cancel(run=get_own_import(request, key, self.kinds), by=request.by)
         message = gettext("The import of “%(file)s” has been cancelled. Nothing was imported.")
-        show_message(request, message % {"file": run.file_name})
+        show_message(request, message % {"file": run.title})
         return HttpResponseRedirect(self.home(request, run))
 
     def undoing(self, request: PageRequest, key: UUID) -> HttpResponse:
         """Undo a whole import."""
         run = undo_import(run=get_own_import(request, key, self.kinds), by=request.by)
-        show_message(request, gettext("The import of “%(file)s” has been undone.") % {"file": run.file_name})
+        show_message(request, gettext("The import of “%(file)s” has been undone.") % {"file": run.title})
         return HttpResponseRedirect(self.address(run))
 
     def corrections(self, request: PageRequest, key: UUID) -> FileResponse:
