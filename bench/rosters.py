@@ -16,7 +16,7 @@ from taizhang.kernel.identity import IdNumber, Sex, fictional_phone
 from taizhang.web.ui.clock import now
 
 STREETS, BRANCHES = 16, 60  # branches of each street
-TITLES = [heading.title for heading in MEMBER_HEADINGS if heading.key not in ("village", "town")]
+TITLES = [heading.title for heading in MEMBER_HEADINGS if heading.key not in ("village", "town", "post")]
 MORE = ("序号", "备注", "填表人")  # without a meaning
 SURNAMES = "王李张刘陈杨赵黄周吴徐孙胡朱高林何郭马罗"
 GIVEN = "建国华明丽娟秀英军伟芳强敏静磊洋艳勇杰涛"

@@ -29,7 +29,6 @@ from taizhang.domain.orgs.imports.answers import (
 from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.changes import (
     write_divisions,
-    write_people,
 )
 from taizhang.domain.orgs.imports.district.lists import DISTRICT_KINDS, read_district_kind
 from taizhang.domain.orgs.imports.district.plan import plan_district, write_district
@@ -49,6 +48,7 @@ from taizhang.domain.orgs.imports.progress import (
 )
 from taizhang.domain.orgs.imports.returned import find_returned, join_returned
 from taizhang.domain.orgs.imports.roster import read_roster
+from taizhang.domain.orgs.imports.roster_posts import write_roster
 from taizhang.domain.orgs.imports.rules import Findings
 from taizhang.domain.orgs.imports.tables_shown import offer_meanings, show_district, show_divisions, show_people
 from taizhang.domain.orgs.imports.writing import COUNTED, ImportKind, TakenBack
@@ -69,7 +69,7 @@ IMPORT_KINDS = {
         "people",
         lambda path, today, fictional, answers: read_roster(path, today, fictional=fictional, answers=answers),
         lambda reading, where, by, lock: plan_roster(reading, where, by.on, lock=lock),
-        write_people,
+        write_roster,
         show=show_people,
         meanings=offer_meanings("people"),
     ),

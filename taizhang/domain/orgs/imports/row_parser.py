@@ -15,11 +15,12 @@ from taizhang.domain.orgs.imports.free_text import (
     split_words,
 )
 from taizhang.domain.orgs.imports.places import unread_columns
+from taizhang.domain.orgs.imports.post_words import read_branch_posts
 from taizhang.domain.orgs.imports.row_checks import RosterRow, month_key
 from taizhang.domain.orgs.models.person import Ending, Registration, Sex, Standing
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.identity import MaskedNumber
-from taizhang.kernel.tables.cells import cell_text
+from taizhang.kernel.tables.cells import cell_text, readable_text
 from taizhang.kernel.tables.rows import Entry
 from taizhang.kernel.tables.sheets import Table
 from taizhang.kernel.tables.values import KnownDay
@@ -79,6 +80,8 @@ class RowParser:
             try:
                 if key == "born_on" and "id_number" in entry.cells:  # it is only compared, so it may be ambiguous
                     row.said["birthdays"] = self._reader.birthday(cell)
+                elif key == "post":
+                    self._read_posts(row, readable_text(cell))
                 elif key in self._parsers:
                     reading = (self._read_cell if key in UNCACHED_COLUMNS else self._read_shared_cell)(key, cell)
                     row.said |= reading.said
@@ -88,6 +91,12 @@ class RowParser:
                 wrong[key] = refusal
         self._read_free_text(row, entry)
         return wrong
+
+    def _read_posts(self, row: RosterRow, text: str) -> None:
+        """Read the posts in the branch. Other words are no fault: they are named as not stored, or are remarks."""
+        row.said["post"], is_whole = read_branch_posts(text)
+        row.unused += () if is_whole else ("post",)
+        row.hints += find_hints(text, self._reader.today)
 
     def _read_cell(self, key: str, cell: Any) -> CellReading:
         if key not in WORDED_COLUMNS or not isinstance(cell, str) or cell.isascii():

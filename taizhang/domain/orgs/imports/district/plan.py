@@ -33,6 +33,7 @@ from taizhang.domain.orgs.imports.district.posts import (
 )
 from taizhang.domain.orgs.imports.division_plan import TreePlan, plan_divisions
 from taizhang.domain.orgs.imports.members import RosterPlan, lacks_standing, note_missing_members, plan_settled_roster
+from taizhang.domain.orgs.imports.roster_posts import write_roster_posts
 from taizhang.domain.orgs.signals import posts_listed
 from taizhang.kernel.errors import N_, Refused
 
@@ -52,6 +53,12 @@ class DistrictPlan:
     posts: AppointmentResult = field(default_factory=AppointmentResult)
     offices: int = 0
     accounts: int = 0
+    roster_posts: int = 0
+
+    @property
+    def post_count(self) -> int:
+        """The number of new posts, from lists and from rosters."""
+        return len(self.posts.posts) + self.roster_posts
 
     @property
     def plans(self) -> list[TreePlan | RosterPlan]:
@@ -89,7 +96,7 @@ def write_district(planned: DistrictPlan, by: Actor, step: Step) -> ImportSummar
     """Do what the files say; answers what the audit trail keeps of it."""
     about = _carry_out(planned, by, step)
     planned.files.summary = tuple(_summary(planned))
-    counts = {"organizations": len(planned.organizations.added), "posts": len(planned.posts.posts)}
+    counts = {"organizations": len(planned.organizations.added), "posts": planned.post_count}
     return ImportSummary({**counts, "accounts": planned.accounts}, about)
 
 
@@ -116,6 +123,13 @@ def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
         planned.rosters.append(plan_settled_roster(settler, by.on, lock=True))
         about += write_people(planned.rosters[-1], by, step).about
     note_missing_members(planned.rosters, by.on)
+    _appoint(planned, by)
+    return about
+
+
+def _appoint(planned: DistrictPlan, by: Actor) -> None:
+    """Give the posts of the lists first: where a roster names another secretary, the list decides."""
+    files, where = planned.files, planned.where
     nominees = [
         *nominees_of_organizations(planned.organizations.all()),
         *nominees_of_posts(files.posts, {question.file for question in files.asked}),
@@ -126,7 +140,10 @@ def _carry_out(planned: DistrictPlan, by: Actor, step: Step) -> list[UUID]:
         planned.offices = len(open_missing_offices(posts, by))
         answers = posts_listed.send(sender=DistrictPlan, posts=posts, by=by)
         planned.accounts = sum(int(count or 0) for _receiver, count in answers)
-    return about
+    for roster in planned.rosters:
+        post_count, account_count = write_roster_posts(roster, by)
+        planned.roster_posts += post_count
+        planned.accounts += account_count
 
 
 def _settle_rosters(files: DistrictFiles, branches: BranchFinder) -> list[BranchSettler]:
@@ -172,7 +189,7 @@ def _summary(planned: DistrictPlan) -> Iterator[str]:
     members = sum(len(roster.added) for roster in planned.rosters)
     numbers = {
         "members": members,
-        "posts": len(planned.posts.posts),
+        "posts": planned.post_count,
         "offices": planned.offices,
         "accounts": planned.accounts,
     }

@@ -1,6 +1,5 @@
 """Interpret the words for categories and posts in a list, and ask about those that are unknown."""
 
-import re
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 
@@ -11,6 +10,7 @@ from taizhang.domain.orgs.imports.cells import ask_word, shorten_cell, word_key
 from taizhang.domain.orgs.imports.district.listed import ListRow, OrganizationList
 from taizhang.domain.orgs.imports.naming import parse_category
 from taizhang.domain.orgs.imports.places import unread_columns
+from taizhang.domain.orgs.imports.post_words import POST_SEPARATORS, find_post
 from taizhang.domain.orgs.imports.telling_words import AS_WRITTEN, ask_about_telling_rows, find_telling_rows
 from taizhang.domain.orgs.kinds import Category, PostKind
 from taizhang.domain.orgs.models.placement import UnitSituation
@@ -19,15 +19,6 @@ from taizhang.kernel.tables.corrections import make_key
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words
 
 MOST_QUESTIONS = 20  # of one column at a time
-POST_SEPARATORS = re.compile(r"[、,;/兼()]")
-COMMITTEE_DUTIES = (("组织", PostKind.ORGANIZATION), ("宣传", PostKind.PUBLICITY), ("纪检", PostKind.DISCIPLINE))
-POSTS = {
-    "secretary": PostKind.SECRETARY,
-    "deputy": PostKind.DEPUTY_SECRETARY,
-    "full_time_deputy": PostKind.FULLTIME_DEPUTY,
-    "commissioner": PostKind.COMMISSIONER,
-    "office": PostKind.OFFICE_STAFF,
-}
 
 Parse = Callable[[str], str | None]  # returns a value, LEAVE_EMPTY for a word that means none, or None if unknown
 
@@ -73,8 +64,7 @@ def parse_post(text: str) -> str | None:
     word = next((word for word in words if choices("post")[word]), None)
     if word is None:
         return LEAVE_EMPTY if words else None
-    post = POSTS[choices("post")[word]]
-    return next((kind for mark, kind in COMMITTEE_DUTIES if post is PostKind.COMMISSIONER and mark in word), post)
+    return find_post(word)
 
 
 def _settle_posts(listing: OrganizationList) -> None:
