@@ -45,7 +45,7 @@ def find_waiting(task: Task, now: datetime) -> QuerySet[Any]:
     """Find the posts, grants or accounts that wait for a task; each has `person`, `org_name` and `org_path`."""
     today = timezone.localdate(now)
     if task is Task.PRINT:
-        return with_last_role(find_new_accounts(today).filter(has_no_slip(now)))
+        return with_last_role(find_new_accounts(today).filter(has_no_slip(now), ~_has_declined(today)))
     if task is Task.CLOSE:
         return with_last_role(Account.objects.filter(_is_idle(today), is_active=True))
     if task is Task.END:
@@ -86,6 +86,7 @@ def with_last_role(accounts: QuerySet[Account]) -> QuerySet[Any]:
         model.objects.filter(person=OuterRef("person")).order_by("-starts_on", "-pk")
         for model in (Grant, Post, Membership)
     )
+    grants = grants.order_by("-starts_on", "-reach", "-pk")  # An office's role comes before that of its recorder.
     organizations = (Subquery(rows.values("organization")[:1]) for rows in (grants, posts, memberships))
     places = Placement.objects.filter(organization=OuterRef("role_organization")).order_by("-starts_on")
     return accounts.annotate(
@@ -161,6 +162,13 @@ def _ended_lately(tenures: QuerySet[Any], on: date) -> Q:
 
 def _is_administrator(on: date) -> Exists:
     return Exists(Grant.objects.filter(not_ended(on), person=OuterRef("person"), role__in=ADMINISTRATORS))
+
+
+def _has_declined(on: date) -> Q:
+    """Build the condition that a member without a role was given a slip: nobody has to use one (burden.md 3)."""
+    is_member = Exists(Membership.objects.on(on).filter(person=OuterRef("person")))
+    has_role = Exists(Grant.objects.filter(not_ended(on), person=OuterRef("person")))
+    return Q(is_member, ~has_role, code_until__isnull=False)
 
 
 def _is_idle(on: date) -> Q:

@@ -94,7 +94,7 @@ def _describe_ungraded(gatherings: list[Key]) -> Iterator[ToDo]:
 def _ask_for_grades(activity_id: UUID) -> ToDo:
     what, note = (
         gettext("The grades of the appraisal are not announced yet"),
-        gettext("Each member then reads their own."),
+        gettext("Members who have an account then read their own."),
     )
     return ToDo(what, note, reverse("appraisal:new", args=[activity_id]), "medal", gettext("Fill in the sheet"))
 

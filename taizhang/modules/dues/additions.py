@@ -142,7 +142,7 @@ def _describe_open_roll(code: str, organization_id: UUID, on: date, members: lis
     payable = (entries.build_ledger().build_schedule(on).list_payable(on, organization_id) for entries in members)
     if any(months and months[0].first <= on for months in payable):
         what = gettext("Party dues of %(month)s") % {"month": labels.describe_month(on)}
-        note = gettext("Members see their payment once you have ticked it.")
+        note = gettext("Members who have an account see their payment once you have ticked it.")
         meets = tuple(filter(None, [find_dues_requirement(on)]))
         yield ToDo(what, note, reverse("dues:roll", args=[code]), ICON, gettext("Tick who paid"), meets=meets)
 
@@ -171,7 +171,7 @@ def _describe_roll(day: date, rows: list[Collecting]) -> Iterator[ToDo]:
             yield ToDo(gettext("Party dues"), gettext("The payments are recorded."), url, ICON)
         else:
             url = f"{reverse('dues:roll', args=[row.organization__code])}?day={day}"
-            note = gettext("Members see their payment once you have ticked it.")
+            note = gettext("Members who have an account see their payment once you have ticked it.")
             yield ToDo(gettext("Party dues"), note, url, ICON, gettext("Tick who paid"))
 
 

@@ -112,6 +112,23 @@ class PasswordForm(forms.Form):
         return cleaned_data
 
 
+class MemberSlipsForm(forms.Form):
+    """The organisation whose members get accounts and slips."""
+
+    organization = forms.ChoiceField(
+        label=_("Organisation"), help_text=_("The members of all branches below it are included.")
+    )
+    again = forms.BooleanField(
+        label=_("Also replace slips that were handed out and not used yet"),
+        help_text=_("Their old codes stop working."),
+        required=False,
+    )
+
+    def __init__(self, data: Any, places: Sequence[tuple[str, str]]) -> None:
+        super().__init__(data)
+        self.fields["organization"].choices = [("", "—"), *places]  # type: ignore[attr-defined]
+
+
 class SlipsForm(forms.Form):
     """The accounts that get slips: by default all that have none."""
 

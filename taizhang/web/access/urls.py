@@ -34,6 +34,7 @@ administrators = [
     path("accounts-admin/", accounts.accounts, name="access_accounts"),
     path("accounts-admin/new/", accounts.new_account, name="access_account_new"),
     path("accounts-admin/slips/", slips.slips, name="access_slips"),
+    path("accounts-admin/slips/members/", slips.member_slips, name="access_member_slips"),
     path("accounts-admin/slips/printed/", slips.print_slips, name="access_slips_printed"),
     path("accounts-admin/<uuid:key>/", accounts.account, name="access_account"),
     path("accounts-admin/<uuid:key>/password/", accounts.password, name="access_account_password"),

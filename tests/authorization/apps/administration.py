@@ -4,6 +4,7 @@ from tests.authorization import nouns
 from tests.authorization.matrix import rows
 
 rows("accounts.manage", "access_accounts", "access_account_new", "access_slips", "access_slips_printed")
+rows("accounts.manage", "access_member_slips")
 rows("accounts.manage", "access_account", "access_account_password", "access_account_closure",
      "access_account_reopening", "access_account_second_factor", keys=nouns.account, over="whole")  # fmt: skip
 rows("accounts.manage", "home_clock")

@@ -85,6 +85,16 @@ def open_accounts_of_holders(*, posts: Sequence[Post], by: Actor) -> list[Accoun
 
 
 @action
+def open_accounts_of_members(*, people: Sequence[Person], by: Actor) -> list[Person]:
+    """Open accounts without a role; return the people who are left out, as they may have one under another record."""
+    likely = find_likely_holders(people)
+    certain = [person for person in people if person.pk not in likely]
+    names = make_usernames([person.name for person in certain])
+    open_accounts(entries=[AccountEntry(person, name) for person, name in zip(certain, names, strict=True)], by=by)
+    return [person for person in people if person.pk in likely]
+
+
+@action
 def reopen_accounts_of_holders(*, posts: Sequence[Post], by: Actor) -> list[Account]:
     """Open the closed accounts of the holders of posts again."""
     accounts = Account.objects.filter(person__in={post.person_id for post in posts})

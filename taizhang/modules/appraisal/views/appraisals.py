@@ -5,12 +5,13 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
-from django.db.models import F
+from django.db.models import F, Q
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.member_accounts import describe_sign_ins
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.ballots.queries import count_turnout, read_results
 from taizhang.domain.ballots.rules import find_objection
@@ -149,7 +150,9 @@ def sheet(request: PageRequest, key: UUID) -> HttpResponse:
 def announcement(request: PageRequest, key: UUID) -> HttpResponse:
     """Announce the grades."""
     appraisal = sheets.announce_grades(appraisal=find_kept_appraisal(request, key), by=request.by)
-    show_message(request, gettext("Announced. Each member can now read their own grade."))
+    text = gettext("Announced. %(sign_ins)s They can read their own grade; tell any others yourself.")
+    sign_ins = describe_sign_ins(Q(organization=appraisal.organization_id), request.by.at)
+    show_message(request, text % {"sign_ins": sign_ins})
     return see_other(_address(appraisal))
 
 

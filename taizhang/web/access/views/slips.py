@@ -7,13 +7,16 @@ from functools import partial
 from uuid import UUID
 
 from django.conf import settings
-from django.db.models import Count
+from django.contrib import messages
+from django.db.models import Count, Q
 from django.http import HttpResponse
 from django.utils import timezone
-from django.utils.translation import pgettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.core.cache import cached_as
 from taizhang.domain.access.actions.accounts import CODE_LIFETIME, create_one_time_codes
+from taizhang.domain.access.actions.staffing import open_accounts_of_members
+from taizhang.domain.access.member_accounts import describe_sign_ins, find_members
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import (
@@ -26,11 +29,14 @@ from taizhang.domain.access.staffing import (
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.typesetting.pdf import SignInSlip, slips_to_pdf
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.access.forms import SlipsForm
+from taizhang.web.access.forms import MemberSlipsForm, SlipsForm
+from taizhang.web.ui.forms import add_refusal
 from taizhang.web.ui.pages import PageRequest, page, render_page
 from taizhang.web.ui.public_address import find_public_address
+from taizhang.web.ui.shortcuts import render_form
 
 LONGEST_CODE = 40
+MOST_SLIPS = 3000  # Hashing their codes must fit into one request.
 
 
 @page(Permission.ACCOUNTS_MANAGE, methods=("GET", "POST"))
@@ -42,15 +48,25 @@ def slips(request: PageRequest) -> HttpResponse:
     if form.is_valid():
         if accounts := list(form.find_accounts(request)):
             return issue_slips(request, accounts)
-        raise Refused(
-            N_("Nobody in this selection is waiting for a sign-in slip."),
-            N_("To replace a slip or a password, open the account's page."),
-            code="access.no-slips",
-        )
+        raise _nobody_waits_error()
     today, now = request.today, request.by.at
     counts = cached_as(("slips", today), partial(_count, today, now), version=str(count_expired_codes(now)))
     context = {"form": form, "address": find_public_address(request), **counts}
     return render_page(request, "access/slips.html", context)
+
+
+@page(Permission.ACCOUNTS_MANAGE, methods=("GET", "POST"))
+def member_slips(request: PageRequest) -> HttpResponse:
+    """Open accounts for the members of a branch or of a whole township, and show their slips."""
+    places = Placement.objects.on(request.today).exclude(parent=None).order_by("path")
+    form = MemberSlipsForm(request.POST or None, list(places.values_list("organization__code", "name")))
+    if form.is_valid():
+        place = places.get(organization__code=form.cleaned_data["organization"])
+        try:
+            return issue_slips(request, _prepare_accounts(request, place, again=form.cleaned_data["again"]))
+        except Refused as refusal:
+            add_refusal(form, refusal)
+    return render_form(request, "access/member_slips.html", form, {"sign_ins": describe_sign_ins(Q(), request.by.at)})
 
 
 def issue_slips(request: PageRequest, accounts: Sequence[Account]) -> HttpResponse:
@@ -85,6 +101,34 @@ def print_slips(request: PageRequest) -> HttpResponse:
     response.headers["Cache-Control"] = "no-store"
     response.headers["Content-Disposition"] = 'attachment; filename="slips.pdf"'
     return response
+
+
+def _prepare_accounts(request: PageRequest, place: Placement, *, again: bool) -> list[Account]:
+    """Open the missing accounts of an organisation's members, and return all of theirs that need a slip."""
+    members = find_members(place.path, request.today)
+    waiting = find_new_accounts(request.today).filter(Q() if again else has_no_slip(request.by.at), person__in=members)
+    newcomers = list(members.filter(account=None).order_by("pk")[: MOST_SLIPS + 1])
+    if len(newcomers) + waiting.count() > MOST_SLIPS:
+        raise Refused(
+            N_("At most {most} slips can be made at once."),
+            N_("Choose the organisations below this one in turn."),
+            code="access.too-many-slips",
+            most=MOST_SLIPS,
+        )
+    if left_out := open_accounts_of_members(people=newcomers, by=request.by):
+        text = gettext("These members get no slip, because they may have an account under another record: %(names)s.")
+        messages.warning(request, text % {"names": gettext(", ").join(person.name for person in left_out)})
+    if accounts := list(waiting):
+        return accounts
+    raise _nobody_waits_error()
+
+
+def _nobody_waits_error() -> Refused:
+    return Refused(
+        N_("Nobody in this selection is waiting for a sign-in slip."),
+        N_("To replace a slip or a password, open the account's page."),
+        code="access.no-slips",
+    )
 
 
 def _build_slips(request: PageRequest, codes: dict[UUID, str]) -> list[SignInSlip]:

@@ -1,0 +1,31 @@
+"""Find the members who may have an account, and count those who can sign in."""
+
+from datetime import date, datetime
+
+from django.contrib.auth.hashers import UNUSABLE_PASSWORD_PREFIX
+from django.db.models import Count, Q, QuerySet
+from django.utils import timezone
+from django.utils.translation import gettext
+
+from taizhang.domain.access.models import Account
+from taizhang.domain.orgs.models import Membership, Person, Placement
+from taizhang.domain.orgs.models.person import Registration
+
+
+def find_members(path: str, on: date) -> QuerySet[Person]:
+    """Find the members at or below a place in the tree, except those who are suspended or expelled."""
+    places = Placement.objects.on(on).filter(path__startswith=path)
+    memberships = Membership.objects.on(on).filter(organization__in=places.values("organization"))
+    people = Person.objects.filter(pk__in=memberships.values("person"))
+    return people.exclude(registration__in=(Registration.SUSPENDED, Registration.EXPELLED))
+
+
+def describe_sign_ins(places: Q, now: datetime) -> str:
+    """Say how many members of the places that meet a condition have a password or a valid slip; one query."""
+    today = timezone.localdate(now)
+    accounts = Account.objects.filter(Q(code_until=None) | Q(code_until__gte=now), is_active=True)
+    usable = accounts.exclude(password__startswith=UNUSABLE_PASSWORD_PREFIX)
+    organizations = Placement.objects.on(today).filter(places).values("organization")
+    memberships = Membership.objects.on(today).filter(organization__in=organizations)
+    counts = memberships.aggregate(members=Count("pk"), able=Count("pk", filter=Q(person__in=usable.values("person"))))
+    return gettext("%(able)s of %(members)s members can sign in.") % counts
