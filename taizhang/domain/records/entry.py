@@ -21,6 +21,7 @@ from taizhang.kernel.quorum import HALF_OR_MORE, MORE_THAN_HALF, Tally, Verdict
 from taizhang.kernel.share import Question, Share
 from taizhang.kernel.tables.vocabulary import choices, plain_word, row_words, says_nothing
 
+LEAST_MEETING = 2  # One person meets every quorum, but holds no meeting.
 REASON_FOR_ABSENCE = Line(N_("Reason for absence"), 80)
 TOPICS = Lines(N_("Topics"), 300, max_items=50, code="records.topics", remedy=N_("Combine some of them."))
 GUESTS = Lines(
@@ -290,9 +291,11 @@ def count_vote(ballot: BallotEntry, voters: tuple[int, int], by: Shares) -> Outc
 
 def check_quorums(pack: PackRules, institutions: Iterable[str], came: int, expected: int) -> list[Verdict]:
     """Check whether enough of those expected came, for institutions that ask it of every meeting, not only votes."""
+    if expected < LEAST_MEETING:
+        return []
     rules = (pack.institution(code).attendance for code in institutions)
     quorums = [rule.quorum for rule in rules if rule.quorum and not rule.quorum_for_votes_only]
-    return [Verdict(Question.PRESENT, share, expected, came) for share in dict.fromkeys(quorums)] if expected else []
+    return [Verdict(Question.PRESENT, share, expected, came) for share in dict.fromkeys(quorums)]
 
 
 def share_as_json(share: Share) -> dict[str, object]:
