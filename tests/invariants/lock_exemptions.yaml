@@ -5,6 +5,7 @@ An action that has a case calls it, or it calls such an action or shares its che
   duties: continue_pack drop_decisions from_decisions fulfil issue_open_duties replan_duties restore_pack
     unfulfil withdraw_pack withdraw_waivers
   learning: offer_course
+  notices: complete_committee
   orgs: appoint_people create_groups create_organizations exempt_people register_people
   points: reverse_sources
   records: submit_records

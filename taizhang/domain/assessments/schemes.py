@@ -42,6 +42,12 @@ def list_series() -> list[list[SchemeVersion]]:
     return list(series.values())
 
 
+def has_main_scheme(day: date) -> bool:
+    """Check whether a main scheme judges organisations on a day, or will from a later one."""
+    versions = (version for version, judges in _published() if judges != MEMBERS and not version.overlay)
+    return any((version.valid_to or date.max) >= day for version in versions)
+
+
 def find_member_version(day: date) -> SchemeVersion | None:
     """Return the scheme that judges members on a day: the latest to start, unless it has ended."""
     return find_latest_version(list_member_versions(), day)

@@ -35,9 +35,13 @@ def find_places_without_recorder(on: date) -> QuerySet[Placement]:
         ~Q(pk=OuterRef("pk")),
         organization__in=grants.exclude(reach=Reach.OWN).values("organization"),
     )
+    return places.exclude(organization__in=own).filter(owes_duties(on), ~Exists(above))
+
+
+def owes_duties(on: date) -> Exists:
+    """Build the condition that the organisation of a row has a duty of a requirement that can still be met."""
     duties = Duty.objects.filter(organization=OuterRef("organization"), standard__isnull=False)
-    owes = Exists(duties.begun(on).unfinished(on).within_reach(on))
-    return places.exclude(organization__in=own).filter(owes, ~Exists(above))
+    return Exists(duties.begun(on).unfinished(on).within_reach(on))
 
 
 @receiver([tree_changed, day_begun])

@@ -43,6 +43,7 @@ class Kind(StrEnum):
     SAMPLE_DRAWN = "sample-drawn"
     SURVEY_OPENED = "survey-opened"
     POLICY_SWITCHED = "policy-switched"
+    COMMITTEE_PROPOSED = "committee-proposed"
     PAPER_ENTERED = "paper-entered"
     SCORE_PREVIEW = "score-preview"
     OBJECTION_RAISED = "objection-raised"

@@ -105,6 +105,9 @@ RULES: Mapping[Kind, Rule] = {
     Kind.SAMPLE_DRAWN: Rule(N_("Records to check"), N_("Records have been drawn for you to check: {about}.")),
     Kind.SURVEY_OPENED: Rule(N_("Survey opened"), N_("People can answer “{about}” until {due_on}. Put up its poster.")),
     Kind.POLICY_SWITCHED: Rule(N_("Policy changed"), N_("The policy “{about}” is now: {state}. Basis: {ground}")),
+    Kind.COMMITTEE_PROPOSED: Rule(
+        N_("Committee proposed"), N_("{name} has sent the names of the committee of {about}.")
+    ),
     Kind.PAPER_ENTERED: Rule(
         N_("Paper entered"),
         N_(

@@ -302,6 +302,8 @@ VERBS: Mapping[str, StrPromise] = {
     "points.post": _("posted points"),
     "points.reverse": _("reversed points"),
     "posts.appoint": _("appointed a person"),
+    "posts.propose": _("proposed the members of a committee"),
+    "posts.complete": _("entered the members of a committee"),
     "posts.appoint-many": _("appointed people"),
     "posts.release": _("released a person from a post"),
     "records.submit": _("submitted a record"),

@@ -6,22 +6,27 @@ from urllib.parse import urlencode
 
 from django.db.models import Exists, OuterRef
 from django.urls import reverse
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
+from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.access.staffing import (
     Task,
     count_columns,
+    count_each,
     find_reviewer_grants,
     find_unstaffed_offices,
     find_waiting,
 )
+from taizhang.domain.assessments.schemes import has_main_scheme
 from taizhang.domain.duties.models import Duty, Pack
 from taizhang.domain.orgs.models import CalendarDay, Membership, Placement
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
+from taizhang.web.access.staffing.gaps import find_gaps, list_gaps
 from taizhang.web.home.step import Step
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
@@ -60,6 +65,14 @@ STEPS = (
         missing=_("Branches without a secretary who has account and role: {count}"),
     ),
     Step(
+        "committees",
+        _("Committees of branches"),
+        _("They come with a roster's column of posts. A branch owes committee meetings only once it has a committee."),
+        Permission.ORGS_EDIT,
+        "/staffing/",
+        gaps=("committees",),
+    ),
+    Step(
         "reviewers",
         _("Staff who review"),
         _("Each office that receives records needs someone who reviews them. A name is enough to add one."),
@@ -70,10 +83,7 @@ STEPS = (
     Step(
         "signed_in",
         _("Sign-in slips"),
-        _(
-            "The system administrator prints them. Each one has a one-time code that the secretary uses to sign "
-            "in for the first time."
-        ),
+        _("The system administrator prints them for secretaries and staff and, if you wish, for all members."),
         Permission.ACCOUNTS_MANAGE,
         "/accounts-admin/slips/",
         after="accounts",
@@ -92,6 +102,24 @@ STEPS = (
         _("After that, duties are issued automatically every night."),
         Permission.DUTIES_ISSUE,
         "/duties/issuances/",
+    ),
+    Step(
+        "recordable",
+        _("Every duty can be recorded"),
+        _(
+            "Committees have duties too. Without a recorder, a roll and a reviewer, "
+            "an organisation loses marks unfairly."
+        ),
+        Permission.ORGS_EDIT,
+        "/staffing/",
+        gaps=("unrecorded", "rolls", "empty", "unreviewed"),
+    ),
+    Step(
+        "scheme",
+        _("Assessment scheme"),
+        _("Without a scheme, no scores or grades are calculated. You can adopt a supplied one."),
+        Permission.SCHEMES_PUBLISH,
+        "/schemes/shipped/",
     ),
     Step(
         "record",
@@ -124,7 +152,7 @@ class ShownStep:
 
 
 def next_steps(request: PageRequest, desk: Desk) -> list[ShownStep]:
-    """Return the steps with their states, for those who may do one; none once a record was approved. One query."""
+    """Return the steps with their states, for those who may do one; none once a record was approved."""
     if not any(desk.may(step.permission) for step in STEPS):
         return []
     progress = _find_progress(request)
@@ -141,7 +169,7 @@ def next_steps(request: PageRequest, desk: Desk) -> list[ShownStep]:
             done[step.key],
             step.url if step.key in available else "",
             step.key == now,
-            step.missing.format(count=missing[step.key]) if missing.get(step.key) else "",
+            _describe_missing(step, missing),
         )
         for step in STEPS
     ]
@@ -181,6 +209,13 @@ def has_no_duties(steps: list[ShownStep]) -> bool:
     return any(step.key == "duties" and not step.done for step in steps)
 
 
+def _describe_missing(step: Step, counts: dict[str, int]) -> str:
+    if step.gaps:
+        gaps = list_gaps()
+        return " · ".join(f"{gaps[key].title}{gettext(': ')}{counts[key]}" for key in step.gaps if counts.get(key))
+    return step.missing.format(count=counts[step.key]) if counts.get(step.key) else ""
+
+
 def _find_progress(request: PageRequest) -> tuple[dict[str, bool], dict[str, int]] | None:
     """Return which steps are done, and how many organisations or people some still lack; None after the last."""
     on, records = request.today, Submission.objects.of_records()
@@ -208,5 +243,10 @@ def _find_progress(request: PageRequest) -> tuple[dict[str, bool], dict[str, int
     if found is None:
         return None
     missing = {key: found[key] for key in lacking}
+    if policy.may(request.account, Permission.ORGS_VIEW, on=on):  # Administrators see only their own step.
+        missing |= count_each(find_gaps(on))
+        found["scheme"] = has_main_scheme(on)
     begun = {"secretaries": found["branches"], "reviewers": found["branches"], "signed_in": found["accounts"]}
-    return found | {key: begun[key] and not count for key, count in missing.items()}, missing
+    begun |= {"committees": found["members"], "recordable": found["duties"]}
+    is_lacking = {step.key: any(map(missing.get, step.gaps or [step.key])) for step in STEPS}
+    return {"scheme": False} | found | {key: begun[key] and not is_lacking[key] for key in begun}, missing

@@ -18,3 +18,4 @@ class Step:
     url: str
     after: str = ""  # the step without which there is nothing to do here
     missing: StrPromise | str = ""  # says how many it still lacks
+    gaps: tuple[str, ...] = ()  # the kinds of gap that keep it open, in place of `missing`

@@ -13,7 +13,7 @@ from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.orgs.actions.people import PersonEntry
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
-from tests.factories import duties, orgs
+from tests.factories import assessments, duties, orgs
 from tests.people import assemble
 from tests.web.district import actor, browser_of, gathering
 
@@ -39,10 +39,10 @@ def steps(account) -> dict[str, bool]:
 def test_the_steps_stand_in_order_and_follow_from_what_there_is(new):
     told = steps(new.district_officer)
     assert list(told) == [
-        "当年节假日", "组织", "党员", "书记和账号", "审核人员", "首次登录条",
-        "制度标准", "首次下达任务", "首次登记", "首次审核",
+        "当年节假日", "组织", "党员", "书记和账号", "支部委员会", "审核人员", "首次登录条",
+        "制度标准", "首次下达任务", "任务都有人记录", "考核方案", "首次登记", "首次审核",
     ]  # fmt: skip
-    assert [name for name, done in told.items() if done] == ["组织", "党员", "首次登录条"]
+    assert [name for name, done in told.items() if done] == ["组织", "党员", "支部委员会", "首次登录条"]
     duties.pack()
     issue_duties(period=MAY, on=DAY, by=duties.actor())
     told = steps(new.district_officer)
@@ -59,6 +59,28 @@ def test_a_step_is_done_only_when_nobody_is_missing(new):
     told = steps(new.district_officer)
     assert (told["书记和账号"], told["审核人员"], told["首次登录条"]) == (True, True, False)
     assert "3人还没有登录条" in browser_of(new.district_officer).get("/").text
+
+
+def test_the_list_names_what_would_make_a_result_unfair(new):
+    for _number in range(3):
+        orgs.person(new.second)
+    duties.pack()
+    issue_duties(period=MAY, on=DAY, by=duties.actor())
+    told = steps(new.district_officer)
+    assert not (told["支部委员会"] or told["任务都有人记录"] or told["考核方案"])
+    page = browser_of(new.district_officer).get("/").text
+    assert "还没有登记支委会的支部：1" in page
+    assert "班子成员不足3人的党委和党总支：4" in page
+
+
+def test_the_office_is_led_to_a_scheme_until_it_has_one(new):
+    duties.pack()
+    officer = browser_of(new.district_officer)
+    assert "/schemes/shipped/" in officer.get("/staffing/summary/").text
+    assert "/schemes/" not in browser_of(new.street_officer).get("/staffing/summary/").text
+    assessments.scheme_version()
+    assert steps(new.district_officer)["考核方案"]
+    assert "/schemes/" not in officer.get("/staffing/summary/").text
 
 
 def test_without_an_office_both_administrators_are_led_to_its_first_account(new):

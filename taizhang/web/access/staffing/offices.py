@@ -6,7 +6,9 @@ from functools import partial
 from typing import Any
 from urllib.parse import urlencode
 
-from django.db.models import Q, QuerySet
+from django.contrib.postgres.expressions import ArraySubquery
+from django.db.models import Count, Q, QuerySet, Window
+from django.db.models.functions import JSONObject
 from django.http import HttpResponse
 from django.urls import reverse
 from django.utils import timezone
@@ -15,6 +17,7 @@ from django.utils.translation import gettext
 from taizhang.core.cache import cached_as
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.staffing import add_staff_member, change_secretary
+from taizhang.domain.access.member_accounts import describe_sign_ins
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ADMINISTRATORS, ROLES
 from taizhang.domain.access.roles import Permission
@@ -22,20 +25,18 @@ from taizhang.domain.access.staffing import (
     Task,
     count_each,
     count_expired_codes,
-    find_branches_without_secretary,
-    find_unstaffed_offices,
     find_waiting,
 )
-from taizhang.domain.duties.waiting import find_places_without_recorder
+from taizhang.domain.assessments.schemes import has_main_scheme
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Placement, Post
+from taizhang.domain.orgs.models import Organization, Placement, Post
 from taizhang.web.access.staffing.forms import SecretaryForm, StaffForm
+from taizhang.web.access.staffing.gaps import Gap, find_gaps, list_gaps
 from taizhang.web.access.staffing.tasks import build_task_lists
 from taizhang.web.orgs.context import organization_url
 from taizhang.web.orgs.forms import FormPage, handle_form
 from taizhang.web.orgs.merges.questions import ask_about_duplicates, with_answer
 from taizhang.web.orgs.views.changes import build_breadcrumbs
-from taizhang.web.ui.lists.paging import cap_rows_at_once
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
 EDIT = Permission.ORGS_EDIT
@@ -81,7 +82,7 @@ def staff(request: PageRequest, code: str) -> HttpResponse:
         return _announce(post)
 
     lead = gettext(
-        "Staff review records and check reports. A person who has no account gets one, with the office's role."
+        "Staff review records, check reports, and record their committee's own gatherings. New staff get an account."
     )
     return handle_form(request, form, _build_page(place, gettext("Add a staff member"), lead, act))
 
@@ -105,11 +106,6 @@ def overview(request: PageRequest) -> HttpResponse:
     """Show where nobody works yet, and who waits for which administrator."""
     place, scope = _find_scope(request)
     lists = build_task_lists(request, (scope,), partial(_find_tasks, scope, request.by.at), MOST_LISTED)
-    unrecorded = find_places_without_recorder(request.today).filter(scope.condition())
-    gaps = {
-        key: cap_rows_at_once(rows.select_related("organization").order_by("path"), MOST_LISTED)
-        for key, rows in {**_find_gaps(scope, request.today), "unrecorded": unrecorded}.items()
-    }
     administrators = Grant.objects.on(request.today).filter(role__in=ADMINISTRATORS, person__account__is_active=True)
     context = {
         "place": place,
@@ -117,7 +113,8 @@ def overview(request: PageRequest) -> HttpResponse:
         "tasks": [task_list for task_list in lists if task_list.lines],
         "administrators": list(administrators.order_by("pk").values("role", "person__name")),
         "roles": ROLES,
-        **gaps,
+        "gaps": _list_places_with_gaps(scope, request.today),
+        "sign_ins": describe_sign_ins(scope.condition(), request.by.at),
     }
     return render_page(request, "access/staffing/overview.html", context)
 
@@ -128,7 +125,13 @@ def summary(request: PageRequest) -> HttpResponse:
     place, scope = _find_scope(request)
     key, now = ("staffing", scope, request.today), request.by.at
     counts = cached_as(key, partial(_count, scope, now), version=str(count_expired_codes(now)))
-    context = {"place": place, "counts": counts, "waiting": sum(counts[task] for task in Task)}
+    may_adopt = policy.may(request.account, Permission.SCHEMES_PUBLISH, on=request.today)
+    context = {
+        "place": place,
+        "gaps": [(gap.title, counts[name]) for name, gap in list_gaps().items() if counts[name]],
+        "waiting": sum(counts[task] for task in Task),
+        "lacks_scheme": may_adopt and not has_main_scheme(request.today),
+    }
     return render_page(request, "access/staffing/summary.html", context)
 
 
@@ -153,7 +156,15 @@ def _find_tasks(scope: policy.Scope, now: datetime) -> dict[Task, QuerySet[Any]]
 
 
 def _find_gaps(scope: policy.Scope, on: date) -> dict[str, QuerySet[Placement]]:
-    return {
-        "offices": find_unstaffed_offices(on).filter(scope.condition()),
-        "branches": find_branches_without_secretary(on).filter(scope.condition()),
-    }
+    return {key: places.filter(scope.condition()) for key, places in find_gaps(on).items()}
+
+
+def _list_places_with_gaps(scope: policy.Scope, on: date) -> list[tuple[Gap, list[dict[str, Any]]]]:
+    """List the gaps that exist, each with its first organisations and their `total`; one query."""
+    row = JSONObject(name="name", code="organization__code", total=Window(Count("pk")))
+    columns = (
+        ArraySubquery(places.order_by("path").values(as_json=row)[:MOST_LISTED])
+        for places in _find_gaps(scope, on).values()
+    )
+    arrays = Organization.objects.order_by().values_list(*columns)[0]  # The ORM cannot select from nothing.
+    return [(gap, places) for gap, places in zip(list_gaps().values(), arrays, strict=True) if places]

@@ -25,7 +25,7 @@
     - {zh: "在[/imports/]依次导入组织、党员和书记名单，用单位现有的表格即可。", en: "In [/imports/], import the lists of organisations, members and secretaries, in that order. You can use the spreadsheets that your office already has."}
     - {zh: "系统管理员在[/accounts-admin/]打印登录条，交给书记。", en: "The system administrator prints the sign-in slips in [/accounts-admin/] and gives them to the secretaries."}
     - {zh: "在[/packs/]看一遍规则，再点“{Issue duties}”。", en: "Read through the rules in [/packs/], then press “{Issue duties}”."}
-    - {zh: "书记登记第一次活动，上级在[/reviews/]审核。", en: "A secretary records the first gathering, and the office above reviews it in [/reviews/]."}
+    - {zh: "按清单补齐班子成员，选用考核方案。书记登记第一次活动，上级在[/reviews/]审核。", en: "Enter the missing committees and adopt a scheme. A secretary records the first gathering, and the office above reviews it in [/reviews/]."}
 
 - code: first-sign-in
   pages: []
