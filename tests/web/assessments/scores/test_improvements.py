@@ -11,7 +11,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores.views.improvements import deadline_text
 from tests.factories import duties
-from tests.web.district import browser_of
+from tests.web.district import browser_of, gathering
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -94,6 +94,13 @@ def test_a_step_has_the_deadline_of_the_home_page_and_calls_the_grace_by_its_nam
     with override("zh-hans"):
         assert deadline_text([duty], date(2018, 6, 30)) == "6月30日前办结；宽限至7月15日"
         assert deadline_text([duty], date(2018, 7, 1)) == "宽限至7月15日"
+
+
+def test_a_duty_that_awaits_review_is_given_no_deadline(schemed):
+    record = gathering(schemed, "L05")
+    duty = Duty.objects.known(TODAY).get(claims__activity=record)
+    with override("zh-hans"):
+        assert deadline_text([duty], TODAY) == "1次已提交，审核通过后计分"
 
 
 def test_a_way_starts_from_the_score_with_nothing_done_and_stays_below_that_with_all_done(secretary):

@@ -308,9 +308,12 @@ def _duty_step(request: PageRequest, rules: PackRules | None, pairs: Sequence[tu
 
 def deadline_text(rows: Sequence[Duty], on: date) -> str:
     """Until when some duties of an institution, the soonest first, can be met: those that are late, then the others."""
-    late = [row for row in rows if row.grace_until < on]
-    ahead = [row for row in rows if row.grace_until >= on]
+    unrecorded = [row for row in rows if not getattr(row, "submitted", False)]  # forecast duties lack the column
+    late = [row for row in unrecorded if row.grace_until < on]
+    ahead = [row for row in unrecorded if row.grace_until >= on]
     parts = []
+    if waiting := len(rows) - len(unrecorded):
+        parts.append(gettext("%(n)s submitted, to be counted after the review") % {"n": waiting})
     if late:
         values = {"n": len(late), "day": format_day(late[0].closes_on, "short")}
         parts.append(
