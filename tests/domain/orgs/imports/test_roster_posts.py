@@ -67,7 +67,7 @@ def test_a_later_roster_adds_posts_once_and_from_today(cast):
 
 
 def test_an_old_roster_does_not_bring_back_a_post_that_has_ended(cast):
-    take(build_roster("组织委员"))
+    take(build_roster("组织委员", starts_on="2018-01-05"))
     end_post(post=cast.unit_branch.posts.get(), on=SEED.on, by=SEED)
     assert "党内职务" in take(build_roster("组织委员", "")).because
     assert list_posts() == set()
