@@ -8,12 +8,14 @@ from uuid import UUID
 from django.db.models import Q, QuerySet
 from django.http import HttpResponse
 
+from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.names import DOT, normal_name
-from taizhang.web.ui.pages import PageRequest, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, find_highest_organization, page, render_page, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.typed_names import NAMED, build_not_one_error, find_meant_organization, match_places
 
@@ -35,6 +37,15 @@ def person_choices(request: PageRequest) -> HttpResponse:
     name = next((name for name in TYPED if request.GET.get(name)), "person")
     offered = suggest_people_in_reach(request, request.GET.get(name, ""), Permission.PEOPLE_VIEW)
     return render_page(request, "orgs/people.html", {"offered": offered, "name": name})
+
+
+def find_recorded_branch(request: PageRequest) -> Placement | None:
+    """Find the first branch for which the user records; a committee for which they record has no members."""
+    place = find_highest_organization(request, Permission.RECORDS_WRITE)
+    if place is None or place.kind in BRANCHES:
+        return place
+    branches = policy.reachable(request.account, Permission.RECORDS_WRITE, on=request.today).branches()
+    return branches.select_related("organization").order_by("path").first()
 
 
 def find_organization_in_reach(request: PageRequest, words: str, permission: Permission) -> Organization:

@@ -46,11 +46,12 @@ from taizhang.modules.appraisal.views.forms import handle_form
 from taizhang.web.ballots.forms import PaperCountForm
 from taizhang.web.ballots.slips import render_slips
 from taizhang.web.ballots.steps import PhoneVote
+from taizhang.web.orgs.lookups import find_recorded_branch
 from taizhang.web.records.lookups import find_record
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
 
 YEARS_OFFERED = 5
 
@@ -58,7 +59,7 @@ YEARS_OFFERED = 5
 @page(VIEW)
 def appraisal_list(request: PageRequest) -> HttpResponseBase:
     """List the appraisals within reach, with their totals."""
-    rows, branch = find_appraisals(request, VIEW).with_totals(), find_highest_organization(request, KEEP)
+    rows, branch = find_appraisals(request, VIEW).with_totals(), find_recorded_branch(request)
     chosen = AppraisalFilter.from_query(request.GET)
     context = {"branch": branch, "begin_url": _find_begin_url(branch, request.today) if branch else ""}
     return render_list(request, build_appraisal_listing(), chosen, rows, options=_offer_years(request), context=context)

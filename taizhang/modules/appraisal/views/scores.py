@@ -24,9 +24,10 @@ from taizhang.modules.appraisal.models import MemberScore, ScoreRound
 from taizhang.modules.appraisal.views.forms import handle_form
 from taizhang.modules.appraisal.views.own import describe_stored_score
 from taizhang.web.assessments.scores.labels import mark
+from taizhang.web.orgs.lookups import find_recorded_branch
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
 
 
 @page(VIEW)
@@ -35,7 +36,7 @@ def round_list(request: PageRequest) -> HttpResponseBase:
     counted = within(request, ScoreRound.objects.all()).annotate(members=Count("scores__units"))
     is_public = Q(closed_at__isnull=False, members__gte=DEFAULT_FEWEST)
     rows = counted.annotate(mean=Case(When(is_public, then=Avg("scores__units"))))
-    context = {"branch": find_highest_organization(request, KEEP), "version": find_member_version(request.on)}
+    context = {"branch": find_recorded_branch(request), "version": find_member_version(request.on)}
     return render_list(request, ROUNDS, BranchFilter.from_query(request.GET), rows, context=context)
 
 

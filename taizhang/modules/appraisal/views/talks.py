@@ -18,9 +18,10 @@ from taizhang.modules.appraisal.lists import TALKS, TalkFilter
 from taizhang.modules.appraisal.lookups import KEEP, VIEW, find_one, find_own_notes
 from taizhang.modules.appraisal.queries import find_talk_status
 from taizhang.modules.appraisal.views.forms import handle_form
+from taizhang.web.orgs.lookups import find_recorded_branch
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.views import render_list
-from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization, page, render_page, within
+from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page, within
 
 
 @page(VIEW)
@@ -30,7 +31,7 @@ def talk_list(request: PageRequest) -> HttpResponseBase:
     rows = (
         within(request, find_talk_status(request.on)).select_related("person").annotate(sort_key=F("person__sort_key"))
     )
-    branch = find_highest_organization(request, KEEP)
+    branch = find_recorded_branch(request)
     if chosen.organization:
         place = find_organization(request, chosen.organization)
         rows, options["organization"] = rows.under(place.path), [(chosen.organization, place.short_name)]

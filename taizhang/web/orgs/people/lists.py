@@ -15,7 +15,7 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.roles import Permission, Role
 from taizhang.domain.access.visibility import read_present_detail
 from taizhang.domain.indicators.conditions import Dimension, build_filter
 from taizhang.domain.indicators.frames import Frame
@@ -28,6 +28,7 @@ from taizhang.domain.orgs.models.person import Ground, Standing
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.periods import Span, full_years
 from taizhang.web.orgs.context import day_context
+from taizhang.web.orgs.lookups import find_recorded_branch
 from taizhang.web.orgs.people import branch
 from taizhang.web.orgs.people.calls import find_own_branches
 from taizhang.web.orgs.people.labels import (
@@ -118,7 +119,8 @@ def _asks_for_branch(request: PageRequest) -> bool:
 
 
 def _list_views(request: PageRequest, current: str) -> list[dict[str, Any]]:
-    if not policy.may(request.account, KEEP, on=request.today):
+    is_secretary = Role.SECRETARY in policy.roles(request.account, request.today)  # It saves them a query.
+    if not policy.may(request.account, KEEP, on=request.today) or not (is_secretary or find_recorded_branch(request)):
         return []
     labels = {BRANCH: gettext("Party life this year"), REGISTER: gettext("Register of members")}
     return [{"label": label, "url": f"?view={view}", "current": view == current} for view, label in labels.items()]

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.urls import reverse
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
@@ -74,6 +75,15 @@ def test_the_secretary_of_a_committee_without_an_office_records_for_it(town):
     person = orgs.person(town.first)
     browser_of(town.street_officer).post(f"/organizations/{town.community.code}/committee/", {"secretary": person.pk})
     assert list_recorded_for(person) == [town.community.code]
+
+
+def test_the_pages_of_a_branch_are_offered_to_a_committees_recorder_only_for_their_branch(town):
+    clerk = browser_of(add_staff(town, town.street))
+    assert "view=branch" not in clerk.get("/people/").text
+    assert reverse("appraisal:papers", args=[town.street.code]) not in clerk.get("/appraisals/").text
+    access.grant(town.recorder, Role.RECORDER, town.community, Reach.OWN)
+    assert "view=branch" in browser_of(town.recorder).get("/people/").text
+    assert reverse("appraisal:papers", args=["HJ1"]) in browser_of(town.recorder).get("/appraisals/").text
 
 
 def test_a_recorder_who_joins_the_office_gets_only_the_missing_role(town):
