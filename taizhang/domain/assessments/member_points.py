@@ -38,6 +38,13 @@ def is_scored(period: Period) -> bool:
     return version is not None and version.period_kind == period.kind
 
 
+def counts_activity_points(day: date) -> bool:
+    """Check whether what a gathering of a day earns its members is part of their points."""
+    period = find_scored_period(day.year, day)
+    version = find_member_version(period.first) if period else None
+    return version is None or LEDGER_MEASURE in load_scheme_file(version).scheme.measures
+
+
 def explain_activity_points(period: Period) -> str:
     """Say how the sum of the ledger relates to a member's points; empty if no scheme is in force."""
     version = find_member_version(period.first)

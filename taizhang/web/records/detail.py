@@ -19,6 +19,7 @@ from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import has_reviewer
+from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
@@ -302,7 +303,11 @@ class RecordDetail:
 
     @cached_property
     def points(self) -> list[Points]:
-        """What it brought, or what it would bring."""
+        """What it brought, or what it would bring; members' points only if they count."""
+        lines = self._list_points()
+        return lines if counts_activity_points(self.activity.held_on) else [line for line in lines if not line.people]
+
+    def _list_points(self) -> list[Points]:
         if self.activity.submission.state == State.APPROVED:
             return find_posted_points(self.activity, self.pack)
         there = {

@@ -16,6 +16,7 @@ from taizhang.core.cache import cached
 from taizhang.core.inputs import serialize_inputs
 from taizhang.core.language import active_language, in_words
 from taizhang.core.statements import prepare, prepare_all
+from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
@@ -277,6 +278,11 @@ class FormPage:
     def name_of(self, code: str) -> str:
         """Return the short name of an institution."""
         return institution_names(self.pack, [code])[0]
+
+    @property
+    def points_each(self) -> int:
+        """What each person present would earn; nothing under a scheme for members that does not add these points."""
+        return self.preview.points_each if self.preview and counts_activity_points(self.day) else 0
 
     @property
     def shares(self) -> Shares:

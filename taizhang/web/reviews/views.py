@@ -11,6 +11,7 @@ from django.utils.translation import gettext, ngettext
 
 from taizhang.core.cache import watch_tables
 from taizhang.core.statements import prepare
+from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.records.actions.reviews import (
     approve_records,
@@ -179,6 +180,7 @@ def approvals(request: PageRequest) -> HttpResponse:
     doubtful = {key for key, activity in records.items() if summaries[activity.pk].doubt}
     preview = preview_approvals(keys, request.by, doubtful)
     context: dict[str, Any] = {"found": preview, "records": records, "summaries": summaries}
+    context["members_earn"] = all(map(counts_activity_points, {row.held_on for row in preview.gatherings}))
     context["conditions"] = QueueFilter.carried(request.GET)
     return render_page(request, "reviews/approvals.html", context)
 

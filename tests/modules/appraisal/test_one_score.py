@@ -42,6 +42,17 @@ def test_the_points_open_their_gatherings_and_name_the_other_sum(shown):
     assert "活动分只作记录，不加进积分" in page
 
 
+@pytest.mark.parametrize("has_scheme", [True, False])
+def test_a_record_promises_members_only_points_that_count(request, db, has_scheme):
+    town = request.getfixturevalue("shown").town if has_scheme else request.getfixturevalue("town")
+    secretary = browser_of(town.secretary)
+    sent = {"organization": "HJ1", "institutions": "L05", "held_on": "2018-05-16"}
+    preview = secretary.post("/records/preview/", sent).text
+    record = secretary.post("/records/new/?organization=HJ1", sent, follow=True).text
+    assert "+2" in preview  # The branch earns its own points in both cases.
+    assert ("每人" in preview, "每人" in record) == (not has_scheme, not has_scheme)
+
+
 def test_others_see_that_number_or_none(shown):
     def describe(account) -> str:
         request = request_of(account, local_time("2018-12-26 10:00"))

@@ -15,6 +15,7 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.policy import Scope
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.burden.cost import RECORDS_SOURCE, SECONDS_PER_INPUT, Work, add_efforts
 from taizhang.domain.duties.forecast import build_forecast_id
 from taizhang.domain.duties.models import Duty
@@ -236,6 +237,8 @@ def corrections(request: PageRequest, key: UUID) -> FileResponse:
 
 def _shown(sent: PaperUpload) -> dict[str, Any]:
     sheets = [{**sheet, "held": _day(sheet)} for sheet in sent.seen]
+    for sheet in sheets:
+        sheet["members_earn"] = sheet["held"] is not None and counts_activity_points(sheet["held"])
     fresh = [sheet for sheet in sheets if sheet["becomes"] in ("new", "revised")]
     return {
         "upload": sent,
