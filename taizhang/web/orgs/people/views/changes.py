@@ -48,7 +48,7 @@ from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import UNPROCESSABLE
-from taizhang.web.ui.pages import PageRequest, page, render_page
+from taizhang.web.ui.pages import PageRequest, page, render_page, within
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 FormData = dict[str, Any]
@@ -201,7 +201,8 @@ def update_from_form(request: PageRequest, person: Person, said: FormData) -> No
 def registration(request: PageRequest) -> HttpResponse:
     """Enter a person as member of a branch; sending the form twice enters one."""
     registered: list[Person] = []
-    initial = {"id": uuid7(), "starts_on": request.today, "organization": request.GET.get("organization", "")}
+    branch = request.GET.get("organization") or _name_only_branch(request)
+    initial = {"id": uuid7(), "starts_on": request.today, "organization": branch}
     form = RegistrationForm(request.POST or None, request, initial=initial)
     ask_about_locked_days(form, day_field="starts_on")
     if form.is_valid() and (question := ask_about_duplicates(request, build_entry(form.cleaned_data))):
@@ -213,6 +214,13 @@ def registration(request: PageRequest) -> HttpResponse:
         return gettext("%(name)s has been entered in the register.") % {"name": registered[0].name}
 
     return handle_form(request, form, _build_registration_page(act, lambda: f"/people/{registered[0].pk}/"))
+
+
+def _name_only_branch(request: PageRequest) -> str:
+    """Name the branch in which the user may register people, if there is only one."""
+    kinds = [kind for kind, rule in KIND_RULES.items() if rule.members]
+    names = list(within(request, Placement.objects.filter(kind__in=kinds)).values_list("name", flat=True)[:2])
+    return names[0] if len(names) == 1 else ""
 
 
 def _build_registration_page(act: Callable[[FormData], str], then: Callable[[], str]) -> FormPage:

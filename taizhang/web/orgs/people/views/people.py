@@ -19,8 +19,10 @@ from taizhang.domain.points.balances import person_balance
 from taizhang.domain.records.models import STANDING_STATES, Attendance, Presence
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import Refused
+from taizhang.web.additions import read_lines
 from taizhang.web.orgs.context import day_context, url_on_day
 from taizhang.web.orgs.merges.lookups import find_successor_address, list_alike
+from taizhang.web.orgs.people.additions import member_page
 from taizhang.web.orgs.people.calls import may_call
 from taizhang.web.orgs.people.endings import describe_ending, format_registration
 from taizhang.web.orgs.people.labels import SEX_LABELS, SHORT_GROUND_LABELS, STANDING_LABELS
@@ -63,6 +65,7 @@ def _describe_person(request: PageRequest, found: Person) -> dict[str, Any]:
         "alike": list_alike(request, found) if heading["may_edit"] else [],
         "items": list_record_items(found, now, request.on),
         "now": now,
+        "added": read_lines(member_page.collect(request, now)) if now else [],
         "note": _note(now),
         "memberships": [(row, STANDING_LABELS[Standing(row.standing)]) for row in memberships],
         "posts": _list_placed(Post.objects.filter(person=found), request),
