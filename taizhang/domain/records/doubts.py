@@ -3,8 +3,9 @@
 A doubt refuses nothing and is not stored. It only keeps the record out of a bulk approval until it is chosen.
 """
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import Any
 from uuid import UUID
 
@@ -26,6 +27,7 @@ MOST_KINDS = 7  # A full theme day has a general meeting, groups, a lecture, a v
 WITHOUT_TOPICS = (TALK, BIRTHDAYS, DUES)  # Names or amounts are all that such a record states.
 PARTS = ("has_ballots", "has_decisions", "has_files", "has_void_ballot", "shares_day")
 OPENING = 40  # The first characters of a text show whether it says anything.
+RulesOfDay = Callable[[date], PackRules | None]
 
 
 @dataclass(frozen=True, kw_only=True, slots=True)
@@ -61,18 +63,17 @@ def describe_doubts(doubts: Sequence[Refused]) -> str:
     return gettext("%(clauses)s.") % {"clauses": capfirst(clauses)}
 
 
-def find_stored_doubts(activities: Collection[Any]) -> dict[UUID, list[Refused]]:
+def find_stored_doubts(activities: Collection[Any], find_rules: RulesOfDay) -> dict[UUID, list[Refused]]:
     """Find the doubts about records that were loaded `with_parts()`; one query if any shares its day with another."""
     sharing = [activity for activity in activities if activity.shares_day]
     twins = find_duplicates(sharing) if sharing else {}
-    packs = PacksByDay.load()
     return {
-        activity.pk: find_doubts(_read_facts(activity, twins.get(activity.pk, ())), packs.on(activity.held_on))
+        activity.pk: find_doubts(_read_facts(activity, twins.get(activity.pk, ())), find_rules(activity.held_on))
         for activity in activities
     }
 
 
-def load_doubts(activities: Collection[Activity]) -> dict[UUID, list[Refused]]:
+def load_doubts(activities: Collection[Activity], find_rules: RulesOfDay) -> dict[UUID, list[Refused]]:
     """Find the doubts about the rows of a list, which were loaded without their parts."""
     by_id = {activity.pk: activity for activity in activities}
     if not by_id:
@@ -81,13 +82,13 @@ def load_doubts(activities: Collection[Activity]) -> dict[UUID, list[Refused]]:
     for key, *values in rows.order_by().values_list("pk", *PARTS).fetch_tuples():
         for name, value in zip(PARTS, values, strict=True):
             setattr(by_id[key], name, value)
-    return find_stored_doubts(activities)
+    return find_stored_doubts(activities, find_rules)
 
 
 def find_doubtful_submissions(submission_ids: Collection[UUID]) -> set[UUID]:
     """Find those of some submissions that wait and are doubtful."""
     activities = list(Activity.objects.waiting().filter(submission_id__in=submission_ids).with_parts())
-    doubts = find_stored_doubts(activities)
+    doubts = find_stored_doubts(activities, PacksByDay.load().on)
     return {activity.submission_id for activity in activities if doubts[activity.pk]}
 
 

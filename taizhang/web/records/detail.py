@@ -22,7 +22,7 @@ from taizhang.domain.access.staffing import has_reviewer
 from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.packs import PackRules, find_pack
 from taizhang.domain.duties.queries import list_current_duties
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.names import office_name, placement
@@ -212,7 +212,7 @@ class RecordDetail:
     activity: Activity
 
     @cached_property
-    def pack(self) -> PackFile | None:
+    def pack(self) -> PackRules | None:
         """The rules of the day it was held."""
         return find_pack(self.activity.held_on)
 
@@ -226,7 +226,7 @@ class RecordDetail:
         """What is doubtful about it, until it is approved or withdrawn."""
         if self.activity.submission.state not in (State.SUBMITTED, State.RETURNED):
             return ""
-        return describe_doubts(find_stored_doubts([self.activity])[self.activity.pk])
+        return describe_doubts(find_stored_doubts([self.activity], lambda _day: self.pack)[self.activity.pk])
 
     @cached_property
     def named(self) -> bool:
@@ -305,7 +305,9 @@ class RecordDetail:
     def points(self) -> list[Points]:
         """What it brought, or what it would bring; members' points only if they count."""
         lines = self._list_points()
-        return lines if counts_activity_points(self.activity.held_on) else [line for line in lines if not line.people]
+        if not getattr(self.activity, "has_scheme", True) or counts_activity_points(self.activity.held_on):
+            return lines
+        return [line for line in lines if not line.people]
 
     def _list_points(self) -> list[Points]:
         if self.activity.submission.state == State.APPROVED:

@@ -25,7 +25,8 @@ class RecordSummary(NamedTuple):
 def summarize_records(rows: Iterable[Activity]) -> dict[UUID, RecordSummary]:
     """Summarise records that were loaded with their submissions."""
     activities, packs = list(rows), PacksByDay.load()
-    doubts = load_doubts([activity for activity in activities if activity.submission.state == State.SUBMITTED])
+    waiting = [activity for activity in activities if activity.submission.state == State.SUBMITTED]
+    doubts = load_doubts(waiting, packs.on)
     return {
         activity.pk: RecordSummary(_describe_content(activity, packs), describe_doubts(doubts.get(activity.pk, ())))
         for activity in activities
