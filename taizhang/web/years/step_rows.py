@@ -42,7 +42,7 @@ class StepRows:
         if self.closing.is_district and (self.facts.assessments or self._is_to_be_assessed):
             rows.append(self._report(Step.ANNOUNCE))
         rows += [self._statistical_return(), self._archive()]
-        rows = [_advise_waiting(row, self) for row in map(self._allow_skipping, rows)]
+        rows = [_advise_waiting(_allow_skipping(self.closing, self.facts, row), self) for row in rows]
         return [_build_review_row(waiting, self.facts, is_over=self._is_over), *rows]
 
     def find_pending(self) -> Pending:
@@ -106,7 +106,7 @@ class StepRows:
     def _lock(self) -> Row:
         step, stages = Step.LOCK, {assessment.stage: assessment.id for assessment in self.facts.assessments}
         if is_done(step, self.facts):
-            return self._describe_lock()
+            return _describe_lock(self.closing, self.facts)
         if not self.closing.is_district:
             return _build_row(step, State.ABOVE, gettext("The year is not locked yet."))
         if not self._is_over:
@@ -125,14 +125,6 @@ class StepRows:
         )
         return _build_row(step, State.OPEN, note, button)
 
-    def _describe_lock(self) -> Row:
-        seal = self.facts.seals[0]
-        note = add_author(gettext("The year is locked"), seal.by_name, seal.at)
-        if seal.source_id != build_lock_id(self.closing.desk.place.organization_id, self.closing.year):
-            return _build_row(Step.LOCK, State.DONE, note)
-        unlocking = Button(pgettext("year end", "Unlock"), self.closing.build_url("years:unlocking"), {})
-        return _build_row(Step.LOCK, State.DONE, note, unlocking)
-
     def _report(self, step: Step) -> Row:
         if report := self.facts.find_report(REPORT_KINDS[step]):
             url, note = reverse("reports:report", args=[report.id]), str(REPORT_NOTES[report.state])
@@ -145,8 +137,11 @@ class StepRows:
         button = Button(pgettext("year end", "Draft it"), url)
         if self._is_over:
             return _build_row(step, State.OPEN, gettext("Its numbers are calculated for you."), button)
+        if self.today.month == DECEMBER:
+            note = gettext("It can be drafted now. Its numbers are complete once the year has ended.")
+            return _build_row(step, State.OPEN, note, button)
         note = gettext("It can be drafted from 1 December. Its numbers are complete once the year has ended.")
-        return _build_row(step, State.LATER, note, *([button] if self.today.month == DECEMBER else []))
+        return _build_row(step, State.LATER, note)
 
     def _statistical_return(self) -> Row:
         url = reverse("statistics:statistics", args=[self.closing.desk.code], query={"year": self.closing.year})
@@ -179,18 +174,28 @@ class StepRows:
         note = gettext("This can be done from {day}.").format(day=format_day(self.closing.new_year_on))
         return _build_row(step, State.LATER, note)
 
-    def _allow_skipping(self, row: Row) -> Row:
-        """Show the decision to skip a step that is not done, or offer it."""
-        if row.anchor == Step.ASSESS and self.facts.assessments:
-            return row  # one that has begun is finished
-        decision = self.facts.find_decision(Subject.STEP, row.anchor)
-        if decision and row.state is not State.DONE:
-            note = add_author(gettext("It is left out for this year"), decision.by_name, decision.at)
-            return replace(row, state=State.SKIPPED, note=note, buttons=[offer_revocation(self.closing, decision)])
-        if row.state is not State.OPEN:
-            return row
-        skip = Button(gettext("Leave this step out"), self.closing.build_url("years:skipping"), {"step": row.anchor})
-        return replace(row, buttons=[*row.buttons, skip])
+
+def _describe_lock(closing: OfficeYear, facts: YearFacts) -> Row:
+    seal = facts.seals[0]
+    note = add_author(gettext("The year is locked"), seal.by_name, seal.at)
+    if seal.source_id != build_lock_id(closing.desk.place.organization_id, closing.year):
+        return _build_row(Step.LOCK, State.DONE, note)
+    unlocking = Button(pgettext("year end", "Unlock"), closing.build_url("years:unlocking"), {})
+    return _build_row(Step.LOCK, State.DONE, note, unlocking)
+
+
+def _allow_skipping(closing: OfficeYear, facts: YearFacts, row: Row) -> Row:
+    """Show the decision to skip a step that is not done, or offer it."""
+    if row.anchor == Step.ASSESS and facts.assessments:
+        return row  # one that has begun is finished
+    decision = facts.find_decision(Subject.STEP, row.anchor)
+    if decision and row.state is not State.DONE:
+        note = add_author(gettext("It is left out for this year"), decision.by_name, decision.at)
+        return replace(row, state=State.SKIPPED, note=note, buttons=[offer_revocation(closing, decision)])
+    if row.state is not State.OPEN:
+        return row
+    skip = Button(gettext("Leave this step out"), closing.build_url("years:skipping"), {"step": row.anchor})
+    return replace(row, buttons=[*row.buttons, skip])
 
 
 def _advise_waiting(row: Row, steps: StepRows) -> Row:

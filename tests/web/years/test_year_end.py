@@ -146,6 +146,7 @@ def test_a_settled_row_says_who_decided_and_can_be_undone(county):
 def test_a_district_without_a_yearly_scheme_locks_its_year_and_a_street_sees_that(county, settings):
     office, street = browser_of(county.district_officer), browser_of(county.street_officer)
     assert "2019年1月1日起可以办理" in read_row(office, "lock")
+    assert "待办 现在可以先起草" in read_row(office, "report")
     office.post("/year-end/locking/")
     assert not Seal.objects.exists()
 
