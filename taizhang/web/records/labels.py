@@ -9,6 +9,8 @@ from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.core.language import in_words
+from taizhang.domain.assessments.deadlines import find_missed_assessment
+from taizhang.domain.assessments.models import Stage
 from taizhang.domain.duties.late_changes import (
     Effect,
 )
@@ -26,13 +28,14 @@ from taizhang.domain.records.attendance import (
 )
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import ABSENCE_REASONS, ABSENT_CODE, OTHER_CODE, Absence, get_absence_code
-from taizhang.domain.records.models import Presence
+from taizhang.domain.records.models import Activity, Presence
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import Move, State
 from taizhang.web.duties.labels import describe_missed
-from taizhang.web.ui.formats import format_period
+from taizhang.web.ui import clock
+from taizhang.web.ui.formats import format_day, format_period
 from taizhang.web.ui.late_changes import describe_effect
 
 STATES: dict[str, tuple[StrPromise, str]] = {
@@ -177,6 +180,25 @@ def name_themes(activities: Sequence[Any]) -> None:
     packs = PacksByDay.load()
     for activity in activities:
         activity.theme_name = theme_name(packs.on(activity.held_on), activity.theme)
+
+
+def describe_missed_assessment(path: str, duties: Iterable[Duty], revised: Activity | None) -> str:
+    """Say that a record comes too late for the results of a period, and what its author can do; else nothing."""
+    now = clock.now()
+    assessment = find_missed_assessment(path, duties, revised.recorded_at if revised else now, now.date())
+    if assessment is None:
+        return ""
+    if assessment.stage == Stage.PREVIEW and now.date() <= assessment.objections_until:
+        words = gettext(
+            "This record enters the ledger, but is too late for the assessment of {period}. "
+            "You can object on the page of your score until {day}."
+        )
+    else:
+        words = gettext(
+            "This record enters the ledger, but is too late for the assessment of {period}. "
+            "To have it counted, ask the assessing office for a correction."
+        )
+    return words.format(period=format_period(assessment.period), day=format_day(assessment.objections_until))
 
 
 def describe_lock(path: str | None, held_on: date, duties: Iterable[Duty] = ()) -> str:
