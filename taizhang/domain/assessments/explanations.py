@@ -80,7 +80,9 @@ class ExplainedScore:
 
     def _because(self) -> list[str]:
         """Return the reason for the grade, if the rule gave it."""
-        return [graded(self.scheme, self.stands, self.graded, active_language())] if self.graded and self.grade else []
+        if self.graded is None or self.stands is None:
+            return []
+        return [graded(self.scheme, self.stands, self.graded, active_language())]
 
 
 def explain_score(code: str, period: Period, on: date) -> ExplainedScore:

@@ -42,6 +42,11 @@ def graded(
     """Explain the grade of a mark; with its rank only if ranking is switched on and the group is large enough."""
     if units is None:
         return localize(lang, zh="没有得分，不定等次", en="No mark, hence no grade")
+    if not its.grade:
+        zh = f"计分任务不足{scheme.fewest_duties}项，只计得分，不定等次"
+        return localize(
+            lang, zh=zh, en=f"The score rests on fewer than {scheme.fewest_duties} duties, so it has no grade"
+        )
     by_mark = _describe_line if as_prose else _by_mark
     phrases = [by_mark(scheme, units, its, lang), *_by_veto(scheme, its, lang), *_by_share(scheme, its, lang)]
     if ranked and its.rank is not None:

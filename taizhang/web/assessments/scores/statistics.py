@@ -163,7 +163,7 @@ def trend_chart(trend: Trend, name: str = "") -> dict[str, Any]:
 
 
 def _mark_of_month(place: Placement, score: OrganizationScore, scheme: Scheme | None, month: Period) -> int | None:
-    tree = scheme.trees.get(place.category) if scheme else None
+    tree = scheme.find_tree(place.category, place.kind) if scheme else None
     return evaluate(tree, score.facts, month).units if tree else None
 
 

@@ -15,6 +15,7 @@ from taizhang.domain.assessments.models import Stage
 from taizhang.domain.duties.models import Duty, Explanation, Waiver
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.records.actions.reviews import approve_records
+from taizhang.kernel.ids import uuid7
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
@@ -128,6 +129,27 @@ def test_a_committee_that_is_loaded_alone_has_the_duties_of_its_branches(schemed
     owed = Duty.objects.in_period(APRIL).filter(organization__in=[schemed.first, schemed.second]).count()
     table = facts.load_only([schemed.community.pk], 2018, MAY.last, measures=["duties_below"])
     assert table.facts(0).read("duties_below", APRIL) == Measure(1, owed)
+
+
+@pytest.mark.parametrize(("day", "remedy"), [(5, ""), (6, "到得分页提出"), (25, "请联系考核单位更正")])
+def test_the_form_says_when_a_record_no_longer_counts(schemed, settings, day, remedy):
+    close(schemed)
+    settings.TODAY = date(2018, 5, day)
+    typed = {"id": uuid7(), "organization": "HJ1", "institutions": "L02", "held_on": "2018-04-20", "title": "支委会"}
+    page = browser_of(schemed.secretary).post(reverse("records:preview"), typed).text
+    assert ("不再计入2018年4月考核" in page) is bool(remedy)
+    assert remedy in page
+
+
+@pytest.mark.parametrize(("owed", "grade"), [(["L02"], ""), (["L02", "L05"], "poor")])
+def test_a_month_of_one_duty_has_a_score_but_no_grade(schemed, owed, grade):
+    Duty.objects.in_period(APRIL).filter(organization=schemed.first).exclude(institution__in=owed).delete()
+    assessment = close(schemed)
+    own = result(assessment, schemed.first)
+    assert (own.units, own.grade) == (0, grade)
+    assert result(assessment, schemed.second).group_size == len(owed)
+    page = browser_of(schemed.secretary).get("/scores/HJ1/2018-M04/").text
+    assert ("计分任务不足2项" in page) is (not grade)
 
 
 def test_every_kind_but_the_branches_is_judged_as_a_committee():

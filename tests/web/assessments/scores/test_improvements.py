@@ -50,7 +50,13 @@ def test_the_page_of_the_score_fetches_them(secretary):
 
 
 def test_an_office_without_a_mark_reads_that_nothing_lifts_it(schemed):
-    assert "都升不了等次" in read(browser_of(schemed.street_officer), "/scores/ways/?organization=410103010&kind=month")
+    address = "/scores/ways/?organization=410103010&kind=month&on=2018-05-02"
+    assert "都升不了等次" in read(browser_of(schemed.street_officer), address)
+
+
+def test_a_committee_is_lifted_by_the_duties_of_its_branches(schemed):
+    page = read(browser_of(schemed.street_officer), "/scores/ways/?organization=410103010&kind=month")
+    assert "下级党组织办完尚未完成的任务后" in page
 
 
 @pytest.mark.parametrize("kind", ["month", "quarter", "year"])

@@ -25,6 +25,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import UNCAPPED, ByCount, ByRate, ByVotes, Effect, Score, ceiling, evaluate
 from taizhang.kernel.scoring.changing import Gain, Gained, Lift, OpenItem, Rescoring, Way, duty, on_top, ways
 from taizhang.kernel.scoring.grading import Graded
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING
 from taizhang.kernel.scoring.telling import way
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.lookups import VIEW
@@ -36,7 +37,8 @@ from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 ATTENDANCE, KEY_TASKS = "attendance", "mark:key_tasks"
-GROWING = (ATTENDANCE, KEY_TASKS, "points")  # what these came to so far is not their end before the period is over
+# What these came to so far is not their end before the period is over.
+GROWING = (ATTENDANCE, KEY_TASKS, "points", DUTIES_BELOW, REVIEWING)
 # Who decides, by how a measure begins; the first that fits.
 DECIDED_BY_OTHERS: tuple[tuple[str, StrPromise], ...] = (
     ("mark:key_tasks", _("to be done by your organisation, then marked by the office above")),
@@ -46,6 +48,8 @@ DECIDED_BY_OTHERS: tuple[tuple[str, StrPromise], ...] = (
     ("review:", _("decided by a vote at the review meeting")),
     ("recount:", _("decided by the on-site check")),
     ("attendance", _("if the same number are expected again and all attend")),
+    (DUTIES_BELOW, _("if the organisations below meet their open duties")),
+    (REVIEWING, _("if as many records come again and all are reviewed in time")),
     ("points", _("increases as more records are approved")),
 )
 
@@ -113,11 +117,11 @@ def _missing(node: ByCount, read: Measure | None) -> int:
 
 
 def _to_the_whole(measure: str, read: Measure | None) -> tuple[int, int]:
-    """Return the maximum gain of a rate: all if it was not marked, as many again for attendance, else the rest."""
+    """Return the maximum gain of a rate: all if it was not marked, as many again if misses stay, else the rest."""
     if read is None:
         return 1, 1
     remaining = max(0, read.denominator - read.numerator)
-    return (read.denominator if remaining else 0,) * 2 if measure == ATTENDANCE else (remaining, 0)
+    return (read.denominator if remaining else 0,) * 2 if measure in (ATTENDANCE, REVIEWING) else (remaining, 0)
 
 
 @dataclass(frozen=True, slots=True)
@@ -204,7 +208,8 @@ def find_improvements(request: PageRequest, place: Placement, found: Organizatio
 
     What counts is how the period will end, so the months to come are included.
     """
-    score = evaluate(found.scheme.trees[place.category], found.facts, found.period)
+    tree = found.scheme.find_tree(place.category, place.kind) or found.scheme.trees[place.category]
+    score = evaluate(tree, found.facts, found.period)
     open_, judged = _open_duties(request, place, found.period), find_open_items(score, request.on)
     facts = Gained(found.facts, [gain for each in open_ if each.due_on > request.on for gain in _missed_gains(each)])
     missed, judged_items = evaluate(score.node, facts, found.period), [item for _leaf, item in judged]

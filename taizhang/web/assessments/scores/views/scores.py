@@ -123,12 +123,12 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
         "overridden": result is not None and units != score.units,
         "grade": labels.grade_name(found.scheme, grade),
         "because": graded(found.scheme, units, calculated, active_language(), as_prose=True)
-        if calculated and grade
+        if calculated and units is not None
         else "",
         "bands": grade_lines(found.scheme, grade),
         "compared": compare_score(place, found, score),
         "beyond": labels.next_band(found.scheme.bands, units)
-        if calculated and calculated.index == calculated.natural
+        if calculated and grade and calculated.index == calculated.natural
         else None,
         "scheme_title": scheme_title(found.version),
         "ranked": result is not None and may_rank(request),
