@@ -49,6 +49,12 @@ def select_begun_duties(first_day: date) -> DutyQuerySet:
     return Duty.objects.filter(has_begun, last_on__gte=month, standard__isnull=False).exclude(occurrence__regex=DAY_KEY)
 
 
+def select_settled_duties(choice: BegunChoice) -> DutyQuerySet:
+    """Select those of them that a choice has waived or taken as done."""
+    is_settled = Q(waiver__because=choice.because) | Q(fulfilment__source_kind=PAPER_SOURCE)
+    return select_begun_duties(choice.first_day).filter(is_settled)
+
+
 @cached
 def _load_choice() -> BegunChoice:
     entry = AuditEntry.objects.filter(verb=CHOICE_VERB, subject_id=None).not_undone().latest("number")

@@ -64,6 +64,18 @@ def find_unissued_months(on: date) -> list[Period]:
     return [month for month in list_months_in_use(on) if not any(period.contains(month) for period in periods)]
 
 
+def list_skipped_months(since: date) -> list[Period]:
+    """List the months from a day to the first month that an office left out when it issued earlier ones."""
+    first_day, periods, _has_choice = _load_issuances()
+    if first_day is None:
+        return []
+    months = (
+        month for year in range(since.year, first_day.year + 1) for month in Period.of_year(year).split(Kind.MONTH)
+    )
+    earlier = (month for month in months if since <= month.last < first_day)
+    return [month for month in earlier if not any(period.contains(month) for period in periods)]
+
+
 @cached
 def _load_issuances() -> _Issuances:
     """Load what was issued from the audit trail: duties cannot tell, as none need begin in a month that was issued."""

@@ -1,7 +1,7 @@
 """Calculate terms for an organisation. Every page, form, report and endpoint gets its numbers here."""
 
 from collections import defaultdict
-from collections.abc import Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -64,6 +64,13 @@ class Calculation:
         if (term.code, days) not in self._columns:
             self.load([(term, days)])
         return self._columns[term.code, days].read(areas)
+
+    def call_once(self, find_start: Callable[[], date]) -> date:
+        """Find the day since which some data are complete, sharing the answer with the frames."""
+        if (find_start,) not in self._answers:
+            self._answers[find_start,] = find_start()
+        day: date = self._answers[find_start,]
+        return day
 
     def add_up(self, selections: Sequence[Selection]) -> list[Sums]:
         """Calculate selections of one subject."""

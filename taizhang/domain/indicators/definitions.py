@@ -14,7 +14,7 @@ from taizhang.domain.access.policy import Scope
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.indicators.conditions import Dimension, Where
 from taizhang.domain.indicators.frames import Frame, Viewer
-from taizhang.domain.indicators.movements import find_roster_start
+from taizhang.domain.indicators.movements import find_register_start
 from taizhang.domain.indicators.unit import Amount, Unit
 
 ALL_ROWS = "all"
@@ -102,7 +102,7 @@ class Subject:
     limit_scope: Callable[[Viewer, Scope], Scope] | None = None  # where a permission alone is not enough
     # Calculates the rows by a rule that SQL cannot express. `select` then only serves conditions and titles.
     load: Callable[[Frame], Iterable[Line]] | None = None
-    find_start: Callable[[], date] = find_roster_start  # the day since which its data are complete
+    find_start: Callable[[], date] = find_register_start  # the day since which its data are complete
     adjust: Callable[[Frame], Frame] | None = None  # changes the days that are asked for, or refuses them
     is_stock: bool = False  # whether it is counted on a day, rather than over a period
     adds_up: bool = True  # whether the number of an organisation is the sum of those of its parts

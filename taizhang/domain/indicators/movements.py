@@ -8,12 +8,14 @@ from itertools import pairwise
 from typing import Any, NamedTuple, Self
 from uuid import UUID
 
-from django.db.models import Exists, Min, OuterRef, Q, Subquery, Value
+from django.db.models import Exists, OuterRef, Q, Subquery, Value
 from django.db.models.functions import Coalesce, NullIf
 from django.utils.functional import cached_property
+from django.utils.timezone import localdate
 
+from taizhang.core.actor import Channel
 from taizhang.core.cache import cached
-from taizhang.core.models import AuditSubject
+from taizhang.core.models import AuditEntry, AuditSubject
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.indicators.places import AS_CHILD
 from taizhang.domain.orgs.fields import ONE_DAY
@@ -173,10 +175,33 @@ class CountedYear:
                     yield later.build_change(label, later.arrival, later.first)
 
 
-@cached(Membership._meta.db_table, *TREE_TABLES)
 def find_roster_start() -> date:
     """Find the first day on which members are known; without any, that of the tree."""
-    return Membership.objects.aggregate(day=Min("starts_on"))["day"] or first_day() or date.min
+    return _load_starts()[0]
+
+
+def find_register_start() -> date:
+    """Find the day since which changes are recorded: that on which the first members were entered.
+
+    A roster is dated back to the district's start day, but it lacks everybody who left before it was entered.
+    """
+    return _load_starts()[1]
+
+
+@cached(Membership._meta.db_table, *TREE_TABLES)
+def _load_starts() -> tuple[date, date]:
+    """Load both days. Generated data bring their history with them, so they are complete from the first."""
+    members = AuditSubject.objects.filter(entry=OuterRef("pk"), subject_id__in=Membership.objects.values("person"))
+    enters_members = (
+        Q(verb="people.register", organization_id__isnull=False)
+        | Q(verb="people.register-many", details__memberships__gt=0)
+        | Q(Q(verb=IMPORT_VERB), Exists(members))
+    )
+    entry = AuditEntry.objects.filter(enters_members).order_by("number")[:1]
+    columns = {"at": Subquery(entry.values("at")), "channel": Subquery(entry.values("channel"))}
+    row = Membership.objects.annotate(**columns).order_by("starts_on").values_list("starts_on", *columns).first()
+    start, at, channel = row or (first_day() or date.min, None, None)
+    return start, start if at is None or channel == Channel.SEED else max(start, localdate(at))
 
 
 def _load_memberships(rows: Any) -> list[Any]:

@@ -41,7 +41,7 @@ NO_DETAILS = _("The details that it needs have not been recorded.")
 class Note(NamedTuple):
     """A sentence about what a number covers. `term` counts the rows that it speaks of, if there are such."""
 
-    kind: str  # gap, since, running, locked, partial, unknown, or the code of a remark's indicator
+    kind: str  # gap, since, derived, running, locked, partial, unknown, or the code of a remark's indicator
     text: str
     term: Term | None = None
 
@@ -178,6 +178,9 @@ class Number(NamedTuple):
     def _describe_days(self) -> Iterator[Note]:
         frame = self.frame
         if self.term.subject.is_stock:
+            if self.term.subject.code == "members" and self.gap is None and frame.day < self.column.since:
+                text = gettext("It is derived from the roster of {day}, which lacks those who had left by then.")
+                yield Note("derived", text.format(day=date_format(self.column.since)))
             return
         if frame.days.first < self.column.since:
             text = gettext("The records begin on {day}; earlier days are not covered in full.")

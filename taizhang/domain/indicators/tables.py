@@ -76,7 +76,7 @@ class Table:
             notes += [
                 _attribute(note, describe_days(number.frame.days))
                 for note in number.notes
-                if note.kind in ("gap", "since")
+                if note.kind in ("gap", "since", "derived")
             ]
         return list({note.text: note for note in (*self._describe_total(), *notes)}.values())
 

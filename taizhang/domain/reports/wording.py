@@ -22,6 +22,7 @@ from taizhang.domain.reports.fields.scope import (
     FieldValues,
     Subject,
 )
+from taizhang.domain.reports.fields.starts import START_FIELD, list_stated_days
 from taizhang.domain.reports.fields.tables import find_parameters, name_table
 from taizhang.domain.reports.typesetting.document import (
     Block,
@@ -144,7 +145,9 @@ def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
         blocks = drop_empty_headings(wording.blocks, [tuple(writer.block(block)) for block in wording.blocks])
         title = plain_text(writer.runs(wording.title, {}, ""))
         printed = [writer.citations[key] for key in list_cited_keys(blocks)]
-        coverage = describe_coverage(printed, fields.of, has_tables=any(map(find_parameters, wording.blocks)))
+        stated_days = list_stated_days(fields.scope) if START_FIELD in list_fields(wording) else ()
+        has_tables = any(map(find_parameters, wording.blocks))
+        coverage = describe_coverage(printed, fields.of, has_tables=has_tables, stated_days=stated_days)
         return FilledWording(title, blocks, writer.citations, coverage, tuple(writer.withheld_tables))
 
 
@@ -225,7 +228,7 @@ class _Writer:
                 return
         if text.startswith(IF_ANY) and FIELD.search(text):
             text = text.removeprefix(IF_ANY)
-            if not self._counts_something(text):
+            if not self._counts_something(text) or any(map(self._is_unfounded, FIELD.findall(text))):
                 return
         for line, place in self._repeated(text):
             yield Paragraph(_drop_units(_drop_zero_clauses(self.runs(text, line, place))), block.level)
@@ -233,6 +236,11 @@ class _Writer:
     def _counts_something(self, text: str) -> bool:
         values = (self._read(field, line) for line, _place in self._repeated(text) for field in FIELD.findall(text))
         return any(isinstance(value, CountedNumber) and value.rows for value in values)
+
+    def _is_unfounded(self, field: str) -> bool:
+        """Check whether a field is a rate of something that was not kept here."""
+        group = find_group(field, self.fields.of)
+        return bool(field.endswith(".rate") and group and group.is_kept and not group.is_kept(self.fields.scope))
 
     def _rows(self, row: tuple[tuple[Run, ...], ...]) -> Iterator[tuple[tuple[Run, ...], ...]]:
         for line, place in self._repeated("".join(map(plain_text, row))):

@@ -1,8 +1,10 @@
 """The study of members as fields of documents."""
 
+from dataclasses import replace
 from functools import cache
 
-from taizhang.domain.reports.fields.scope import FieldGroup, build_counted_group
+from taizhang.domain.reports.fields.scope import FieldGroup, Scope, build_counted_group
+from taizhang.kernel.periods import Period
 
 
 @cache
@@ -14,4 +16,11 @@ def build_study_fields() -> FieldGroup:
         "rate": ("达标率", "share who reached them"),
         "trained": ("参加培训班", "members at courses"),
     }
-    return build_counted_group("教育培训", "study", parts, "study.{}")
+    return replace(build_counted_group("教育培训", "study", parts, "study.{}"), is_kept=_has_hours_of_year)
+
+
+def _has_hours_of_year(scope: Scope) -> bool:
+    """Check whether any hours were recorded, and could be since January; the target is that of the whole year."""
+    year = Period.of_year(scope.tree_on.year)
+    hours = scope.calculation.read(scope.catalogue.parse("study.hours"), year)
+    return bool(hours.part) and hours.column.since.replace(day=1) <= year.first

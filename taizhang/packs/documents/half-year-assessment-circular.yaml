@@ -12,6 +12,7 @@ longest: 2000
 title: 关于{{period.name}}基层党建工作考核情况的通报
 text: |
   按照《{{assessment.scheme}}》，对{{period.name}}基层党建工作进行了考核。现将有关情况通报如下。
+  统计范围：{{start.text}}
   一、基本情况
   参加考核的党组织共{{assessment.judged}}个。考核依据为日常工作记录，没有要求基层另报材料。
   二、考核等次

@@ -9,6 +9,7 @@ number: 第{serial}期
 longest: 1500
 title: "{{office.short}}{{period.name}}观摩情况"
 text: |
+  统计范围：{{start.text}}
   一、本季度情况
   {{period.name}}，各级党组织开展活动{{gatherings.held}}场，到会{{gatherings.present}}人次；应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项。
   二、看到的做法

@@ -12,6 +12,7 @@ longest: 2000
 title: 关于{{period.name}}度基层党建工作考核结果的通报
 text: |
   按照《{{assessment.scheme}}》，对{{period.name}}度基层党建工作进行了考核。现将有关情况通报如下。
+  统计范围：{{start.text}}
   一、基本情况
   参加考核的党组织共{{assessment.judged}}个。考核依据为日常工作记录，没有要求基层另报材料。
   二、考核等次
@@ -20,7 +21,7 @@ text: |
   以下按隶属次序排列，不是排名。
   【表：最高等次名单】
   四、任务完成情况
-  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。
+  {{counted.days}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。
   五、有关事项
   各党组织可在系统中查看本单位的得分、依据和提升办法；对结果有疑问的，可在系统中提出。
 tables:

@@ -12,6 +12,7 @@ longest: 5000
 title: "{{office.short}}{{period.name}}度基层党建工作总结"
 text: |
   现将{{office.short}}{{period.name}}度基层党建工作情况总结如下。
+  统计范围：{{start.text}}
   一、党组织和党员队伍情况
   截至{{period.until}}，{{office.short}}下辖党组织{{organizations.all}}个，其中党支部{{organizations.branches}}个，党总支{{organizations.general}}个，党委{{organizations.committees}}个。共有党员{{membership.all}}名，其中正式党员{{membership.formal}}名、预备党员{{membership.probationary}}名。
   （如有）本年新建或划入党组织{{organizations.added}}个，撤并或划出{{organizations.gone}}个。
@@ -19,8 +20,8 @@ text: |
   （如有）另有{{movements.entered}}名原有党员于本年录入系统，不计为转入。
   二、主要工作情况
   （一）制度落实和组织生活
-  （如有）各级党组织本年应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
-  （如有）本年开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次，到会率{{gatherings.attendance}}。
+  （如有）各级党组织{{counted.days}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
+  （如有）{{counted.days}}开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次，到会率{{gatherings.attendance}}。
   【表：各项制度完成情况】
   （二）党员教育培训
   （如有）有年度学时要求的党员{{study.expected}}名，已达到要求的{{study.met}}名，达标率{{study.rate}}。

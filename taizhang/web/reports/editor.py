@@ -26,6 +26,7 @@ from taizhang.domain.reports.wording import (
     Wording,
     build_key,
     is_optional,
+    list_fields,
     parse_paragraph,
     strip_line,
     table_marker,
@@ -177,7 +178,8 @@ def _read_headings(report: Report) -> Iterator[tuple[str, str]]:
     period = Period.parse(report.period)
     known_on = find_known_day(report.org_path, period, timezone.localdate(report.as_of))  # type: ignore[attr-defined]
     reader = FieldReader(Scope(place, period, known_on))
-    for group in HEADING_GROUPS:
+    counted = ["counted"] if "counted.days" in list_fields(report_wording(report)) else []
+    for group in (*HEADING_GROUPS, *counted):
         yield from ((f"{group}.{part}", str(value)) for part, value in reader.lines(group)[0].items())
 
 

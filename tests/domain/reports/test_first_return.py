@@ -4,6 +4,7 @@ from datetime import date
 
 import pytest
 
+from taizhang.core.actor import Actor
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.statistics.returns import load_annual_return
@@ -23,6 +24,16 @@ def test_the_rosters_of_the_first_year_are_neither_admissions_nor_transfers(sett
     expected = {"before": 2, "recruited": None, "entered": 1, "moved_in": 1, "total": 4, "org_before": 2}
     assert {code: first.sheet.lines[0].numbers.get(code) for code in expected} == expected
     assert not first.faults and not earlier.sheet.lines[0].numbers
+
+
+@pytest.mark.usefixtures("own_database")
+def test_the_opening_stock_is_derived_from_the_day_of_the_import(settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    top = orgs.organization(Kind.DISTRICT, founded_on=date(2018, 1, 1))
+    orgs.branch(orgs.street(top), name="汇金社区第一支部")
+    offering.take(offering.workbook(offering.member(1)), by=Actor("孙丽", orgs.NOW))
+    first = load_annual_return(placement(top, orgs.DAY), 2018, orgs.DAY)
+    assert (first.days.opening, first.sheet.derived_from) == (date(2018, 1, 1), orgs.DAY)
 
 
 @pytest.mark.django_db

@@ -210,4 +210,5 @@ def test_a_first_year_says_when_its_records_begin_and_counts_no_collection_as_a_
     by = hand(at=datetime(2019, 1, 8, tzinfo=UTC))
     report = actions.draft_report(kind="yearly-report", office=town.street, period=Period.of_year(2018), by=by)
     assert "开展各类活动1场" in "".join(list_printed(report))
-    assert "2018年4月1日" in list_printed(report)[-1]
+    assert "2018年4月1日" in list_printed(report)[1]
+    assert "自4月1日起" in browser_of(town.street_officer).get(report.get_absolute_url()).text

@@ -2,13 +2,11 @@
 
 from datetime import timedelta
 
-from django.db.models import Q
-
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil
 from taizhang.domain.duties.actions.waivers import lock_duties
-from taizhang.domain.duties.begun_periods import PAPER_SOURCE, BegunChoice, Treatment, select_begun_duties
+from taizhang.domain.duties.begun_periods import PAPER_SOURCE, BegunChoice, Treatment, select_settled_duties
 from taizhang.domain.duties.explanations import Explanation, handed_in
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Waiver
 from taizhang.domain.duties.seals import leave_out_locked
@@ -34,8 +32,7 @@ def apply_choice(choice: BegunChoice, duties: DutyQuerySet, by: Actor) -> int:
 
 def revoke_choice(choice: BegunChoice, by: Actor) -> DutyQuerySet:
     """Revoke the waivers and fulfilments that a choice has made; return the duties that are owed again."""
-    is_settled = Q(waiver__because=choice.because) | Q(fulfilment__source_kind=PAPER_SOURCE)
-    duties = _lock_changeable(select_begun_duties(choice.first_day).filter(is_settled), by)
+    duties = _lock_changeable(select_settled_duties(choice), by)
     Waiver.objects.filter(duty__in=duties, because=choice.because).take_back(by)
     Fulfilment.objects.filter(duty__in=duties, source_kind=PAPER_SOURCE).take_back(by)
     return duties

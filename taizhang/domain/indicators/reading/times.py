@@ -6,6 +6,7 @@ from datetime import date
 
 from taizhang.domain.indicators.definitions import Subject
 from taizhang.domain.indicators.frames import Days
+from taizhang.domain.indicators.movements import find_register_start, find_roster_start
 from taizhang.domain.indicators.query import COMPARISONS, LAST_YEAR, PERIODS, find_earlier, name_days
 from taizhang.domain.indicators.reading.grammar import get_pattern
 from taizhang.domain.indicators.reading.lexicon import Entry, Trait
@@ -108,7 +109,10 @@ class TimeReader:
 
     def _reach_back(self, span: Span) -> Days:
         """Extend some days to the year in which the records begin."""
-        starts = (subject.find_start() for subject in self.subjects)
+        finders = {subject.find_start for subject in self.subjects}
+        if find_register_start in finders:  # Such rows can be dated back as far as the roster.
+            finders.add(find_roster_start)
+        starts = (find() for find in finders)
         year = min((span.first.year, *(start.year for start in starts if start != date.min)))
         return name_days(Span(date(year, 1, 1), span.last))
 

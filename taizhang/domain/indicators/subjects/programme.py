@@ -13,7 +13,7 @@ from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import EITHER, Condition, Dimension, lazy_words
-from taizhang.domain.indicators.movements import find_roster_start
+from taizhang.domain.indicators.movements import find_register_start
 from taizhang.domain.indicators.return_form import load_return_form
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Membership
@@ -29,7 +29,7 @@ def find_records_start() -> date:
     first_member = Membership.objects.order_by("starts_on").values("starts_on")[:1]
     duties = Duty.objects.filter(standard__isnull=False).order_by("due_on")
     days = duties.values_list("due_on", Subquery(first_member)).first()
-    return max(days[0].replace(day=1), days[1] or date.min) if days else find_roster_start()
+    return max(days[0].replace(day=1), days[1] or date.min) if days else find_register_start()
 
 
 def build_categories(catalogue: Catalogue) -> Dimension:

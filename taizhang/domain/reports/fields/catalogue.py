@@ -30,6 +30,7 @@ from taizhang.domain.reports.fields.scope import (
     Scope,
     Subject,
 )
+from taizhang.domain.reports.fields.starts import build_start_fields
 from taizhang.domain.reports.fields.tables import PrintedTable, name_table, read_query
 from taizhang.domain.reports.typesetting.document import Chart
 from taizhang.kernel.errors import N_, Refused
@@ -51,6 +52,7 @@ FIELD_GROUPS: dict[str, FieldGroup] = {
         read_period,
     ),
     "office": FieldGroup("单位", "office", {"name": ("全称", "name"), "short": ("简称", "short name")}, read_office),
+    **build_start_fields(),
     **GATHERING_FIELDS,
     **DUTY_FIELDS,
     **ITEM_FIELDS,

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
+from datetime import date
 
 from taizhang.domain.indicators.frames import Days
 from taizhang.domain.indicators.listings import list_keys
@@ -75,14 +76,19 @@ class CountedGroup:
         return self._scope.calculation.read(term, self._scope.find_days(term), portion.area if portion else None)
 
 
-def describe_coverage(printed: Iterable[CountedNumber], of: Subject, *, has_tables: bool) -> str:
+def describe_coverage(
+    printed: Iterable[CountedNumber], of: Subject, *, has_tables: bool, stated_days: Collection[date] = ()
+) -> str:
     """Say what the printed numbers cover, except for what the document states itself; empty if nothing is left."""
     numbers = {cited.noted.term.code: cited.noted for cited in printed if cited.noted}
     silent = ("locked",) if of is Subject.OFFICE else ("locked", "running")
     labels = defaultdict[str, dict[str, str]](dict)  # by the kind of note and its text
     for number in numbers.values():
         for note in number.notes:
-            if note.kind not in silent and not (note.term and note.term.code in numbers):
+            is_stated = (
+                note.term.code in numbers if note.term else note.kind == "since" and _is_stated(number, stated_days)
+            )
+            if note.kind not in silent and not is_stated:
                 is_own = note.kind in ("gap", "unknown") or number.term.during or (note.term and note.term.filters)
                 text = f"{number.term.label}：{note.text}" if is_own else note.text
                 labels["" if is_own else note.kind].setdefault(text, str(number.term.subject.label))
@@ -93,3 +99,8 @@ def describe_coverage(printed: Iterable[CountedNumber], of: Subject, *, has_tabl
     )
     about = "（正文）" if has_tables else ""  # Inserted tables have notes of their own.
     return sentences and f"{NOTE_START}{about}：{sentences}"
+
+
+def _is_stated(number: Number, days: Collection[date]) -> bool:
+    """Check whether the document has said since when a number of its own period is complete."""
+    return not number.term.during and number.column.since in days

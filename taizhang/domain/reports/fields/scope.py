@@ -129,6 +129,7 @@ class FieldGroup:
     terms: Mapping[str, str] = field(default_factory=dict)
     split: Callable[[Scope], Iterable[Portion]] | None = None  # lists the lines in which its terms repeat
     shown_if: tuple[str, ...] = ()  # the parts of which one must count something for a line to be printed
+    is_kept: Callable[[Scope], bool] | None = None  # whether its rates mean enough for a conditional paragraph
 
 
 def build_counted_group(

@@ -19,7 +19,7 @@ def compare_with_previous(scope: Scope) -> Sequence[FieldValues]:
     parse = scope.catalogue.parse
     period = scope.period
     opening = scope.calculation.read(parse("members.before"), period)
-    if opening.frame.day > period.first or not opening.part:
+    if opening.column.since > period.first or not opening.part:
         return []
     pairs = {name: [(parse(code), period) for code in codes] for name, codes in STOCKS.items()}
     pairs |= {name: [(parse(code), period), (parse(code), period.previous)] for name, code in FLOWS.items()}
@@ -27,8 +27,8 @@ def compare_with_previous(scope: Scope) -> Sequence[FieldValues]:
     lines: list[FieldValues] = []
     for name, pair in pairs.items():
         now, before = (scope.calculation.read(*wanted) for wanted in pair)
-        # The total of a part of a year would mislead.
-        is_comparable = name in STOCKS or before.term.is_ratio or before.column.since <= period.previous.first
+        # A part of a year would mislead.
+        is_comparable = name in STOCKS or before.column.since <= period.previous.first
         if is_comparable and (before.part or before.whole):
             earlier = replace(cite(before, f"{name}：上期"), noted=None)
             lines.append({"name": name, "now": cite(now, f"{name}：本期"), "before": earlier})

@@ -20,7 +20,7 @@ from taizhang.core.time_limits import limit_analysis
 from taizhang.core.workbooks import create_workbook
 from taizhang.domain.duties.corrections import Aspect, describe_correction
 from taizhang.domain.duties.seals import Seal, find_seal
-from taizhang.domain.indicators.movements import TOTAL, CountedYear
+from taizhang.domain.indicators.movements import TOTAL, CountedYear, find_register_start
 from taizhang.domain.indicators.return_form import (
     Numbers,
     ReturnFault,
@@ -33,6 +33,7 @@ from taizhang.domain.indicators.return_form import (
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.models import AnnualReturn
 from taizhang.domain.reports.statistics.counts import ReturnCount, Unit
+from taizhang.domain.reports.typesetting.document import format_day
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.tables.cells import CellError, Sheet, cell_text, filled, is_blank
@@ -47,6 +48,7 @@ CHECK_MARK = "核对"  # the hidden sheet that identifies the return and its con
 YEAR_PATTERN = re.compile(r"(19|20)\d\d")
 LARGEST_NUMBER = 10**7  # members: more than any province has
 COLUMNS_ON_PAPER = 30  # of one A3 sheet
+DERIVED = "上年底总数为推算数：名册自{day}起在系统中管理，此前的增减不完整。"
 DISCLAIMER = "根据本系统的名册算出，供核对正式年报时参考，不是正式年报。"
 
 
@@ -67,6 +69,7 @@ class ReturnSheet:
     year: int
     lines: Sequence[ReturnLine]
     note: str = field(default="", compare=False)  # that its members were corrected after the lock
+    derived_from: date | None = field(default=None, compare=False)  # the day of a roster that is younger than the year
 
     @property
     def digest(self) -> str:
@@ -149,7 +152,9 @@ def load_annual_return(place: Placement, year: int, today: date) -> AnnualReturn
     faults = [*find_faults(by_code), *compare_with_last_year(by_code, last)]
     seal = find_seal(place.path, Period.of_year(year)) if year < today.year else None
     note = describe_correction(seal, place.path, [Aspect.PARTICULARS, Aspect.HISTORY]) if seal else ""
-    return AnnualReturnView(ReturnSheet(place.organization.code, year, lines, note), days, faults, kept_of.get(year))
+    since = find_register_start()
+    sheet = ReturnSheet(place.organization.code, year, lines, note, since if since > date(year, 1, 1) else None)
+    return AnnualReturnView(sheet, days, faults, kept_of.get(year))
 
 
 def find_holding_seal(saved: AnnualReturn | None) -> Seal | None:
@@ -176,7 +181,12 @@ def _write_sheet(book: Any, page: Any, sheet: ReturnSheet, tables: Sequence[Retu
     """Write a line for each organisation, and fit the print to the paper."""
     codes = [column.code for table in tables for column in table.columns]
     title = f"{sheet.lines[0].name}{sheet.year}年党内统计年报 {sheet.note}".strip()
-    page.merge_range(0, 0, 0, len(codes) + 1, title, book.add_format({"bold": True, "size": 14}))
+    if sheet.derived_from and not empty:
+        title += "\n" + DERIVED.format(day=format_day(sheet.derived_from))
+        page.set_row(0, 40)
+    page.merge_range(
+        0, 0, 0, len(codes) + 1, title, book.add_format({"bold": True, "size": 14, "text_wrap": "\n" in title})
+    )
     _write_headings(book, page, tables)
     text = book.add_format({"num_format": "@", "border": 1})
     number = book.add_format({"num_format": "0", "border": 1})

@@ -1,0 +1,63 @@
+"""Say from which day a document counts, if the district began to keep its records within the period."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from django.db.models import F
+
+from taizhang.domain.duties.begun_periods import find_choice, select_settled_duties
+from taizhang.domain.duties.months import list_skipped_months
+from taizhang.domain.indicators.movements import find_register_start
+from taizhang.domain.indicators.subjects.programme import find_records_start
+from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, FieldGroup, FieldValues, Scope
+from taizhang.domain.reports.typesetting.document import format_day
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import join_periods
+
+START_FIELD = "start.text"
+LEFT_OUT = "部分任务的周期在系统启用前已经开始，按免办处理，不计入应完成数。"
+ON_PAPER = "部分任务的周期在系统启用前已经开始，以纸质台账为准，计入已完成数。"
+
+
+def build_start_fields() -> dict[str, FieldGroup]:
+    """Build the statement, which a complete period does not have, and the short name of the counted days."""
+    return {
+        "start": FieldGroup(
+            "统计范围", "start of the records", {"text": ("说明", "statement")}, _read_start, many=True
+        ),
+        "counted": FieldGroup("统计时段", "days counted", {"days": ("名称", "name")}, _name_days),
+    }
+
+
+def list_stated_days(scope: Scope) -> tuple[date, date]:
+    """Return the days that the statement names: since when records, and all other data, are complete."""
+    return scope.calculation.call_once(find_records_start), scope.calculation.call_once(find_register_start)
+
+
+def _read_start(scope: Scope) -> Sequence[FieldValues]:
+    text = "".join(_list_sentences(scope))
+    return [{"text": text}] if text else []
+
+
+def _list_sentences(scope: Scope) -> Iterator[str]:
+    records, register = list_stated_days(scope)
+    period = scope.period
+    if period.first < records:
+        yield f"任务和活动自{format_day(records)}起统计，不是{'全年' if period.kind is Kind.YEAR else '整期'}数据。"
+    if skipped := [month for month in list_skipped_months(records) if period.contains(month)]:
+        yield f"{join_periods(skipped, DOCUMENT_LANGUAGE, period.year)}没有下达任务，记录不完整。"
+    if choice := find_choice():  # The rows decide, since a locked period keeps an earlier choice.
+        settled = select_settled_duties(choice).in_period(period).placed(F("due_on")).under(scope.place.path)
+        if settled.filter(waiver__isnull=False).exists():
+            yield LEFT_OUT
+        if settled.filter(waiver__isnull=True).exists():
+            yield ON_PAPER
+    if period.first < register:
+        yield f"党员名册自{format_day(register)}起在系统中管理，此前的党员变动和其他工作记录不完整。"
+
+
+def _name_days(scope: Scope) -> FieldValues:
+    since = find_records_start()  # The editor asks with a place that has only names, and so no calculation.
+    if scope.period.first < since <= scope.period.last:
+        return {"days": f"自{since.month}月{since.day}日起"}
+    return {"days": "本年" if scope.period.kind is Kind.YEAR else "本期"}
