@@ -47,7 +47,7 @@ def test_an_author_types_in_the_report_itself(district, live: str, page: Page):
     enter(page, live, author.username)
     page.goto(f"{live}/reports/{report.pk}/")
     text = page.get_by_role("textbox", name="正文")
-    problems, plans = (text.locator("[data-hint]").nth(number) for number in range(2))
+    problems, plans = (text.locator("[data-hint]").nth(number) for number in (1, 2))
 
     plans.click()
     page.evaluate(

@@ -32,6 +32,7 @@ from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reports.fields.annexes import move_long_tables
 from taizhang.domain.reports.fields.catalogue import FieldReader
 from taizhang.domain.reports.fields.printouts import attendance_rolls
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, Scope, Subject
@@ -54,7 +55,7 @@ from taizhang.kernel.periods import Period
 KINDS_FOLDER = Path(packs.__file__).parent / "documents"
 REQUIRED_KEYS = ("document", "name", "about", "form", "mark", "title", "text")
 SIGNED_KEYS = ("number", "longest")  # of signed documents
-OPTIONAL_KEYS = ("of", "period", "titled", "ahead", "early", "items", "results", "addressees", "tables")
+OPTIONAL_KEYS = ("of", "period", "titled", "ahead", "early", "items", "results", "annexes", "addressees", "tables")
 LONGEST_WORDING = 20_000  # characters of a file's wording
 
 
@@ -85,10 +86,13 @@ class DocumentKind:
     addressees: str
     longest: int  # characters: burden rule 13; zero for a printout, which no one is asked to read
     wording: Wording
+    annexes: bool = False  # its long tables follow the text
 
     def due(self, on: date) -> Period:
         """Return the period whose document is due on a day: the current one if it can be written, else the last."""
         running = Period.containing(on, self.period)
+        if self.early and self.period is Kind.MONTH:  # It can be written all month, but is due afterwards.
+            return running.previous
         return running if self.opens_on(running) <= on else running.previous
 
     def opens_on(self, period: Period) -> date:
@@ -163,6 +167,7 @@ def _read_kind(root: Cursor) -> DocumentKind | None:
         addressees=root.at("addressees").text(60) if root.at("addressees").given else "",
         longest=root.at("longest").whole(100, 5000) if signed else 0,
         wording=wording,
+        annexes=root.at("annexes").given and root.at("annexes").flag(),
     )
 
 
@@ -222,7 +227,7 @@ def compose_document(kind: DocumentKind, wording: Wording, scope: Scope) -> tupl
         issuer = find_nearest_place(issuer.organization_id, written_on)
     mark = kind.mark.replace("{office}", issuer.short_name).replace("{name}", issuer.name)
     document = Document(kind.form, mark, filled.title, blocks, addressees=kind.addressees, signed_by=issuer.name)
-    return document, filled
+    return move_long_tables(document, scope) if kind.annexes else document, filled
 
 
 def build_citations(report: Report, filled: FilledWording) -> list[Citation]:

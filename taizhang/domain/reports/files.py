@@ -66,7 +66,7 @@ def build_proof_sheet(report: Report) -> Document:
             code="reports.unsigned",
         )
     document: Document = unpack_document(report.content)
-    cited, printed = _list_cited(report, document), set(list_cited_keys(document.blocks))
+    cited, printed = _list_cited(report, document), set(list_cited_keys(document.all_blocks))
     listed = _number_table([citation for citation in cited if citation.key in printed or citation.rows])
     blocks = (_proof_note(report, cited), *([listed] if listed.rows else []), _code_block(report))
     head = Document(Form.BULLETIN, document.mark, PROOF_TITLE, blocks, document.number)
@@ -75,7 +75,7 @@ def build_proof_sheet(report: Report) -> Document:
 
 def _list_cited(report: Report, document: Document) -> list[Citation]:
     """List the numbers of a report in reading order; those that are not printed come last."""
-    order = {key: place for place, key in enumerate(list_cited_keys(document.blocks))}
+    order = {key: place for place, key in enumerate(list_cited_keys(document.all_blocks))}
     return sorted(report.citations.all(), key=lambda citation: order.get(citation.key, len(order)))
 
 

@@ -9,9 +9,9 @@ from django.db.models import QuerySet
 
 from taizhang.core.cache import cached
 from taizhang.domain.assessments.models import Assessment
+from taizhang.domain.indicators.subjects.programme import find_records_start
 from taizhang.domain.orgs.kinds import Kind as Organization
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.orgs.names import first_day
 from taizhang.domain.reports.documents import DocumentKind
 from taizhang.domain.reports.models import KeyItem, Report, ReportQuerySet
 from taizhang.domain.reports.states import ReportMove
@@ -32,12 +32,12 @@ def list_periods(kind: DocumentKind, offices: Collection[str], on: date) -> list
         published = Assessment.objects.filter(organization__code__in=offices, published_at__isnull=False)
         assessed = {Period.parse(code) for code in published.values_list("period", flat=True)}
         return sorted((period for period in assessed if period.kind is kind.period), reverse=True)
-    period, begun = kind.due(on), first_day() or on
+    period, begun = kind.due(on), min(find_records_start(), on)
     periods: list[Period] = []
     while period.last >= begun and len(periods) < MOST_PERIODS:
         periods.append(period)
         period = period.previous
-    if kind.ahead:  # the current period stays the one that is proposed
+    if kind.opens_on(kind.due(on).next) <= on:  # The period that is due stays the one that is proposed
         periods.insert(1, kind.due(on).next)
     return periods
 

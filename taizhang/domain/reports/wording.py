@@ -173,12 +173,7 @@ def is_optional(line: str) -> bool:
 
 def restore_optional(wording: Wording, *earlier: Wording) -> Wording:
     """Put the hint back below a heading whose optional paragraph was deleted, lest the heading be printed alone."""
-    hints = {
-        heading: hint
-        for source in earlier
-        for heading, hint in pairwise(source.blocks)
-        if isinstance(heading, Paragraph) and heading.level and isinstance(hint, Paragraph) and is_optional(hint.text)
-    }
+    hints = {heading: hint for source in earlier for heading, hint in _list_hints(source)}
     blocks: list[Block] = []
     for block, following in pairwise((*wording.blocks, Paragraph((), 1))):
         blocks.append(block)
@@ -186,6 +181,16 @@ def restore_optional(wording: Wording, *earlier: Wording) -> Wording:
         if isinstance(block, Paragraph) and block in hints and 0 < next_level <= block.level:
             blocks.append(hints[block])
     return replace(wording, blocks=tuple(blocks))
+
+
+def _list_hints(wording: Wording) -> Iterator[tuple[Paragraph, Paragraph]]:
+    """Yield each optional paragraph after the heading of its section."""
+    heading = None
+    for paragraph in (block for block in wording.blocks if isinstance(block, Paragraph)):
+        if paragraph.level:
+            heading = paragraph
+        elif heading and is_optional(paragraph.text):
+            yield heading, paragraph
 
 
 class _Writer:

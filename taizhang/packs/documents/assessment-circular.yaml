@@ -5,6 +5,7 @@ about: {zh: 一个季度的考核结果公布后生成，只点名表扬。, en:
 form: official
 results: true
 period: quarter
+annexes: true
 mark: "{name}文件"
 number: 党建考核〔{year}〕{serial}号
 addressees: 各基层党组织

@@ -5,6 +5,7 @@ about: {zh: 半年考核结果公布后生成，只点名表扬。, en: "What a 
 form: official
 results: true
 period: half_year
+annexes: true
 mark: "{name}文件"
 number: 党建半年考〔{year}〕{serial}号
 addressees: 各基层党组织

@@ -5,6 +5,8 @@ name: {zh: 基层党建工作月报, en: Monthly report}
 about: {zh: 一个月的任务、活动和各单位完成情况。, en: "Duties and gatherings of a month, by institution, category and unit."}
 form: bulletin
 period: month
+early: true
+annexes: true
 mark: 基层党建工作月报
 number: 第{serial}期
 longest: 2000
@@ -23,8 +25,11 @@ text: |
   以下按隶属次序排列，不是排名。
   【表：按单位统计】
   五、近期活动
-  {{latest.day}}，{{latest.organization}}：{{latest.title}}。
+  （选填：点“挑选事例”从记录中选用，也可以自己写。）
   六、存在问题
+  （如有）有{{duties.overdue}}项任务已过期限，仍没有记录，主要涉及以下制度。
+  {{gaps.name}}：应完成{{gaps.owed}}项，逾期{{gaps.overdue}}项。
+  （如有）有{{duties.waiting}}项任务已经登记，上级党组织尚未审核。
   （选填：本月工作中的不足和原因。）
   七、下月安排
   （选填：下个月要做的几件事。）

@@ -4,6 +4,7 @@ name: {zh: 季度观摩情况, en: Quarterly observation tour}
 about: {zh: 逐村（社区）观摩、整街道推进的情况，数据取自记录。, en: "What a quarter's tour of villages and communities saw, from records."}
 form: bulletin
 period: quarter
+annexes: true
 mark: 季度观摩情况
 number: 第{serial}期
 longest: 1500
@@ -13,7 +14,7 @@ text: |
   一、本季度情况
   {{period.name}}，各级党组织开展活动{{gatherings.held}}场，到会{{gatherings.present}}人次；应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项。
   二、看到的做法
-  {{latest.organization}}：{{latest.title}}（{{latest.day}}）。
+  （选填：点“挑选事例”从记录中选用，也可以自己写。）
   三、各单位进展
   【表：各单位进展】
   四、观摩要求

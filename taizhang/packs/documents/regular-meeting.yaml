@@ -4,6 +4,7 @@ name: {zh: 党建工作例会点评单, en: Comment sheet of the regular meeting
 about: {zh: 每月例会用：上月情况、需要帮助的单位、下步安排。, en: "For the monthly meeting: last month, who needs help, what comes next."}
 form: bulletin
 period: month
+annexes: true
 mark: 党建工作例会点评单
 number: 第{serial}期
 longest: 1500

@@ -4,6 +4,8 @@ name: {zh: 督查情况通报, en: Supervision circular}
 about: {zh: 一个月的督查、发现的问题和整改时限。, en: "A month's visits, what was found, and until when it is put right."}
 form: official
 period: month
+early: true
+annexes: true
 mark: "{name}文件"
 number: 党建督查〔{year}〕{serial}号
 addressees: 各基层党组织

@@ -5,6 +5,7 @@ about: {zh: 年度考核结果公布后生成，只点名表扬。, en: "What a 
 form: official
 results: true
 period: year
+annexes: true
 mark: "{name}文件"
 number: 党建年考〔{year}〕{serial}号
 addressees: 各基层党组织

@@ -6,6 +6,7 @@ about: {zh: 一年的党组织和党员、组织生活、培训、督查和重�
 form: official
 period: year
 early: true
+annexes: true
 mark: "{name}文件"
 number: 党建总结〔{year}〕{serial}号
 longest: 5000
@@ -39,6 +40,10 @@ text: |
   三、主要做法和成效
   （选填：今年抓了哪几件事，有什么成效。）
   四、存在的问题
+  （如有）有{{duties.overdue}}项任务已过期限，仍没有记录，主要涉及以下制度。
+  {{gaps.name}}：应完成{{gaps.owed}}项，逾期{{gaps.overdue}}项。
+  （如有）有{{duties.waiting}}项任务已经登记，上级党组织尚未审核。
+  （如有）有{{findings.overdue}}个问题超过整改期限，尚未销号。
   （选填：工作中的不足和原因。）
   五、下一年工作打算
   （选填：明年要做的几件事。）

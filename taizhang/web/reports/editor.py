@@ -14,6 +14,7 @@ from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.documents import find_hints, find_kind, report_wording
+from taizhang.domain.reports.fields.annexes import refer_to_annex
 from taizhang.domain.reports.fields.catalogue import FIELD_GROUPS, FieldReader
 from taizhang.domain.reports.fields.counts import NOTE_START
 from taizhang.domain.reports.fields.scope import Scope
@@ -199,7 +200,8 @@ def _find_printed(table: Table, document: Document) -> Sequence[Block]:
         if isinstance(block, Table) and block.caption == table.caption:
             paragraphs = (place for place in range(first, len(blocks)) if isinstance(blocks[place], Paragraph))
             return blocks[first : next(paragraphs) + 1] if find_parameters(table) else [block]
-    return ()
+    is_annexed = any(annex.title == table.caption for annex in document.annexes)
+    return [refer_to_annex(table.caption)] if is_annexed else ()
 
 
 def _fits(parts: Sequence[str | Chip], runs: Sequence[Run]) -> bool:

@@ -3,6 +3,7 @@
 from contextlib import suppress
 from datetime import date
 from typing import Any
+from uuid import UUID
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
@@ -73,6 +74,19 @@ class TableForm(forms.Form):
     def __init__(self, *given: Any, drafts: list[tuple[str, str]], **more: Any) -> None:
         super().__init__(*given, **more)
         self.fields["report"].choices = drafts  # type: ignore[attr-defined]  # the stubs know no choice there
+
+
+class ExamplesForm(forms.Form):
+    """Which gatherings become examples."""
+
+    def __init__(self, *given: Any, offered: list[tuple[str, str]], **more: Any) -> None:
+        super().__init__(*given, **more)
+        self.fields["records"] = forms.TypedMultipleChoiceField(
+            label=_("Approved gatherings of the period"),
+            choices=offered,
+            coerce=UUID,
+            widget=forms.CheckboxSelectMultiple,
+        )
 
 
 class HandoverForm(forms.Form):

@@ -65,6 +65,16 @@ def list_next_people(
     return [(key, names[key]) for key in keys]
 
 
+def lacks_colleague(request: PageRequest, report: Any, people: list[tuple[UUID, str]]) -> bool:
+    """Check whether a draft is still with its author, and nobody or only one person from above could check it."""
+    if report.passed_to_id or len(people) > 1:
+        return False
+    if not people:
+        return True
+    staff = policy.holders_below(WRITE, path=report.org_path, on=request.today, among=[report.organization_id])
+    return people[0][0] not in staff.get(report.organization_id, ())
+
+
 def build_issuing(request: PageRequest, report: Any, audience: Audience) -> Issuing:
     """Build the form that issues a placed report, with an audience ticked; one query."""
     reached = find_recipients(audience, path=report.org_path, on=request.today) if report.org_path else {}

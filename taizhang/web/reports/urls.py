@@ -2,7 +2,7 @@
 
 from django.urls import path
 
-from taizhang.web.reports.views import drafts, indicators, moves, printouts, reports, templates, verification
+from taizhang.web.reports.views import drafts, examples, indicators, moves, printouts, reports, templates, verification
 
 app_name = "reports"
 ONE = "reports/<uuid:key>/"
@@ -26,6 +26,7 @@ urlpatterns = [
     path(ONE, reports.report_detail, name="report"),
     path(ONE + "items/", drafts.key_item_list, name="items"),
     path(ONE + "items/<uuid:item>/removal/", drafts.key_item_removal, name="item_removal"),
+    path(ONE + "examples/", examples.example_list, name="examples"),
     path(ONE + "wording/", drafts.report_edit, name="wording"),
     path(ONE + "renewal/", drafts.report_refresh, name="renewal"),
     path(ONE + "removal/", drafts.report_removal, name="removal"),

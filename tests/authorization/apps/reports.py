@@ -119,6 +119,7 @@ rows("records.view", "reports:of_gathering", keys=printed(nouns.activity, "minut
 rows("points.view", "reports:of_member", keys=printed(nouns.person, "member-points"))
 rows("reports.write", "reports:new", "reports:terms")
 rows("reports.write", "reports:new_table", query=lambda at: f"{of_office(at)}&i=members&period=2018-M04")
+rows("reports.write", "reports:examples", keys=draft)
 rows("reports.write", "reports:items", keys=draft)
 rows("reports.write", "reports:item_removal", keys=item_of_draft)
 MOVES = ("wording", "renewal", "removal", "approval", "return", "issue", "correction")

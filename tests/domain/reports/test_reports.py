@@ -86,7 +86,7 @@ def test_each_number_knows_the_records_it_counted(branch):
 
 def test_a_period_that_is_not_over_is_refused(branch):
     with pytest.raises(Refused) as refused:
-        make.report(branch, period=Period.parse("2018-M06"))
+        make.report(branch, kind="regular-meeting", period=Period.parse("2018-M06"))
     assert refused.value.code == "reports.not-over"
 
 

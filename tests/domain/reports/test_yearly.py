@@ -122,7 +122,7 @@ def test_the_periods_of_a_kind_begin_with_the_latest_that_can_be_written():
     def list_first(kind: str, at: datetime) -> list[str]:
         return [str(period) for period in list_periods(find_kind(kind), [orgs.district().code], at.date())[:2]]
 
-    assert list_first("monthly-report", JANUARY) == ["2018-M12", "2018-M11"]
+    assert list_first("monthly-report", JANUARY) == ["2018-M12", "2019-M01"]
     assert list_first("key-items", DECEMBER) == ["2018-M12", "2019-M01"]
     assert list_first("yearly-report", DECEMBER)[0] == list_first("yearly-report", JANUARY)[0] == "2018"
     assert list_first("assessment-circular", JANUARY) == ["2018-Q2"]

@@ -45,7 +45,7 @@ def test_a_period_is_told_once_however_often_a_report_is_asked_for(program):
 @pytest.mark.parametrize(
     ("changes", "refusal"),
     [
-        ({"period": "2018-M05"}, (422, "reports.not-over")),
+        ({"period": "2018-M06"}, (422, "reports.not-over")),
         ({"period": "2018-Q1"}, (422, "reports.period")),
         ({"period": "May"}, (422, "periods.unreadable")),
         ({"kind": "poem"}, (422, "reports.unknown-kind")),

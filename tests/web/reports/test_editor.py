@@ -64,7 +64,7 @@ def test_numbers_stand_by_their_names_and_are_stored_as_fields(town, draft):
 
 def test_an_empty_paragraph_is_not_printed_nor_is_its_heading(town, draft):
     browser, address = browser_of(town.street_officer), f"/reports/{draft.pk}/wording/"
-    assert not [text for text in list_printed(draft) if re.search("存在问题|下月安排|选填", text)]
+    assert not [text for text in list_printed(draft) if re.search("近期活动|下月安排|选填", text)]
     browser.post(address, {"title": "四月", "text": "一、存在问题\n党课偏少。\n二、下月安排"})
     assert list_printed(draft) == ["存在问题", "党课偏少。"]
     browser.post(address, {"title": "四月", "text": "一、存在问题\n二、下月安排\n补上党课。\n三、各支部要按时开会。"})

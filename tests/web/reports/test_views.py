@@ -54,7 +54,7 @@ def test_what_could_be_written_now_is_one_button_away(office):
 
 
 def test_a_period_that_runs_is_refused_beside_the_form(office):
-    asked = {"kind": "monthly-report", "organization": STREET, "period": "2018-M05"}
+    asked = {"kind": "regular-meeting", "organization": STREET, "period": "2018-M05"}
     response = office.post("/reports/new/", asked)
     assert response.status_code == 200 and "还没有结束" in text_of(response)
     assert not Report.objects.exists()

@@ -11,6 +11,7 @@ from taizhang.domain.reports.fields.offices import (
     latest_gatherings,
     list_categories,
     list_findings,
+    list_gaps,
     list_institutions,
     list_units,
     results_by_grade,
@@ -59,6 +60,11 @@ DUTY_FIELDS = {
         name: repeat_group(build_counted_group(zh, en, DUTY_PARTS, "duties.{}"), split, "owed", "waived")
         for name, (zh, en, split) in DUTY_LINES.items()
     },
+    "gaps": repeat_group(
+        build_counted_group("逾期较多的制度", "institutions most overdue", DUTY_PARTS, "duties.{}"),
+        list_gaps,
+        "overdue",
+    ),
     "charts": FieldGroup("图表", "charts", {"completion": ("各月完成率", "completion by month")}, duties_by_month),
 }
 GATHERING_FIELDS = {

@@ -33,6 +33,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.trees import above, parent, step_below
 
+MOST_GAPS = 3  # institutions named as problems
 MOST_LATEST = 5  # gatherings listed by title
 
 
@@ -48,10 +49,23 @@ def list_categories(scope: Scope) -> list[Portion]:
     return [Portion(category.name.zh, codes[category.code]) for category in scope.pack.categories] if scope.pack else []
 
 
+def list_gaps(scope: Scope) -> list[Portion]:
+    """List the institutions with the most overdue duties."""
+    portions = list_institutions(scope)
+    overdue = scope.catalogue.parse("duties.overdue")
+    numbers = count_terms(scope, [overdue.narrow(portion.condition) for portion in portions])
+    counts = {portion: number.part for portion, number in zip(portions, numbers, strict=True)}
+    return sorted(portions, key=lambda portion: -counts[portion])[:MOST_GAPS]
+
+
+def find_units(scope: Scope) -> Mapping[str, Placement]:
+    """Find the organisations directly below, by their paths in tree order."""
+    return find_children_during(scope.place, Span(min(scope.period.first, scope.tree_on), scope.tree_on))
+
+
 def list_units(scope: Scope) -> list[Portion]:
-    """List the organisations directly below, in tree order."""
-    children = find_children_during(scope.place, Span(min(scope.period.first, scope.tree_on), scope.tree_on))
-    return [Portion(child.short_name, area=Area.of(path)) for path, child in children.items()]
+    """List a portion for each of them."""
+    return [Portion(child.short_name, area=Area.of(path)) for path, child in find_units(scope).items()]
 
 
 def duties_by_month(scope: Scope) -> FieldValues:

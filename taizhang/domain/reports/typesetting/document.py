@@ -125,6 +125,11 @@ class Document:
     footer: str = ""  # a small line below the number of every page
     attachment: str = ""  # JSON for programs that the file carries unseen: what every number counted
 
+    @property
+    def all_blocks(self) -> tuple[Block, ...]:
+        """The blocks of the text and of the annexes."""
+        return (*self.blocks, *(block for annex in self.annexes for block in annex.blocks))
+
 
 def plain_text(runs: tuple[Run, ...]) -> str:
     """Return the runs' text."""

@@ -115,7 +115,7 @@
     zh: "在[/reports/]点一下，系统按记录成稿，数字都能点开。支部什么也不用报。"
     en: "One click in [/reports/] is enough. The system writes the report from the records, and you can open every number. Branches do not have to send anything."
   steps:
-    - {zh: "点“{Can be drafted now}”里的一项，直接在正文里补几句话；带底色的数字不能改写，可以从“{Insert a number}”里添加。空着的段落不印出。", en: "Choose an item under “{Can be drafted now}” and type in the text itself. You cannot type over the shaded numbers; add more from “{Insert a number}”. An empty paragraph is not printed."}
+    - {zh: "点“{Can be drafted now}”里的一项，直接在正文里补几句话；带底色的数字不能改写，可以从“{Insert a number}”里添加。存在问题已按数字拟好，事例用“{Choose examples}”选用；空着的段落不印出。", en: "Choose an item under “{Can be drafted now}” and type in the text itself. You cannot type over the shaded numbers; add more from “{Insert a number}”. Problems are drafted from the numbers, and “{Choose examples}” offers gatherings. An empty paragraph is not printed."}
     - {zh: "点名送同事核稿，报告就出现在对方首页；核稿人再送领导“{Sign}”。签发后编号，文字和数字不再变。", en: "Pass it to a colleague by name: it appears on their home page. They check it and pass it to a leader, who presses “{Sign}”. The report gets a number, and its text and figures no longer change."}
     - {zh: "“印发”送达下级，随每周摘要到，不单独打扰；发现有误可以“{Recall}”再更正。", en: "Issue it to the organisations below. It arrives with the weekly digest, so it does not disturb anyone. If you find a mistake, press “{Recall}” and correct it."}
     - {zh: "方案、办法等制度文件也从“{Draft another}”开始：选“制度文件”，写上标题，文字由人来写。", en: "Policy documents, such as plans and measures, also start with “{Draft another}”. Choose “Policy document” and enter a title. You write the text yourself."}

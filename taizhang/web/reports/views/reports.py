@@ -16,8 +16,8 @@ from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Assessment
+from taizhang.domain.indicators.subjects.programme import find_records_start
 from taizhang.domain.notices.models import Notice
-from taizhang.domain.orgs.names import first_day
 from taizhang.domain.reports.actions.reports import has_written
 from taizhang.domain.reports.citations import Backlog, find_backlog
 from taizhang.domain.reports.documents import DocumentKind, count_characters, find_kinds
@@ -35,7 +35,7 @@ from taizhang.web.reports import labels
 from taizhang.web.reports.editor import EditorBuilder, build_texts
 from taizhang.web.reports.forms import WordingForm
 from taizhang.web.reports.lookups import SIGN, VIEW, WRITE, find_report, visible_reports
-from taizhang.web.reports.next_steps import build_issuing, find_precedent, list_next_people
+from taizhang.web.reports.next_steps import build_issuing, find_precedent, lacks_colleague, list_next_people
 from taizhang.web.ui.editing import merge_form
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.http import download_response
@@ -95,7 +95,7 @@ def report_list(request: PageRequest) -> HttpResponseBase:
 def find_waiting_reports(request: PageRequest) -> list[WaitingReport]:
     """Find what the user's offices could write now and have not."""
     offices = list_issuers(request, WRITE)
-    begun, kinds = first_day() or request.today, [kind for kind in find_kinds().values() if not kind.titled]
+    begun, kinds = min(find_records_start(), request.today), [kind for kind in find_kinds().values() if not kind.titled]
     due = [(kind, period) for kind in kinds if (period := kind.due(request.today)).last >= begun]
     due.sort(key=lambda pair: pair[0].period is not Kind.YEAR)  # few, and easily forgotten
     existing = Report.objects.standing().filter(organization__code__in=[code for code, _name in offices])
@@ -149,6 +149,8 @@ def report_context(request: PageRequest, report: Report) -> dict[str, Any]:
         "length": count_characters(context["document"].blocks),
         "longest": kind.longest if kind else None,
         "lists_items": kind is not None and kind.items,
+        "takes_examples": kind is not None and not (kind.ahead or kind.results),
+        "is_running": kind is not None and kind.early and request.today <= Period.parse(report.period).last,
         "kind": labels.kind_name(report.kind),
         "number": labels.report_number(report),
         "state": labels.STATES[ReportState(report.state)],
@@ -215,7 +217,8 @@ def _build_next_steps(request: PageRequest, report: Report, own_hand: bool) -> d
     """Offer the author people to check a draft; offer others people to sign, and to issue it themselves."""
     precedent = find_precedent(report)
     if report.state == ReportState.DRAFT and own_hand:
-        return {"people": list_next_people(request, report, ReportState.DRAFT, precedent)}
+        people = list_next_people(request, report, ReportState.DRAFT, precedent)
+        return {"people": people, "lacks_colleague": lacks_colleague(request, report, people)}
     signers = [] if report.signed else list_next_people(request, report, ReportState.CHECKED, precedent)
     return {"people": signers, "issuing": build_issuing(request, report, precedent.audience)}
 

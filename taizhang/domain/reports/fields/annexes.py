@@ -1,0 +1,52 @@
+"""Move the long tables of a report into annexes. Streets and townships stay in the text."""
+
+from dataclasses import replace
+
+from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.reports.fields.offices import find_units
+from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reports.fields.tables import KEY_PREFIX
+from taizhang.domain.reports.typesetting.document import Annex, Block, Document, Number, Paragraph, Table, plain_text
+
+MOST_ROWS = 25  # of a table in the text: about one page
+
+
+def move_long_tables(document: Document, scope: Scope) -> Document:
+    """Put a reference in the place of each long table. One that its author inserted stays with its notes."""
+    blocks: list[Block] = []
+    annexes = []
+    for block in document.blocks:
+        if not isinstance(block, Table) or len(block.rows) <= MOST_ROWS or _cites(block, KEY_PREFIX):
+            blocks.append(block)
+            continue
+        streets, others = _split_streets(block, scope)
+        title = f"{block.caption}（其他单位）" if streets.rows else block.caption
+        if streets.rows:
+            blocks.append(streets)
+        if others.rows:
+            blocks.append(Paragraph(("其他单位的情况见附件。",)) if streets.rows else refer_to_annex(title))
+            annexes.append(Annex(title, (others,)))
+    return replace(document, blocks=tuple(blocks), annexes=tuple(annexes))
+
+
+def refer_to_annex(title: str) -> Paragraph:
+    """Build the paragraph that stands for a whole table."""
+    return Paragraph((f"详见附件《{title}》。",))
+
+
+def _cites(table: Table, prefix: str) -> bool:
+    return any(
+        isinstance(run, Number) and run.citation.startswith(prefix)
+        for row in table.rows
+        for cell in row
+        for run in cell
+    )
+
+
+def _split_streets(table: Table, scope: Scope) -> tuple[Table, Table]:
+    """Split a table of units into the streets and the others; any other table has no streets."""
+    units = find_units(scope) if _cites(table, "units[") else {}
+    names = {unit.short_name for unit in units.values() if unit.kind == Kind.STREET}
+    streets = tuple(row for row in table.rows if names.intersection(map(plain_text, row)))
+    others = tuple(row for row in table.rows if row not in streets)
+    return replace(table, rows=streets), replace(table, rows=others, caption="")

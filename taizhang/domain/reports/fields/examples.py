@@ -1,0 +1,38 @@
+"""The gatherings that the author of a report can choose as examples, and their place in its text."""
+
+from collections.abc import Sequence
+from typing import Any
+
+from django.db.models import QuerySet
+
+from taizhang.domain.indicators.listings import ListingCalculation
+from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reports.typesetting.document import Block, Paragraph
+
+HINT = Paragraph(("（选填：点“挑选事例”从记录中选用，也可以自己写。）",))
+HEADINGS = ("近期活动", "看到的做法", "主要做法和成效")
+AS_TEXT = str.maketrans("{}〖〗", "｛｝【】")  # What a recorder typed must not become a field.
+
+
+def select_examples(scope: Scope) -> QuerySet[Any]:
+    """Select the approved gatherings of a scope, the latest first; refuse a user who may not see them."""
+    calculation = ListingCalculation(scope.viewer, scope.place)
+    return calculation.select_rows(scope.catalogue.parse("gatherings.approved"), scope.period).order_by(
+        "-held_on", "-pk"
+    )
+
+
+def describe_example(record: Any) -> str:
+    """Write the sentence about one of them, with its first topic."""
+    topic = next((f"（{topic}）" for topic in record.topics[:1] if topic not in record.title), "")
+    sentence = f"{record.held_on.month}月{record.held_on.day}日，{record.org_name}：{record.title}{topic}。"
+    return " ".join(sentence.translate(AS_TEXT).split())
+
+
+def place_examples(blocks: Sequence[Block], sentences: Sequence[str]) -> tuple[Block, ...]:
+    """Add sentences in place of the automatic list or before the hint; else below their heading, or at the end."""
+    kept = [HINT if isinstance(block, Paragraph) and "{{latest." in block.text else block for block in blocks]
+    below = (place for place, block in enumerate(kept, 1) if isinstance(block, Paragraph) and block.text in HEADINGS)
+    position = kept.index(HINT) if HINT in kept else next(below, len(kept))
+    added = [Paragraph((sentence,)) for sentence in sentences if Paragraph((sentence,)) not in kept]
+    return (*kept[:position], *added, *kept[position:])
