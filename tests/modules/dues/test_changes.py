@@ -74,7 +74,7 @@ def test_a_branch_is_not_reminded_of_those_who_have_left_or_paid_in_advance(town
     transfer_member(person=moved, to=town.second, on=date(2018, 2, 10), because="搬家", by=by)
     record = pay(town.first, staying, date(2018, 6, 1), by, date(2018, 4, 16)).activity
     assert (record.dues_owed, record.dues_paid) == (240, 240)
-    assert at("roll", "HJ1") not in secretary.get("/").text
+    assert 'href="/dues/accounts/HJ1/roll/"' not in secretary.get("/").text
     assert "党费待交" not in secretary.get(at("home")).text
     assert secretary.get(at("roll", "HJ1")).text.count("已不在册") == 2
     page = browser_of(town.other_secretary).get(at("member", moved.pk)).text

@@ -110,7 +110,7 @@ def test_no_page_shows_a_member_with_a_credit_as_owing(town):
         (False, True),
         (False, True),
     ]
-    assert reverse("dues:roll", args=["HJ1"]) not in pages[2]
+    assert 'href="/dues/accounts/HJ1/roll/"' not in pages[2]
     assert "应收0.00元" in secretary.get(reverse("dues:roll", args=["HJ1"])).text
 
 

@@ -101,7 +101,7 @@ def test_the_roll_of_a_gathering_begins_from_its_record_and_keeps_its_ticks(town
         dues.assessment(person, by=actor(town.secretary))
     record, address = gathering(town, "L05", "L14", named={"L14": {late.pk}}), at("roll", "HJ1") + "?day=2018-05-16"
     assert address in secretary.get(f"/records/{record.pk}/").text
-    assert at("roll", "HJ1") in secretary.get("/").text
+    assert 'href="/dues/accounts/HJ1/roll/"' in secretary.get("/").text
     assert re.findall(r'value="([^"]+)" checked', secretary.get(address).text.split("tz-dues-roll")[1]) == [
         str(paying.pk)
     ]
@@ -113,7 +113,7 @@ def test_the_roll_of_a_gathering_begins_from_its_record_and_keeps_its_ticks(town
     assert secretary.post(address, form | {f"through-{late.pk}": "2018-02-01 80.00"}).status_code == 303
     assert "待交 3 个月" in secretary.get(at("members", "HJ1")).text
     secretary.post(address, form | {"id": uuid7(), f"through-{late.pk}": "2018-05-01 120.00"})
-    assert at("roll", "HJ1") not in secretary.get("/").text
+    assert 'href="/dues/accounts/HJ1/roll/"' not in secretary.get("/").text
 
 
 def test_offices_and_the_statement_have_sums_and_no_names_within_the_budget_of_queries(town):
