@@ -8,6 +8,7 @@ from django.db.models import F
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.duties.queries import find_left_waiting
@@ -16,7 +17,6 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reviews.models import select_submitted_at
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Act
-from taizhang.web.duties.labels import short_names
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.pages import PageRequest
 
@@ -53,7 +53,7 @@ def list_late_reviews(request: PageRequest, office: Placement, day: date, rules:
 
 
 def _describe_record(request: PageRequest, row: Any, name: str, rules: PackRules, may_review: bool) -> LateReview:
-    kinds = short_names(rules)
+    kinds = {rule.code: in_words(rule.short) for rule in rules.institutions}
     what = gettext(", ").join(kinds.get(code, code) for code in row.kinds or ())
     is_waiting = row.state == State.SUBMITTED
     may_act = may_review and is_waiting and row.submitted_by_id != request.account.person_id

@@ -31,8 +31,7 @@ VIEW = Permission.DUTIES_VIEW
 def duty(request: PageRequest, key: UUID) -> HttpResponse:
     """Show one duty with its dates, its basis, what is meant to fulfil it and its state."""
     found = find_duty(request, key)
-    day = found.first_on if found.standard_id else found.due_on
-    rules = find_rules_of(found, find_pack(day))
+    rules = find_rules_of(found, find_pack(found.first_on if found.standard_id else found.due_on))
     standing = find_standing_rows(found, request.on)
     detail = describe_duty(found, rules, request.on)
     may_record, deadline = _is_permitted(request, Permission.RECORDS_WRITE, found), find_deadline(found)
