@@ -10,6 +10,7 @@ from django.http import HttpResponseBase
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.days import LockedDay
 from taizhang.core.language import in_words
 from taizhang.core.statements import Statement, prepare, prepare_all
 from taizhang.domain.access.roles import Permission
@@ -126,7 +127,8 @@ def records(request: PageRequest) -> HttpResponseBase:
         sources=find_own_subtree(request.account, request.today),
     )
     drafts = prepare_all(Draft).filter(person=request.account.person_id).count()
-    context = {"words": labels, "drafts": drafts, "summarize": summarize_records}
+    is_present = request.on == request.today and not isinstance(request.on, LockedDay)  # Topics have no history.
+    context = {"words": labels, "drafts": drafts, "summarize": summarize_records if is_present else None}
     rows = prepare(_select_chosen, request, chosen, place).select_related("submission")
     return render_list(request, listing, chosen, rows, options=_list_options(request, chosen, place), context=context)
 

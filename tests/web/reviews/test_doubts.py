@@ -92,6 +92,12 @@ def test_the_lists_show_the_kinds_and_the_first_topic_as_text(town):
         assert "研究楼道灯" not in page
 
 
+def test_the_list_of_an_earlier_day_shows_no_doubts_of_today(town):
+    record = gathering(town)
+    page = browser_of(town.secretary).get("/records/?on=2018-05-20").text
+    assert (record.title in page, MARK in page) == (True, False)
+
+
 def test_approving_all_leaves_marked_records_waiting_unless_they_are_ticked(town):
     ordinary = gathering(town, topics=("学习党章",))
     ticked, left = (gathering(town, "L02", held_on=date(2018, 5, day)) for day in (14, 15))
