@@ -20,7 +20,10 @@ from taizhang.web.ui.shortcuts import first_or_refuse
 from taizhang.web.ui.typed_names import NAMED, build_not_one_error, find_meant_organization, match_places
 
 OFFERED = 12  # while one types
-TYPED = ("q", "under", "into", "to", "leader", "person", "organization", "street", "office")
+TYPED = (
+    *("q", "under", "into", "to", "leader", "person", "organization", "street", "office"),
+    *("secretary", "deputy_secretary", "publicity", "discipline", "commissioner", "commissioner_2", "commissioner_3"),
+)
 
 
 @page(Permission.ORGS_VIEW)

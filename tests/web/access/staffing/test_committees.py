@@ -17,6 +17,7 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.plan import preview_entry
 from taizhang.kernel.ids import uuid7
+from taizhang.web.access.staffing.committees import SEATS
 from taizhang.web.access.staffing.gaps import find_gaps
 from tests.factories import access, orgs
 from tests.web.district import actor, browser_of, district
@@ -84,6 +85,14 @@ def test_the_pages_of_a_branch_are_offered_to_a_committees_recorder_only_for_the
     access.grant(town.recorder, Role.RECORDER, town.community, Reach.OWN)
     assert "view=branch" in browser_of(town.recorder).get("/people/").text
     assert reverse("appraisal:papers", args=["HJ1"]) in browser_of(town.recorder).get("/appraisals/").text
+
+
+def test_each_seat_suggests_members_while_a_name_is_typed(town):
+    officer = browser_of(town.street_officer)
+    for name in SEATS:
+        suggestions = officer.get("/people/choices/", {name: "王师"}).text
+        assert f'name="{name}"' in suggestions
+        assert str(town.member.person_id) in suggestions
 
 
 def test_a_recorder_who_joins_the_office_gets_only_the_missing_role(town):
