@@ -51,7 +51,7 @@ def test_report_circular_and_year_book_say_from_which_day_they_count(branch):
 
 def test_the_second_year_is_complete_and_compares_only_its_stocks(branch):
     report = write(orgs.district(), period="2019", at=JANUARY.replace(year=2020))
-    assert "统计范围" not in read(report)
+    assert "统计范围" not in read(report) + str(report.wording)
     compared = report.citations.filter(key__endswith=".before").values_list("what", flat=True)
     assert set(compared) == {"下辖党组织（个）：上期", "党员（名）：上期"}
 

@@ -32,6 +32,7 @@ from taizhang.domain.reports.documents import (
     refuse_burdens,
     report_wording,
 )
+from taizhang.domain.reports.fields.starts import omit_needless_statement
 from taizhang.domain.reports.files import save_files
 from taizhang.domain.reports.handovers import end_handover, hand_back_to_checker, notify_author_of_return
 from taizhang.domain.reports.models import Citation, KeyItem, Report, ReportStep
@@ -142,7 +143,7 @@ def begin_report(
     )
     if subject and corrects is None:
         wording = replace(wording, title=subject)
-    fill_report(report, wording, by)
+    fill_report(report, replace(wording, blocks=omit_needless_statement(wording.blocks, period)), by)
     note(_report_note("reports.draft", report, by))
     return report
 

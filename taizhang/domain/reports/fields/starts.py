@@ -6,15 +6,16 @@ from datetime import date
 from django.db.models import F
 
 from taizhang.domain.duties.begun_periods import find_choice, select_settled_duties
-from taizhang.domain.duties.months import list_skipped_months
+from taizhang.domain.duties.months import find_first_day, list_skipped_months
 from taizhang.domain.indicators.movements import find_register_start
 from taizhang.domain.indicators.subjects.programme import find_records_start
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, FieldGroup, FieldValues, Scope
-from taizhang.domain.reports.typesetting.document import format_day
+from taizhang.domain.reports.typesetting.document import Block, Paragraph, format_day
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import join_periods
+from taizhang.kernel.periods import Period, join_periods
 
 START_FIELD = "start.text"
+STATEMENT = Paragraph(("统计范围：{{start.text}}",))
 LEFT_OUT = "部分任务的周期在系统启用前已经开始，按免办处理，不计入应完成数。"
 ON_PAPER = "部分任务的周期在系统启用前已经开始，以纸质台账为准，计入已完成数。"
 
@@ -32,6 +33,14 @@ def build_start_fields() -> dict[str, FieldGroup]:
 def list_stated_days(scope: Scope) -> tuple[date, date]:
     """Return the days that the statement names: since when records, and all other data, are complete."""
     return scope.calculation.call_once(find_records_start), scope.calculation.call_once(find_register_start)
+
+
+def omit_needless_statement(blocks: tuple[Block, ...], period: Period) -> tuple[Block, ...]:
+    """Leave the statement out of a new draft about a complete year, where its author would only see an empty field."""
+    if STATEMENT not in blocks:
+        return blocks
+    since = max(find_records_start(), find_register_start(), find_first_day() or date.min)
+    return blocks if date(period.year, 1, 1) < since else tuple(block for block in blocks if block != STATEMENT)
 
 
 def _read_start(scope: Scope) -> Sequence[FieldValues]:
