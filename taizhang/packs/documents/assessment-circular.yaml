@@ -24,7 +24,7 @@ text: |
   四、任务完成情况
   {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未记录{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。
   五、有关事项
-  各党组织可在系统中查看本单位的得分、依据和提升办法；对结果有疑问的，可在系统中提出。
+  各党组织可在系统中查看本单位的得分、依据和提升办法；对结果有疑问的，可向上级党组织反映。
 tables:
   - name: 各等次数量
     heads: [等次, 党组织数, 占比]
