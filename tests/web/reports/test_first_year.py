@@ -46,7 +46,21 @@ def test_report_circular_and_year_book_say_from_which_day_they_count(branch):
     for text in (book, read(write(orgs.district())), read(write(orgs.district(), "yearly-assessment-circular"))):
         assert STATEMENT in text and "名册自2018年11月16日起" in text and "以纸质台账为准" in text
         assert "自11月1日起应完成任务" in text
-        assert not [word for word in ("上年", "达标率", "记录自") if word in text]
+        assert not [word for word in ("上年", "记录自") if word in text]
+
+
+def test_requirements_that_were_left_out_have_no_row_of_zeros(branch):
+    settle_begun_periods(treatment=Treatment.LEAVE_OUT, by=CLERK)
+    text = read(write(orgs.district()))
+    assert "按免办处理" in text and "党费收缴" in text
+    assert "谈心谈话" not in text and "暂无数据" not in text
+
+
+def test_the_rate_of_study_is_left_out_although_the_members_owe_hours(branch):
+    day = JANUARY.date()
+    calculation = Calculation(Viewer(None, day, day), placement(branch, day))
+    assert calculation.read(Catalogue(day).parse("study.rate"), Period.of_year(2018)).text == "0.0%"
+    assert "达标率" not in read(write(orgs.district()))
 
 
 def test_the_second_year_is_complete_and_compares_only_its_stocks(branch):

@@ -41,7 +41,9 @@ class CountedGroup:
     def __init__(self, group: FieldGroup, parts: Collection[str], scope: Scope) -> None:
         self._group = group
         self._scope = scope
-        needed = {*parts, *group.shown_if}
+        # A line whose duties were all waived would be a row of zeros, unless the waivers are printed too.
+        self._shown_if = [part for part in group.shown_if if part != "waived" or part in parts]
+        needed = {*parts, *self._shown_if}
         self._terms = {part: scope.catalogue.parse(code) for part, code in group.terms.items() if part in needed}
         # A line has the notes of its total, so its own remarks are not calculated.
         self._plain = {
@@ -60,7 +62,7 @@ class CountedGroup:
         if not self._group.split:
             yield {part: cite(number) for part, number in totals.items()}
         for portion, terms in self._lines:
-            if any(self._read(terms[part], portion).part for part in self._group.shown_if):
+            if any(self._read(terms[part], portion).part for part in self._shown_if):
                 cited = {
                     part: cite(self._read(term, portion), f"{portion.name}：{self._group.parts[part][0]}")
                     for part, term in terms.items()
