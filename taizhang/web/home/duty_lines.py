@@ -88,7 +88,8 @@ def _list_unfinished(request: PageRequest, desk: Desk) -> list[DutyDetail]:
 
 
 def _meets(line: ToDo, duty: Duty, on: date) -> bool:
-    return duty.institution in line.meets and (line.due_on or on) in duty.span
+    """Tell whether a line stands for a duty. A remark does not, because it is not on the to-do list."""
+    return line.section is not Section.REMARK and duty.institution in line.meets and (line.due_on or on) in duty.span
 
 
 def _take_due_days(lines: Sequence[ToDo], owed: Sequence[DutyDetail], on: date) -> Iterator[ToDo]:

@@ -5,6 +5,7 @@ from datetime import date
 import pytest
 from django.urls import reverse
 
+from taizhang.domain.duties.models import Duty
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.models import Appraisal, MemberScore, TalkNote
 from tests.factories.schemes import published
@@ -52,6 +53,12 @@ def test_from_the_record_to_the_members_own_grade(town):
     for address in (at("appraisal", sheet.pk), at("list"), f"/history/?subject={sheet.pk}"):
         assert not any(text in read(office, address) for text in ("王师傅", "热心", "抄错"))
     assert browser_of(town.other_secretary).get(at("appraisal", sheet.pk)).status_code == 404
+
+
+def test_the_yearly_duty_of_talks_is_on_the_to_do_list_while_members_have_had_none(town, settings):
+    settings.TODAY = date(2018, 12, 10)
+    duty = Duty.objects.get(organization=town.first, institution="L08")
+    assert f"duty={duty.pk}" in read(browser_of(town.secretary), "/inbox/")
 
 
 def test_a_talk_is_recorded_from_the_list_of_those_who_have_had_none(town):
