@@ -48,6 +48,7 @@ from taizhang.web.assessments.scores.lookups import (
 )
 from taizhang.web.assessments.scores.navigation import PERIOD_KINDS, overlay_code, scheme_tabs
 from taizhang.web.assessments.scores.pending import Pending, describe_pending
+from taizhang.web.assessments.scores.shares import describe_full_grades
 from taizhang.web.assessments.scores.statistics import grade_distribution
 from taizhang.web.duties.lookups import find_chosen_organization
 from taizhang.web.ui.formats import format_period as written
@@ -286,6 +287,7 @@ def _confirmation_page(request: PageRequest, assessment: Assessment, status: int
         "scheme_title": scheme_title(assessment.scheme),
         "pending": _find_pending_of(request, assessment),
         "changed": _changed_results(request, assessment, changes),
+        "full_grades": describe_full_grades(assessment, changes),
     }
     return render_page(request, "assessments/scores/confirmation.html", context, status=status)
 
