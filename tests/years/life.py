@@ -90,7 +90,7 @@ def live(script: Script, only: Collection[str] = (), more_checks: Collection = (
     outcome = Outcome()
     evenings = list(_plan_checks(script))[-1 if only else 0 :]
     evenings.append((f"{script.last_day} 23:00", more_checks))
-    with _new_installation():
+    with new_installation():
         with _at(script.seed, f"{script.first_day} 00:10") as random:
             district = found_district(script.seed, random)
         for moment, work in sorted([*script.steps, *evenings], key=lambda entry: entry[0]):
@@ -136,7 +136,7 @@ def _at(seed: int, moment: str) -> Iterator[Random]:
 
 
 @contextmanager
-def _new_installation() -> Iterator[None]:
+def new_installation() -> Iterator[None]:
     """Commit to an empty database and use the real cache, so that a count which fails to expire is noticed."""
     before = settings.DATABASES["default"]["NAME"]
     name = f"simulation_{os.getpid()}"

@@ -1,0 +1,124 @@
+"""The calendar of the first year: who does what on which day."""
+
+from collections import Counter
+from collections.abc import Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, field
+from datetime import date, datetime, time
+
+from django.utils import timezone
+
+from taizhang.config import jobs
+from taizhang.core.trusted_day import trust_day
+from tests.first_year import county, work, year_end
+from tests.first_year.founding import found_county
+from tests.first_year.pages import Page
+from tests.first_year.users import User
+from tests.harness.repeatable import clock_at
+
+YEAR = 2026
+DECEMBER = 12
+WORKING_DAY = 4  # of each month, when the month before is still in grace
+LATE_MEETING_DAY = 20  # The late branch meets on this day, and records it in the next month.
+NIGHTLY_JOBS = (
+    jobs.readdress_reviews,
+    jobs.issue_duties,
+    jobs.meet_duties_by_facts,
+    jobs.end_lapsed_roles,
+    jobs.deduct_misses,
+    jobs.offer_help,
+    jobs.end_objections,
+    jobs.remind_of_year_end,
+)
+
+
+@dataclass
+class FirstYear:
+    """The users of the county, and what they have seen."""
+
+    first_day: date
+    users: dict[str, User]
+    pages: dict[str, Page] = field(default_factory=dict)
+    results: dict[str, year_end.Result] = field(default_factory=dict)
+    sent_back: Counter[str] = field(default_factory=Counter)  # records, by the office that reviewed them
+
+    @property
+    def office(self) -> User:
+        return self.users[county.OFFICER]
+
+    @property
+    def months(self) -> range:
+        return range(self.first_day.month, DECEMBER + 1)
+
+    def secretary(self, branch: str) -> User:
+        return self.users[county.name_member(branch, 0)]
+
+    def review(self, *offices: str) -> None:
+        for office in offices:
+            self.sent_back[office] += work.review(self.users[county.CLERKS.get(office, county.COLLEAGUE)])
+
+    def try_tasks(self) -> None:
+        for user in self.users.values():
+            work.try_tasks(user)
+
+
+def live_first_year(first_day: date, begun_periods: str) -> FirstYear:
+    with _at(first_day, time(9)):
+        year = FirstYear(first_day, found_county(begun_periods))
+        year.try_tasks()
+        _do_monthly_work(year)
+    for month in year.months[1:]:
+        with _working_day(date(YEAR, month, WORKING_DAY)):
+            if month == DECEMBER:
+                year.try_tasks()
+            year.review(county.SLOW)  # the records of the month before
+            work.record_in_grace(year.secretary(county.LATE), date(YEAR, month - 1, LATE_MEETING_DAY))
+            _do_monthly_work(year)
+    _close_year(year)
+    return year
+
+
+def _do_monthly_work(year: FirstYear) -> None:
+    work.record_duties(year.secretary(county.DILIGENT))
+    work.record_duties(year.secretary(county.KEPT_WAITING))
+    work.tick_everything(year.secretary(county.TICKING))
+    for name in (*county.CLERKS.values(), county.OFFICER):
+        work.record_duties(year.users[name])
+    year.review(county.PROMPT, county.WEAK, county.COUNTY)
+
+
+def _close_year(year: FirstYear) -> None:
+    """Compile the results early, while duties are in grace and records await review, and publish them in February."""
+    held_on = date(YEAR, DECEMBER, LATE_MEETING_DAY)
+    with _working_day(date(YEAR + 1, 1, WORKING_DAY)):
+        work.record_in_grace(year.secretary(county.LATE), held_on, postponed=county.YEAR_END.values())
+        year.review(county.PROMPT)
+        year.pages["compiling"] = year_end.compile_results(year.office)
+    with _working_day(date(YEAR + 1, 1, 28)):
+        work.record_in_grace(year.secretary(county.LATE), held_on)
+        year.review(county.PROMPT, county.SLOW)
+    with _working_day(date(YEAR + 1, 2, 2)):
+        colleague = year.users[county.COLLEAGUE]
+        year.results = year_end.read_results(year_end.publish_and_lock(year.office))
+        year.pages["report"] = year_end.sign_report(year.office, colleague, "report")
+        year.pages["circular"] = year_end.sign_report(year.office, colleague, "announce")
+        year.pages["return"] = year_end.save_return(year.office)
+        year.pages["year end"] = year.office.open("/inbox/").follow("年终结转")
+        year.try_tasks()
+
+
+@contextmanager
+def _working_day(day: date) -> Iterator[None]:
+    """Run the jobs of the night before, which make up for the nights that were skipped."""
+    with _at(day, time(0, 30)):
+        trust_day(day)  # The scheduler would have seen every day in between.
+        for job in NIGHTLY_JOBS:
+            job(timestamp=0)
+    with _at(day, time(15)):
+        yield
+
+
+@contextmanager
+def _at(day: date, hour: time) -> Iterator[None]:
+    with clock_at(timezone.make_aware(datetime.combine(day, hour)).timestamp()):
+        yield

@@ -1,0 +1,53 @@
+"""The steps of the year-end page, from the assessment to the signed documents."""
+
+from dataclasses import dataclass
+from decimal import Decimal
+
+from tests.first_year.county import COLLEAGUE
+from tests.first_year.pages import Page
+from tests.first_year.users import User
+
+
+@dataclass(frozen=True)
+class Result:
+    """An organisation's row in the list of results."""
+
+    mark: Decimal
+    grade: str
+
+
+def find_step(office: User, anchor: str) -> Page:
+    """Return a step of the year-end page, to which the to-do list leads."""
+    return office.open("/inbox/").follow("年终结转").find(f".//li[@id='{anchor}']")
+
+
+def compile_results(office: User) -> Page:
+    """Compile the results, and return the page that asked for it."""
+    form = find_step(office, "assess").follow("汇总")
+    form.press("汇总")
+    return form
+
+
+def publish_and_lock(office: User) -> Page:
+    find_step(office, "assess").follow("去公布").follow("公布").press("确认公布")
+    return find_step(office, "lock").follow("去定案").follow("定案").press("确认定案")
+
+
+def read_results(assessment: Page) -> dict[str, Result]:
+    results = {}
+    for row in assessment.follow("逐个结果").select(".//tbody/tr"):
+        mark = row.find("./*[@data-label='得分']").text
+        results[row.find(".//a").text] = Result(Decimal(mark), row.find("./*[@data-label='等次']").text)
+    return results
+
+
+def sign_report(author: User, colleague: User, anchor: str) -> Page:
+    """Draft the report of a step, and have it checked and signed from the colleague's to-do list."""
+    draft = find_step(author, anchor).follow("去起草").press("生成报告").press(f"送{COLLEAGUE}核稿")
+    task = colleague.open("/inbox/").find(".//li[contains(@class, 'tz-duty')]", "核稿")
+    task.follow().press("签发并印发")
+    return author.open(draft.address)
+
+
+def save_return(office: User) -> Page:
+    return find_step(office, "return").follow("去核对").press("按此留存")
