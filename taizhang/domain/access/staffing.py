@@ -82,11 +82,11 @@ def with_last_role(accounts: QuerySet[Account]) -> QuerySet[Any]:
 
     Without any role, the organisation is that of the last post or membership.
     """
-    grants, posts, memberships = (
-        model.objects.filter(person=OuterRef("person")).order_by("-starts_on", "-pk")
-        for model in (Grant, Post, Membership)
+    posts, memberships = (
+        model.objects.filter(person=OuterRef("person")).order_by("-starts_on", "-pk") for model in (Post, Membership)
     )
-    grants = grants.order_by("-starts_on", "-reach", "-pk")  # An office's role comes before that of its recorder.
+    # An office's role comes before that of its recorder.
+    grants = Grant.objects.filter(person=OuterRef("person")).order_by("-starts_on", "-reach", "-pk")
     organizations = (Subquery(rows.values("organization")[:1]) for rows in (grants, posts, memberships))
     places = Placement.objects.filter(organization=OuterRef("role_organization")).order_by("-starts_on")
     return accounts.annotate(

@@ -54,6 +54,6 @@ def _has_committee(on: date) -> Q:
     return Q(organization__in=_find_with_people(posts, LEAST_COMMITTEE))
 
 
-def _find_with_people(tenures: QuerySet[Any], least: int) -> QuerySet[Any, Any]:
+def _find_with_people(tenures: QuerySet[Any], least: int) -> Any:
     counted = tenures.order_by().values("organization").annotate(people=Count("person", distinct=True))
     return counted.filter(people__gte=least).values("organization")

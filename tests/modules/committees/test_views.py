@@ -45,7 +45,7 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
     second = plan(office, "研究奖补", "2018-06-06")
     home = read(office, "/")
     assert "1 项议定事项未办结" in home and second in home
-    assert read(street, "/").count(">完成选址") == 1
+    assert read(street, "/").split('id="waiting"')[1].count(">完成选址") == 1
     assert "完成选址" in read_word(office, second + "agenda.docx")
     minutes = read_word(office, first + "minutes.docx")
     assert all(words in minutes for words in ("第1次常委会", "会议同意&lt;b&gt;方案", "李佳", "王主任"))

@@ -1,5 +1,6 @@
 """Enter the members of a committee in one form: a secretary proposes them, and an office appoints them."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from django import forms
@@ -127,7 +128,7 @@ def proposal(request: PageRequest, code: str) -> HttpResponse:
     return handle_form(request, form, FormPage(title, lead, title, back, act, trail=build_breadcrumbs(place, title)))
 
 
-def _read_proposal(entry: AuditEntry | None, held: list[Post]) -> dict[str, str]:
+def _read_proposal(entry: AuditEntry | None, held: Sequence[Post]) -> dict[str, str]:
     """Return the proposed people by field, except those who have been appointed meanwhile."""
     appointed = {(post.kind, str(post.person_id)) for post in held}
     initial: dict[str, str] = {}
