@@ -262,7 +262,7 @@ def test_taking_a_record_back_changes_the_next_report_and_the_check_says_which_n
     handed_in = branch.organization.activities.get().submission_id
     undo_approvals(submission_ids=[handed_in], because="录错了", by=make.hand(at=make.JUNE))
     found = {one.what: (one.then, one.today, one.left) for one in find_differences(report, LATER.date())}
-    assert found["已完成任务数"] == ("1", "0", 1)
+    assert found["制度事项：已完成"] == ("1", "0", 1)
     recalled = recall_report(report=report, because="数据更正", by=make.hand(at=LATER))
     corrected = correct_report(report=recalled, by=make.hand(at=LATER))
     assert number(corrected, "duties.met") == "0"
@@ -302,7 +302,7 @@ def test_a_unit_that_came_above_the_others_makes_no_number_of_theirs_another(bra
     report = make.signed(branch)
     records.branch(code="A1", street=branch.street)  # its line stands first now
     found = {one.what for one in find_differences(report, make.JUNE.date())}
-    assert "应完成任务数" in found
+    assert "制度事项：应完成" in found
     assert not [what for what in found if what.startswith(branch.place.short_name)]
 
 

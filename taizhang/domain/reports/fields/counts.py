@@ -9,6 +9,7 @@ from taizhang.domain.indicators.frames import Days
 from taizhang.domain.indicators.listings import list_keys
 from taizhang.domain.indicators.numbers import PART, WHOLE, Number
 from taizhang.domain.indicators.terms import Term
+from taizhang.domain.reports.fields.cited_names import name_number
 from taizhang.domain.reports.fields.scope import CountedNumber, FieldGroup, FieldValues, Portion, Scope, Subject
 from taizhang.domain.reports.models import PRIVATE_NOUN
 
@@ -60,7 +61,7 @@ class CountedGroup:
         """Yield its one line, or a line for each portion in which something is counted."""
         totals = {part: self._read(term) for part, term in self._terms.items()}
         if not self._group.split:
-            yield {part: cite(number) for part, number in totals.items()}
+            yield {part: cite(number, name_number(self._group, part)) for part, number in totals.items()}
         for portion, terms in self._lines:
             if any(self._read(terms[part], portion).part for part in self._shown_if):
                 cited = {
