@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple
+from urllib.parse import quote
 from uuid import UUID
 
 from django.db.models import QuerySet
@@ -142,7 +143,7 @@ class RowList:
         rows = self._model._default_manager.filter(pk__in=keys)
         if page := ROW_PAGES.get(self.subject.code) or ROW_PAGES.get(self._model._meta.label):
             pattern, column = page
-            return {key: pattern.format(value) for key, value in rows.values_list("pk", column)}
+            return {key: pattern.format(quote(str(value))) for key, value in rows.values_list("pk", column)}
         if not hasattr(self._model, "person_id"):
             return {}
         reached = self._viewer.find_visibility(Permission.PEOPLE_VIEW).annotate_reach(rows).filter(is_reached=True)

@@ -17,7 +17,9 @@ LINK = re.compile(r'\b(?:href|action|hx-get)="([^"]*HJ[^"]*)"')
 def named_in(link: str) -> set[str]:
     """What stands between the strokes of an address, and what is asked there."""
     parts = urlsplit(link)
-    return {*map(unquote, parts.path.split("/")), *(value for _name, value in parse_qsl(parts.query))}
+    parameters = parse_qsl(parts.query)
+    parameters += parse_qsl(dict(parameters).get("table", ""))  # A table for a new report is a query of its own.
+    return {*map(unquote, parts.path.split("/")), *(value for _name, value in parameters)}
 
 
 @pytest.mark.parametrize("part", ["secretary", "street_officer"])
