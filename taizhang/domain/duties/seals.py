@@ -115,7 +115,7 @@ def list_office_labels(paths: Iterable[str]) -> list[str]:
     return sorted({trees.label(office) for path in paths for office in (*trees.above(path), path)})
 
 
-@cached(Seal._meta.db_table)
+@cached(Seal._meta.db_table, Organization._meta.db_table)
 def list_seals() -> list[Seal]:
     """List the seals that stand, with their offices, in the order in which they were set."""
     return list(Seal.objects.standing().select_related("organization").order_by("at", "id"))

@@ -19,7 +19,7 @@ from taizhang.core.models import AuditEntry, AuditSubject
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.indicators.places import AS_CHILD
 from taizhang.domain.orgs.fields import ONE_DAY
-from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.names import first_day
@@ -188,7 +188,7 @@ def find_register_start() -> date:
     return _load_starts()[1]
 
 
-@cached(Membership._meta.db_table, *TREE_TABLES)
+@cached
 def _load_starts() -> tuple[date, date]:
     """Load both days. Generated data bring their history with them, so they are complete from the first."""
     members = AuditSubject.objects.filter(entry=OuterRef("pk"), subject_id__in=Membership.objects.values("person"))
