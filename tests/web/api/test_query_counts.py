@@ -1,4 +1,4 @@
-"""No call asks the database more often because there is more in it; reading never more than fifteen times."""
+"""No call asks the database more often because there is more in it; reading has a budget of queries."""
 
 from datetime import date
 
@@ -17,6 +17,7 @@ from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 BUDGET = 15
+DRAFT_BUDGET = 23  # An unsigned report is calculated again, to say how many of its numbers have changed.
 
 
 def asked(program: Program, where: str) -> int:
@@ -33,7 +34,7 @@ def held(cast):
     return activity
 
 
-def test_nothing_is_read_in_more_than_fifteen_queries(program, cast, held):
+def test_nothing_but_a_draft_is_read_in_more_than_fifteen_queries(program, cast, held):
     officer = program("district_officer")
     duty = Duty.objects.get(fulfilment__source_id=held.pk)
     entry = PointEntry.objects.of_organizations().get(source_id=held.pk)
@@ -46,6 +47,7 @@ def test_nothing_is_read_in_more_than_fifteen_queries(program, cast, held):
         *(f"points/entries/{entry.pk}", "points/balances/HJ1", "points/balances/HJ1?on=2018-05-16"),
     ]
     counted = {where: asked(officer, where) for where in places}
+    assert counted.pop(f"reports/{report.pk}") <= DRAFT_BUDGET
     assert {where: count for where, count in counted.items() if count > BUDGET} == {}
 
 
