@@ -45,7 +45,7 @@
       text: {zh: "每个页面的问号都通到那一页的说明。", en: "The question mark on every page opens the help for that page."}
 - code: district_office
   first: [packs]
-  second: [issuing, review, helping, organizations, ledger]
+  second: [issuing, review, helping, organizations]
   steps:
     - at: .tz-standing
       text: {zh: "这句话说本月办到哪一步了；点开数字就是背后的任务和记录。", en: "This sentence says how far the month has come. Select a number to see the duties and records behind it."}
