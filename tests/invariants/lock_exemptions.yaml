@@ -76,7 +76,8 @@ It changes nothing that a locked period counts:
   orgs: cancel close_office export_members open_office open_offices update_description
   policies: turn_on
   records: cancel_plan change_plan discard discard_upload plan_gathering restore_plan
-  reports: change_wording correct_report delete_draft recall_report remove_key_item return_report withdraw_handover
+  reports: change_wording correct_report delete_draft insert_table recall_report remove_key_item return_report
+    withdraw_handover
     withdraw_template
   reviews: reassign_reviewers
   surveys: cancel_survey create_survey reopen_survey revise_survey

@@ -153,7 +153,8 @@ def test_a_locked_month_keeps_its_scheme_when_a_new_version_is_published():
 
 def test_the_book_of_a_merged_branch_ends_with_its_last_day():
     book = compose_printout(find_kind("year-book"), reorganized().second, Period.of_year(2018), date(2019, 1, 10))
-    assert "截至2018年5月24日，共有党员4名" in book.blocks[1].text
+    assert book.blocks[0].text.startswith("统计范围")
+    assert "截至2018年5月24日，共有党员4名" in book.blocks[2].text
 
 
 def test_a_moved_branch_and_its_new_office_keep_its_earlier_duties_and_results():

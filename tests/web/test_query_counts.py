@@ -24,7 +24,7 @@ from tests.site_routes import addresses
 from tests.web.district import browser_of, district, gathering, seen_lately
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-ENDS = frozenset({200, 302, 422})
+ENDS = frozenset({200, 302, 303, 422})
 EACH = 3  # members of a new branch
 MAY = Period.parse("2018-M05")
 DOORS = {Role.DISTRICT_OFFICE: "district_officer", Role.SECRETARY: "secretary", Role.SYSTEM_ADMIN: "system_admin",

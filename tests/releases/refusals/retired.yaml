@@ -24,3 +24,6 @@ reviewing.not-open: It is `ballots.not-open`, as for every vote.
 reviewing.printer: It is `ballots.printer`, as for every vote.
 reviewing.spent: It is `ballots.code.used`, as for every vote.
 reviewing.tampered: It is `ballots.tampered`, as for every vote.
+
+# This was never the code of a refusal.
+members.age: It is the code of a source of forms, and now of the same indicator.
