@@ -36,6 +36,7 @@ def test_every_link_to_an_organisation_with_an_old_code_opens(signed_in, cast, p
         for link in map(unescape, LINK.findall(answer.content.decode())):
             assert any(CODE in each for each in named_in(link)) or "HJ2" in link or "q=HJ" in link, (here, link)
             shape = re.sub(r"[0-9a-f-]{36}|\d\d\d\d-[-\w]+", "", link).partition("&")[0]
+            shape = re.sub(r"(?<!rows/)\?(i|choose)=.*", r"?\1", shape)  # A table has the same links for any indicator.
             if shape not in seen and "#" not in link:
                 seen.add(shape)
                 waiting.append(urljoin(here, link))
