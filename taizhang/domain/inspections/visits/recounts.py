@@ -9,6 +9,7 @@ from django.db.models.functions import Least
 from django.utils import timezone
 
 from taizhang.core.audit_trail import GENESIS
+from taizhang.core.cache import per_request
 from taizhang.core.models import AuditEntry
 from taizhang.domain.inspections.models import RecountQuerySet, Visit
 from taizhang.domain.records.models import Activity, ActivityQuerySet
@@ -41,8 +42,12 @@ def sum_recounts(rows: RecountQuerySet) -> RecountTotals:
 
 def find_visit_seed(visit: Visit) -> str:
     """Return the seed of a visit: the last hash of the audit trail before its day, which cannot be known earlier."""
-    day = timezone.make_aware(datetime.combine(visit.visits_on, time.min))
-    last = AuditEntry.objects.filter(at__lt=day).order_by("-number").values_list("hash", flat=True)
+    return _find_hash_before(timezone.make_aware(datetime.combine(visit.visits_on, time.min)))
+
+
+@per_request  # The search passes every entry that has been written since.
+def _find_hash_before(moment: datetime) -> str:
+    last = AuditEntry.objects.filter(at__lt=moment).order_by("-number").values_list("hash", flat=True)
     return last.first() or GENESIS
 
 
