@@ -314,7 +314,7 @@ def _format_target(result: Result) -> str:
     """Return the target of a result in words, or "" if it has none."""
     for words, key in (("at most", "at_most"), ("at least", "at_least")):
         if result[key] is not None:
-            return f"{words} {_format_number(result[key], result['unit'])}"
+            return f"{words} {_format_number(result[key], result['unit'], digits=3)}"
     return ""
 
 
@@ -326,9 +326,9 @@ def _format_value(result: Result) -> str:
     return rounded
 
 
-def _format_number(value: float, unit: str) -> str:
-    """Return a number with its unit: a whole number from 10, and two significant digits below that."""
-    return (f"{value:,.0f} {unit}" if value >= 10 else f"{value:.2g} {unit}").strip()
+def _format_number(value: float, unit: str, digits: int = 2) -> str:
+    """Return a number with its unit: a whole number from 10, and some significant digits below that."""
+    return (f"{value:,.0f} {unit}" if value >= 10 else f"{value:.{digits}g} {unit}").strip()
 
 
 def _wrap(text: str) -> str:

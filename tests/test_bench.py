@@ -180,6 +180,11 @@ def test_the_report_gives_the_reason_of_a_missed_target_only_and_does_not_round_
     assert "| 5.04 s | **No.** The disk. |" in page and "The moon." not in page
 
 
+def test_the_report_does_not_round_a_target_with_two_decimals():
+    page = report.page([recorded_run("Monday", imports=[Figure("growth", 1.1, "×", at_most=1.25)])])
+    assert "| growth | at most 1.25 × | 1.1 × | Yes |" in page
+
+
 def build_results_page() -> str:
     results = sorted((bench.FOLDER / "results").glob("*.json"))
     return report.page(json.loads(path.read_text("utf-8")) for path in results)
