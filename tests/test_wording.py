@@ -71,6 +71,8 @@ UNUSUAL = {
     "随附": "自带",
     "必填项": "请填写",
 }
+# A quantity stands directly before its measure word. Only Latin words, codes and examples to type are set apart.
+SPACED_QUANTITY = re.compile(r"(\d|</b>|[({](n|num|count|most|rows?|days)(\)s|})) [人个名次条项份分天元题张行位字秒道]")
 FRACTION = "分子"  # a sentence about both parts of a fraction needs their names
 TEXTS = {".py", ".md", ".html", ".css", ".js", ".toml", ".yaml", ".yml", ".po", ".txt", ".cfg", ""}
 APART = {
@@ -120,6 +122,11 @@ def test_pages_help_and_shipped_files_use_the_words_of_offices():
     unusual = re.compile("|".join(UNUSUAL))
     hits = [(hit[0], UNUSUAL[hit[0]], line) for line in lines if (hit := unusual.search(line)) and FRACTION not in line]
     assert hits == []
+
+
+def test_chinese_has_no_space_between_a_quantity_and_its_measure_word():
+    lines = [line for line in CATALOGUE.read_text("utf-8").splitlines() if line.startswith("msgstr")]
+    assert [line for line in lines if SPACED_QUANTITY.search(line)] == []
 
 
 def test_every_verb_of_the_audit_trail_has_words():

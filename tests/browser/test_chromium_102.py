@@ -73,7 +73,7 @@ def test_a_gathering_is_recorded_with_an_unexcused_absence(district, live, old_p
     page.set_viewport_size(PHONE)
     ill.get_by_text(other).click()
     ill.get_by_text("病假").click()
-    expect(page.locator("#preview")).to_contain_text("应到 9 人，实到 7 人")
+    expect(page.locator("#preview")).to_contain_text("应到9人，实到7人")
     page.get_by_role("button", name="提交审核").click()
     expect(page.locator(".tz-states")).to_contain_text("待审核")
     away = Activity.objects.get().attendances.filter(counts=True).exclude(presence="present")
@@ -91,8 +91,8 @@ def test_a_workbook_is_imported_and_a_row_is_left_out_in_its_chip(district, live
     upload(page, live, member(1), member(2), member(3))
     page.get_by_role("cell", name="赵小丙").wait_for()
     expect(page.locator(".tz-search kbd")).to_have_text("Ctrl K")  # scripts run on the answer to an upload too
-    page.get_by_label("第 4 行", exact=True).select_option(label="不导入")
-    page.get_by_role("button", name="确认导入 1 项").click()
+    page.get_by_label("第4行", exact=True).select_option(label="不导入")
+    page.get_by_role("button", name="确认导入1项").click()
     page.get_by_text("有部分内容未导入").wait_for()
     assert Person.objects.filter(born_on=BORN).count() == 2
 

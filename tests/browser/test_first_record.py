@@ -55,7 +55,7 @@ def record(screen: Page, hand: Hand) -> None:
     hand.tap(seats.nth(0).get_by_text("公出"))
     hand.tap(seats.nth(1).locator("> label"))
     hand.tap(seats.nth(1).get_by_text("缺席"))
-    expect(follows).to_contain_text("应到 9 人，实到 7 人")
+    expect(follows).to_contain_text("应到9人，实到7人")
     for name in ("主题党日", "党课", "党员大会"):
         expect(follows).to_contain_text(name)
     expect(screen.get_by_label("活动名称")).to_have_value("主题党日、党课、党员大会")

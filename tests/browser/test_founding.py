@@ -96,7 +96,7 @@ def record(hand: Hand) -> None:
     hand.click(page.locator(".tz-kind[data-code=L05]"))
     page.get_by_label("日期").fill("2026-05-13")
     page.get_by_label("议题").fill("学习党章")
-    expect(page.locator("#preview")).to_contain_text("应到 23 人，实到 23 人")
+    expect(page.locator("#preview")).to_contain_text("应到23人，实到23人")
     hand.button("提交审核")
     expect(page.locator(".tz-states")).to_contain_text("待审核")
 

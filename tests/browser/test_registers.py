@@ -60,7 +60,7 @@ def test_an_office_makes_a_register_of_its_workbook_and_next_month_updates_it(di
     screen.get_by_role("link", name="从 Excel 导入").first.click()
     screen.wait_for_load_state("networkidle")  # A script sends the file, and must have loaded.
     screen.set_input_files("input[type=file]", workbook(*rows[:4], [5, "第5号工地", "A", 900, "2018年5月1日"]))
-    press(screen, "确认导入 1 项")
+    press(screen, "确认导入1项")
     expect(screen.get_by_text("文件内容已全部导入")).to_be_visible(timeout=60_000)
     screen.goto(f"{live}/registers/")
     screen.get_by_role("link", name="建筑工地").first.click()

@@ -55,4 +55,4 @@ def _edit(screen: Page) -> None:
     effect = screen.locator("#effect")
     expect(effect).to_contain_text("改正之前不能试算")
     screen.get_by_label("实地督查 · 权重").fill("80")
-    expect(effect).to_contain_text("1 个党组织等次上升")
+    expect(effect).to_contain_text("1个党组织等次上升")

@@ -78,7 +78,7 @@ def test_fonts_without_the_characters_of_names():
 
 
 def test_clocks_that_differ():
-    told(machine.check_clocks(NOW, NOW - timedelta(minutes=2)), "相差 120 秒")
+    told(machine.check_clocks(NOW, NOW - timedelta(minutes=2)), "相差120秒")
     told(machine.check_clocks(NOW, NOW + timedelta(seconds=1)), state=State.WELL)
 
 
@@ -102,7 +102,7 @@ def test_keys_lost_open_or_broken(tmp_path: Path):
     told(check_keys(tmp_path, ())[0], "“field”", "0640", "chmod 600")
     (tmp_path / "keys" / "field").chmod(0o600)
     (tmp_path / "keys" / "index").write_text("abc")
-    told(check_keys(tmp_path, ())[0], "“index”", "32 字节")
+    told(check_keys(tmp_path, ())[0], "“index”", "32字节")
     given = [f"TAIZHANG_{name.upper()}_KEY" for name in KEY_LENGTHS]
     told(check_keys(tmp_path / "none", given)[0], "环境变量", state=State.WELL)
 
@@ -184,7 +184,7 @@ def test_without_its_extensions_every_further_round_is_made_all_the_same(
 def test_a_day_without_a_pack():
     told(district.check_rules(date(2018, 5, 31)), "2018-05-31", "制度清单")
     duties.pack()
-    told(district.check_rules(date(2018, 5, 31)), "第 1 版", state=State.WELL)
+    told(district.check_rules(date(2018, 5, 31)), "第1版", state=State.WELL)
 
 
 @pytest.mark.django_db
@@ -209,7 +209,7 @@ def test_a_trail_in_which_a_row_was_changed(connections):
     told(district.check_audit_trail(), "前后相连", state=State.WELL)
     second = AuditEntry.objects.order_by("number")[1].number
     connections[1].execute("UPDATE audit_auditentry SET actor_name = '别人' WHERE number = %s", [second])
-    told(district.check_audit_trail(), f"第 {second} 条", "verify audit")
+    told(district.check_audit_trail(), f"第{second}条", "verify audit")
 
 
 def test_jobs_that_do_not_run():
@@ -241,7 +241,7 @@ def test_doors_open_to_others():
 def test_a_backup_that_is_old_or_was_never_made():
     yesterday, long_ago = NOW - timedelta(days=1), NOW - timedelta(days=40)
     told(check_backup(yesterday, long_ago, NOW), "2018-05-", state=State.WELL)
-    told(check_backup(long_ago, long_ago, NOW), "40 天", "taizhang backup")
+    told(check_backup(long_ago, long_ago, NOW), "40天", "taizhang backup")
     told(check_backup(None, long_ago, NOW), "taizhang backup")
     told(check_backup(None, yesterday, NOW), "taizhang backup", state=State.NOTE)
     told(check_backup(None, long_ago, NOW, demo=True), state=State.NOTE)

@@ -25,7 +25,7 @@ def test_the_street_sends_one_record_back_and_approves_all_others(hand):
     hand.write("退回意见", "请补充议题和讨论的内容。")
     hand.tap("退回")
     hand.tap("全部通过……")
-    hand.tap(re.compile(r"^通过 \d+ 条"))
+    hand.tap(re.compile(r"^通过\d+条"))
     hand.expect_text("已通过")
     hand.took_at_most(clicks=6, characters=12)
     hand.tap("撤销")  # other tasks find the queue as it was

@@ -19,7 +19,7 @@ def make_register(hand: Hand, name: str, text: str, document: str) -> None:
     send(hand, name, text)
     hand.write("依据文件", document)
     hand.tap("建立台账并导入2行")
-    hand.expect_text("导入了 2 行")
+    hand.expect_text("导入了2行")
 
 
 def test_a_register_is_made_out_of_a_workbook(hand):
@@ -35,6 +35,6 @@ def test_next_months_workbook_is_brought_into_its_register(hand):
     hand.start_counting()
     send(hand, "6月.csv", rows.format("甲"))
     hand.expect_text("乙 → 甲")
-    hand.tap("确认导入 1 项")
+    hand.tap("确认导入1项")
     hand.expect_text("文件内容已全部导入")
     hand.took_at_most(clicks=5)

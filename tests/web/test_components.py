@@ -44,15 +44,15 @@ def test_the_roll_counts_who_was_not_there_and_the_quorum_follows(page: Page) ->
     shown.serve(page)
     shown.visit(page, "forms")
     count = page.locator("[data-roll-count]")
-    expect(count).to_have_text("应到 6 人，到会 5 人，未到 1 人")
+    expect(count).to_have_text("应到6人，到会5人，未到1人")
     for one in ("3", "5"):
         page.click(f"label[for=absent-{one}]")
-    expect(count).to_have_text("应到 6 人，到会 3 人，未到 3 人")
+    expect(count).to_have_text("应到6人，到会3人，未到3人")
     enough = page.locator(".tz-quorum", has_text="到会人数")
     expect(enough).to_contain_text("未达到")
     expect(enough).to_contain_text("至少4人")
     page.click("label[for=absent-7]")  # a probationary member does not count
-    expect(count).to_have_text("应到 6 人，到会 3 人，未到 3 人")
+    expect(count).to_have_text("应到6人，到会3人，未到3人")
 
 
 def test_a_vote_shows_how_many_it_takes_while_one_types(page: Page) -> None:
@@ -109,9 +109,9 @@ def test_all_rows_are_selected_at_once_and_counted(page: Page) -> None:
     shown.serve(page)
     shown.visit(page, "ledger")
     page.locator("thead [data-select-all]").check()
-    expect(page.locator("[data-select-count]")).to_have_text("已选 12 行")
+    expect(page.locator("[data-select-count]")).to_have_text("已选12行")
     page.locator("input[name=row]").first.uncheck()
-    expect(page.locator("[data-select-count]")).to_have_text("已选 11 行")
+    expect(page.locator("[data-select-count]")).to_have_text("已选11行")
 
 
 def test_a_chart_is_drawn_and_its_numbers_can_be_read_as_a_table(page: Page) -> None:

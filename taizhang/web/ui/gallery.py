@@ -19,20 +19,20 @@ from taizhang.web.ui.pages import PageRequest, page, render_page
 TODAY = date(2018, 5, 16)
 
 WORDS = SimpleNamespace(
-    refusal="支部党员大会到会人数不足：应到 23 人，实到 11 人，须超过半数（12 人）。",
+    refusal="支部党员大会到会人数不足：应到23人，实到11人，须超过半数（12人）。",
     remedy="请核对到会名单；确实不足的，改为另行召开，并把这一次记为未成会。",
-    done="已批准 50 条记录。",
+    done="已批准50条记录。",
     honour="五星党支部",
     tag="主题党日",
     long="郑州市二七区五里堡街道示例社区第一网格退役军人与灵活就业群体联合党支部委员会",
     rule="党支部党员大会须有半数以上有表决权的党员到会方可进行；赞成人数超过应到会有表决权的党员的半数为通过。",
     source="《中国共产党支部工作条例（试行）》第十二条",
-    light="本月 7 项任务，已完成 5 项。",
-    burden="本月在本系统用时 22 分钟，填写 31 项，收到通知 2 条",
+    light="本月7项任务，已完成5项。",
+    burden="本月在本系统用时22分钟，填写31项，收到通知2条",
     points="今年 · 每一分都能点开",
     records="次活动",
     share="按期完成",
-    share_note="1,402 / 1,602 项",
+    share_note="1,402 / 1,602项",
     unknown="还没有数",
     people="人",
     person="周文静",
@@ -42,7 +42,7 @@ WORDS = SimpleNamespace(
     wrong="日期不能晚于今天：一次活动要在办过以后记录。请改为实际日期。",
     wrong_choice="选举须用无记名投票。请选“无记名投票”。",
     trend="逐月完成率",
-    trend_note="2018 年 1—5 月",
+    trend_note="2018年1—5月",
     by_street="各街道按期完成",
     table="各支部本月完成情况",
 )
@@ -50,20 +50,20 @@ WORDS = SimpleNamespace(
 OWED = [
     {
         "name": "支部委员会会议",
-        "when": "逾期 2 天",
+        "when": "逾期2天",
         "state": "overdue",
         "note": "每月一次 · 条例第十二条",
         "action": "记录",
     },
     {
         "name": "党课（本季度）",
-        "when": "剩 3 天",
+        "when": "剩3天",
         "state": "soon",
         "note": "每季一次 · 可与主题党日合并记录",
         "action": "记录",
     },
-    {"name": WORDS.long + "集中学习", "when": "剩 19 天", "state": "open", "note": "每月一次", "action": "记录"},
-    {"name": "党员活动日 · 5月16日", "when": "已完成", "state": "done", "note": "到会 21 / 应到 23 · 得 6 分"},
+    {"name": WORDS.long + "集中学习", "when": "剩19天", "state": "open", "note": "每月一次", "action": "记录"},
+    {"name": "党员活动日 · 5月16日", "when": "已完成", "state": "done", "note": "到会 21 / 应到 23 · 得6分"},
     {"name": "组织生活会", "when": "已免办", "state": "waived", "note": "街道批准：书记空缺"},
     {"name": "换届选举", "when": "不适用", "state": "na", "note": "今年不到届"},
 ]
@@ -83,7 +83,7 @@ EVENTS = [
         "by": "李振华（街道党建办）",
         "what": "批准",
         "kind": "good",
-        "note": "记 6 分。",
+        "note": "记6分。",
     },
     {"at": datetime(2018, 5, 17, 8, 40), "by": "周文静", "what": "补充后再次提交", "kind": "plain"},
     {
@@ -201,7 +201,7 @@ def _sample_rule() -> SimpleNamespace:
         code="L01",
         name=Wording("支部党员大会"),
         rule=Wording(WORDS.rule),
-        example=Wording("示例社区第一支部应到 23 人，实到 15 人，超过半数，可以开会。"),
+        example=Wording("示例社区第一支部应到23人，实到15人，超过半数，可以开会。"),
         basis=[SimpleNamespace(url="", words=Wording(WORDS.source).words)],
         checked=True,
     )

@@ -44,11 +44,11 @@ def members(cast) -> dict[str, Person]:
 
 def test_the_secretary_is_led_from_the_home_page_to_the_record_and_the_cards(signed_in, cast, members):
     secretary = signed_in("secretary")
-    assert "本月有 2 名党员过政治生日" in read(secretary, "/")
+    assert "本月有2名党员过政治生日" in read(secretary, "/")
     held = honour(cast, members["李五月"])
-    assert "本月有 1 名党员过政治生日" in read(secretary, "/")
+    assert "本月有1名党员过政治生日" in read(secretary, "/")
     listed = read(secretary, "/birthdays/")
-    assert "2018年5月：2 名党员过政治生日，已过 1 名。" in listed
+    assert "2018年5月：2名党员过政治生日，已过1名。" in listed
     assert [name for name in members if name in listed] == ["王五月", "李五月"]
     form = read(
         secretary,
@@ -56,7 +56,7 @@ def test_the_secretary_is_led_from_the_home_page_to_the_record_and_the_cards(sig
     )
     assert re.findall(r'name="named-L11" value="([^"]+)"[^>]* checked', form) == [str(members["王五月"].pk)]
     assert f"/birthdays/cards/{held.pk}/" in read(secretary, f"/records/{held.pk}/")
-    assert "入党 10 周年" in read(secretary, f"/birthdays/cards/{held.pk}/")
+    assert "入党10周年" in read(secretary, f"/birthdays/cards/{held.pk}/")
     cards = read(secretary, "/birthdays/cards/?held=no")
     assert "王五月同志" in cards and "李五月" not in cards
     assert "王五月" not in read(signed_in("other_secretary"), "/birthdays/?month=year")
@@ -110,10 +110,10 @@ def test_the_recorder_is_warned_and_nothing_is_refused(cast, members):
 def test_a_member_reads_the_own_birthday_and_card(signed_in, cast):
     update_person(person=cast.member.person, changes={"joined_on": date(2000, 2, 29)}, because="核对档案", by=SEED)
     member = signed_in("member")
-    assert "入党 18 周年" not in read(member, "/me/")
-    assert "入党 18 周年" in read(member, "/me/?on=2018-03-10")
+    assert "入党18周年" not in read(member, "/me/")
+    assert "入党18周年" in read(member, "/me/?on=2018-03-10")
     page = read(member, "/me/more/")
-    assert "2月28日 · 入党 18 周年" in page and "平年按2月28日计" in page
+    assert "2月28日 · 入党18周年" in page and "平年按2月28日计" in page
     honour(cast, cast.member.person)
     assert "已于5月16日集体过" in read(member, "/me/more/")
     assert "2000年2月29日" in read(member, "/me/birthday/")
@@ -122,8 +122,8 @@ def test_a_member_reads_the_own_birthday_and_card(signed_in, cast):
 def test_the_own_birthday_of_january_has_its_own_year_in_december(signed_in, cast, settings):
     update_person(person=cast.member.person, changes={"joined_on": date(1995, 1, 12)}, because="核对档案", by=SEED)
     settings.TODAY = date(2018, 12, 27)
-    assert "1月12日 · 入党 24 周年" in read(signed_in("member"), "/me/")
-    assert "2019年是您入党 24 周年" in read(signed_in("member"), "/me/birthday/")
+    assert "1月12日 · 入党24周年" in read(signed_in("member"), "/me/")
+    assert "2019年是您入党24周年" in read(signed_in("member"), "/me/birthday/")
 
 
 def test_january_follows_december_with_its_own_year(signed_in, cast, settings):
@@ -131,10 +131,10 @@ def test_january_follows_december_with_its_own_year(signed_in, cast, settings):
     honour(cast, january)
     settings.TODAY = date(2018, 12, 27)
     secretary = signed_in("secretary")
-    assert re.search(r'href="\?month=1&amp;year=2019">下月有 1 名', read(secretary, "/birthdays/"))
-    assert "2019年1月：1 名党员过政治生日，已过 0 名。" in read(secretary, "/birthdays/?month=1")
-    assert "2019年是您入党 24 周年" in read(secretary, "/birthdays/cards/?month=1")
-    assert "2018年1月：1 名党员过政治生日，已过 1 名。" in read(secretary, "/birthdays/?month=1&year=2018")
+    assert re.search(r'href="\?month=1&amp;year=2019">下月有1名', read(secretary, "/birthdays/"))
+    assert "2019年1月：1名党员过政治生日，已过0名。" in read(secretary, "/birthdays/?month=1")
+    assert "2019年是您入党24周年" in read(secretary, "/birthdays/cards/?month=1")
+    assert "2018年1月：1名党员过政治生日，已过1名。" in read(secretary, "/birthdays/?month=1&year=2018")
     assert secretary.get("/birthdays/?year=9999").status_code == 422
 
 
@@ -145,7 +145,7 @@ def test_former_members_get_no_card_or_reminder_and_stay_in_an_earlier_month(sig
         end_membership(person=members[name], on=date(2018, 5, 3), ground=ground, by=SEED)
     secretary = signed_in("secretary")
     assert "赵闰日" in read(secretary, "/birthdays/?month=2")
-    assert "本月有 1 名党员过政治生日" in read(secretary, "/")
+    assert "本月有1名党员过政治生日" in read(secretary, "/")
     for address in ("", "cards/", "cards/?month=2", "cards/?month=year", f"cards/{held.pk}/"):
         assert not re.search("赵闰日|王五月", read(secretary, f"/birthdays/{address}"))
 
@@ -154,4 +154,4 @@ def test_two_records_that_are_merged_have_one_birthday(signed_in, cast, members)
     duplicate = person(cast.first, name="王五月", joined_on=members["王五月"].joined_on)
     honour(cast, duplicate)
     merge(duplicate, members["王五月"])
-    assert "2 名党员过政治生日，已过 1 名。" in read(signed_in("secretary"), "/birthdays/")
+    assert "2名党员过政治生日，已过1名。" in read(signed_in("secretary"), "/birthdays/")

@@ -44,7 +44,7 @@ def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_m
         assert office.post(first + "decisions/", decision | {"due_on": "2018-05-30"}).status_code == 303
     second = plan(office, "研究奖补", "2018-06-06")
     home = read(office, "/")
-    assert "1 项议定事项未办结" in home and second in home
+    assert "1项议定事项未办结" in home and second in home
     assert read(street, "/").split('id="waiting"')[1].count(">完成选址") == 1
     assert "完成选址" in read_word(office, second + "agenda.docx")
     minutes = read_word(office, first + "minutes.docx")

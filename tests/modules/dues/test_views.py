@@ -42,7 +42,7 @@ def test_a_member_calculates_and_saves_and_the_income_is_nowhere(town, caplog):
     assert f"{INCOME} × 1.5% = 109.79205 ≈ 109.79" in shown.text
     assert (shown["Cache-Control"], Assessment.objects.count()) == ("no-store", 0)
     assert member.post(at("own"), form | {"save": "1"})["Location"] == at("own")
-    assert "待交 5 个月" in member.get("/me/").text
+    assert "待交5个月" in member.get("/me/").text
     garbled = member.post(
         at("own"), {"income": f"每月税后收入大约是 {INCOME} 元，另有一些补贴", "kind": "\0"}, follow=True
     )
@@ -111,7 +111,7 @@ def test_the_roll_of_a_gathering_begins_from_its_record_and_keeps_its_ticks(town
         words in stale for words in ("应向本支部交80.00元", f'"{late.pk}" checked', '"2018-02-01 80.00" selected')
     )
     assert secretary.post(address, form | {f"through-{late.pk}": "2018-02-01 80.00"}).status_code == 303
-    assert "待交 3 个月" in secretary.get(at("members", "HJ1")).text
+    assert "待交3个月" in secretary.get(at("members", "HJ1")).text
     secretary.post(address, form | {"id": uuid7(), f"through-{late.pk}": "2018-05-01 120.00"})
     assert 'href="/dues/accounts/HJ1/roll/"' not in secretary.get("/").text
 

@@ -48,5 +48,5 @@ def test_what_is_overdue_of_one_institution_several_times_is_one_line(signed_in,
     for who in ("secretary", "street_officer"):
         page = signed_in(who).get(f"/organizations/{cast.first.code}/").content.decode()
         assert "主题党日：2–4月</summary>" in page
-        assert "逾期 3 项" in page
+        assert "逾期3项" in page
         assert ("#explain" in page) == (who == "secretary")

@@ -33,7 +33,7 @@ def test_the_list_offers_boxes_only_to_who_may_waive(signed_in):
 def test_nothing_is_waived_by_looking(signed_in, two):
     page = signed_in("district_officer").get(WAIVERS, {"id": two}).content.decode()
     assert page.count('<input type="hidden" name="id"') == 2
-    assert "免办这 2 项" in page
+    assert "免办这2项" in page
     assert not Waiver.objects.standing().exists()
 
 
@@ -42,13 +42,13 @@ def test_one_reason_waives_all_and_one_undo_takes_it_back(signed_in, two):
     assert client.post(WAIVERS, {"id": two, "because": " 防汛值守 "}).status_code == 303
     assert set(Waiver.objects.standing().values_list("because", flat=True)) == {"防汛值守"}
     page = flash(client)
-    assert "已免办 2 项任务" in page
+    assert "已免办2项任务" in page
     undo = re.search(r'action="(/duties/waivers/\d+/withdrawal/)"', page)[1]
     assert signed_in("street_officer").post(undo).status_code in {403, 404}
     assert Waiver.objects.standing().count() == 2
     client.post(undo)
     assert not Waiver.objects.standing().exists()
-    assert "已撤回 2 项免办" in flash(client)
+    assert "已撤回2项免办" in flash(client)
     assert client.post(undo).status_code == 404
     verbs = list(
         AuditEntry.objects.filter(verb__startswith="duties.").order_by("number").values_list("verb", flat=True)

@@ -78,7 +78,7 @@ def test_the_way_down_names_those_above_whom_a_secretary_may_not_open(signed_in,
 def test_what_is_done_shows_who_came_and_what_it_brought(signed_in, cast):
     approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
     page = read(signed_in("secretary"))
-    assert "应到 9 人，实到 9 人" in page
+    assert "应到9人，实到9人" in page
     assert "得+2分" in page
     assert "学习党的十九大精神" in page
 
@@ -124,7 +124,7 @@ def test_a_day_in_the_past_shows_what_was_known_then_and_offers_no_record(signed
     )
     page = read(signed_in("secretary"), "/?on=2018-05-16")
     assert "2018年5月16日的情况" in page
-    assert "应到 9 人，实到 9 人" not in page
+    assert "应到9人，实到9人" not in page
     assert "duty=" not in page
 
 
@@ -237,7 +237,7 @@ def test_with_a_pack_and_nothing_issued_yet_nothing_is_owed(db, settings, part):
 def test_a_record_handed_in_is_done_on_every_page_before_anybody_approved_it(signed_in, cast):
     client = signed_in("secretary")
     duty = Duty.objects.get(organization=cast.first, occurrence="2018-M05", institution="L05")
-    again, said = f"/records/new/?organization=HJ1&amp;duty={duty.pk}", "已提交，待五里堡街道审核，第 2 天"
+    again, said = f"/records/new/?organization=HJ1&amp;duty={duty.pk}", "已提交，待五里堡街道审核，第2天"
     pages = ["/", "/organizations/HJ1/", f"/duties/{duty.pk}/", "/calendar/?organization=HJ1&view=list&month=2018-05"]
     assert again in read(client)
     record = gathering(cast, "L05")

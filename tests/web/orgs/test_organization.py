@@ -34,7 +34,7 @@ def test_light_list_and_number_are_one(signed_in):
         r"5月应完成(\d+)项，已完成0项。.*?往期任务(\d+)项", page
     )  # those of the month, and of earlier ones
     assert sum(map(int, counts.groups())) == owed
-    assert f"剩余 {owed} 项" in page
+    assert f"剩余{owed}项" in page
 
 
 def test_a_page_of_an_earlier_day_shows_the_name_and_place_of_that_day(signed_in, cast):

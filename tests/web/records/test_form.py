@@ -237,7 +237,7 @@ def test_a_spoilt_paper_is_no_abstention_and_is_shown(signed_in, cast):
     ballot = Activity.objects.get(pk=sent["id"]).ballots.get()
     assert (ballot.present, ballot.yes, ballot.abstain, ballot.spoilt) == (9, 7, 0, 2)
     for way in ("", "print/"):
-        assert "废票、未投 2" in client.get(f"/records/{sent['id']}/{way}").content.decode()
+        assert "废票、未投2" in client.get(f"/records/{sent['id']}/{way}").content.decode()
     assert 'name="ballot-0-spoilt" value="2"' in client.get(f"/records/{sent['id']}/revision/").content.decode()
 
 
@@ -254,7 +254,7 @@ def test_the_preview_says_at_once_what_follows(signed_in, cast):
     page = response.content.decode()
     assert "<html" not in page
     assert "主题党日" in page
-    assert "应到 9 人，实到 9 人" in page
+    assert "应到9人，实到9人" in page
     assert "+4" in page  # two for the theme day, two for the lecture
     assert not Activity.objects.exists()
 
@@ -299,7 +299,7 @@ def test_a_draft_is_saved_as_typed_and_continued(signed_in, cast):
 def test_a_draft_saved_without_script_shows_what_would_follow(signed_in, cast):
     key = uuid7()
     page = signed_in("secretary").post(f"/records/drafts/{key}/", typed(key), follow=True).content.decode()
-    assert "应到 9 人，实到 9 人" in page
+    assert "应到9人，实到9人" in page
 
 
 def test_a_draft_is_nobody_elses(signed_in, cast):

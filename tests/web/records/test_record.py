@@ -79,7 +79,7 @@ def test_points_are_pending_until_approved_and_the_same_afterwards(signed_in, ca
     after = client.get(f"/records/{rich.pk}/").content.decode()
     assert "审核通过后生效" in before
     assert "已随审核通过生效" in after
-    assert before.count("7 人，每人") == after.count("7 人，每人") == 2
+    assert before.count("7人，每人") == after.count("7人，每人") == 2
 
 
 def test_a_late_record_bears_a_stamp(signed_in, cast):

@@ -41,7 +41,7 @@ def test_an_unknown_theme_or_an_impossible_number_is_refused_and_nothing_is_lost
     for wrong, sentence in (
         ({"theme": "blue"}, "没有主题“blue”"),
         ({"served": "很多"}, "请用数字填写人数"),
-        ({"served": "99999999999"}, "不是 0 到"),
+        ({"served": "99999999999"}, "不是0到"),
     ):
         page = secretary.post(NEW, typed(**wrong)).content.decode()
         assert sentence in page and "研究楼道灯" in page

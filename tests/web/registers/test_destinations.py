@@ -52,7 +52,7 @@ def test_next_months_file_finds_its_register_and_every_change_stands_as_old_and_
     changed = [[*row[:3], "甲"] for row in ROWS[:9]]
     page = read(drop(officer, HEADS, *changed, [10, "10号井", 0.0999, "乙"], *ROWS[10:]))
     assert page.count("乙 → 甲") == 9 and "21000 → 0.0999" in page
-    assert "共 15 行：10 行有变化 · 5 行无变化。" in page
+    assert "共15行：10行有变化 · 5行无变化。" in page
 
 
 def test_a_column_that_the_register_lacks_is_added_with_its_unit_but_not_personal_details(
@@ -74,7 +74,7 @@ def test_a_file_that_fits_two_registers_is_asked_about_unless_its_name_says_whic
     register(text=WELLS.replace("register: wells", "register: old-wells").replace("机井台账", "废井台账"))
     page = read(drop(officer, HEADS, *ROWS[:2]))
     assert "与多本台账相符" in page and "确认导入" not in page
-    assert "确认导入 2 项" in read(officer.post(at("destination", last_run().pk), {"register": "wells"}, follow=True))
+    assert "确认导入2项" in read(officer.post(at("destination", last_run().pk), {"register": "wells"}, follow=True))
     drop(officer, HEADS, *ROWS[:3], name="废井台账（6月）.xlsx")
     assert last_run().answers == {"register": "old-wells", "organization": town.district.code}
 
@@ -95,6 +95,6 @@ def test_of_several_offices_that_keep_a_register_none_is_guessed(town):
     assert "未填写所属单位" in page and "确认导入" not in page
     answer = {"key": "organization", "answer": other.code}
     page = read(officer.post(f"/imports/{last_run().pk}/answers/", answer, follow=True))
-    assert "归入建中街街道工委" in page and "确认导入 2 项" in page
+    assert "归入建中街街道工委" in page and "确认导入2项" in page
     page = read(drop(officer, ["机井名称", "所属组织"], ["东井", other.code]))
     assert f"{other.code}识别为 建中街街道" in page

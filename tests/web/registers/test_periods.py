@@ -58,7 +58,7 @@ def test_the_table_is_a_tab_of_the_register_with_the_period_before_beside_each_c
     log_row(one, APRIL, planned=1234, actual=1100)
     assert at("periods", CODE, "progress") in said(street.get(at("entries", CODE)))
     page = said(street.get(at("periods", CODE, "progress")))
-    assert "上期 1,234" in page and "乙园" not in page
+    assert "上期1,234" in page and "乙园" not in page
     april = at("periods", CODE, "progress") + "?period=2018-M04"
     assert read_inputs(said(street.get(april)))[f"{one.pk}-planned"] == ["1234"]
     read = said(browser_of(town.leader).get(april))

@@ -103,7 +103,7 @@ def test_approving_all_leaves_marked_records_waiting_unless_they_are_ticked(town
     ticked, left = (gathering(town, "L02", held_on=date(2018, 5, day)) for day in (14, 15))
     office = browser_of(town.street_officer)
     page = office.get(APPROVALS, {"all": 1}).text
-    assert "通过 1 条及勾选的记录" in page
+    assert "通过1条及勾选的记录" in page
     assert f'name="checked" value="{left.submission_id}">' in page
     assert "另有2条需核实" in office.post(APPROVALS, {"all": 1}, follow=True).text
     assert list(Activity.objects.approved()) == [ordinary]

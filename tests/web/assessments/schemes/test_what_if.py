@@ -75,7 +75,7 @@ def test_a_line_that_moves_is_the_reason(draft, visited):
     (one,) = found.changed
     assert one.key == visited.organization_id
     assert found.direction(one) == 1
-    assert "等次线由 60.00 调整为 1.00" in explain_change(found, one).sentence
+    assert "等次线由60.00调整为1.00" in explain_change(found, one).sentence
 
 
 def test_a_weight_that_changes_names_its_parts(draft, visited):
@@ -105,7 +105,7 @@ def test_a_dropped_grade_still_stands_on_its_side(draft, officer):
 def test_the_page_lists_who_changes_with_both_marks_and_why(draft, officer, visited):
     officer.post(here(draft), at({"bands[2].from": 1}))
     page = shown(officer, here(draft, "what-if/"))
-    for words in ("各等次组织数", "得分分布", "现行等次", "等次线由 60.00 调整为 1.00", "等次上升"):
+    for words in ("各等次组织数", "得分分布", "现行等次", "等次线由60.00调整为1.00", "等次上升"):
         assert words in page
     assert "2018年第2季度" in page
 

@@ -81,7 +81,7 @@ def test_the_path_from_the_workbook_to_the_record(cast, signed_in):
     page = words(client, response.url)
     assert "将成为新记录" in page and "完成：主题党日，2018年5月" in page and not Activity.objects.exists()
     response = client.post(f"/paper/uploads/{upload.pk}/records/", follow=True)
-    assert "已提交 1 条记录" in response.content.decode()
+    assert "已提交1条记录" in response.content.decode()
     record = Activity.objects.get()
     assert record.organization == cast.first and record.held_on == date(2018, 5, 16) and not record.late
     assert PaperUpload.objects.get().sheets == []

@@ -69,7 +69,7 @@ def test_a_sheet_is_downloaded_filled_sent_seen_and_handed_in(size, signed_in, r
     send(page, book)
     expect(page.get_by_text("完成：主题党日，2018年5月")).to_be_visible()
     sound(page, size, "seen")
-    page.get_by_role("button", name="送审 1 条记录").click()
+    page.get_by_role("button", name="送审1条记录").click()
     expect(page.get_by_text("打开记录").or_(page.get_by_text("查看记录"))).to_be_visible()
     assert Activity.objects.count() == 1
     sound(page, size, "entered")
