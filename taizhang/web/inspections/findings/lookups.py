@@ -10,7 +10,6 @@ from django.db.models import Count, F, Q, QuerySet, Value
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.findings.responsible_office import find_responsible_office
 from taizhang.domain.inspections.models import Finding, FindingQuerySet, FindingState, Letter, LetterQuerySet, Visit
 from taizhang.kernel.errors import N_, Refused
@@ -19,7 +18,6 @@ from taizhang.web.ui.pages import PageRequest, within, within_ended
 from taizhang.web.ui.shortcuts import first_or_refuse
 
 VIEW, RAISE, RECTIFY = Permission.FINDINGS_VIEW, Permission.FINDINGS_RAISE, Permission.FINDINGS_RECTIFY
-MAX_OPEN_FINDINGS = 3
 
 
 def find_visible_findings(request: PageRequest) -> FindingQuerySet:
@@ -130,19 +128,6 @@ def find_visit_findings(request: PageRequest, visit: Visit) -> VisitFindings:
         [(row, labels.find_badge(row, request.today)) for row in rows],
         may_raise and is_permitted(request, RAISE, visit.plan.organization_id),
     )
-
-
-def find_open_findings(organization_id: UUID, on: date) -> list[tuple[Finding, str]]:
-    """Find what an organisation has to rectify, the first due at the top, each with the time left; one query."""
-    return [
-        (each, labels.describe_time_left(each.rectification.due_on, on))
-        for each in _load_open_findings(organization_id)
-    ]
-
-
-def _load_open_findings(organization_id: UUID) -> QuerySet[Any]:
-    rows = Finding.objects.in_state(*OPEN_STATES).filter(organization=organization_id)
-    return rows.select_related("rectification").order_by("rectification__due_on", "id")[:MAX_OPEN_FINDINGS]
 
 
 def count_office_work(organization_id: UUID, on: date) -> QuerySet[Any, Any]:
