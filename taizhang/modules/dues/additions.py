@@ -14,7 +14,9 @@ from django.utils.translation import gettext, ngettext, pgettext
 
 from taizhang.core.editions import SuppliedRule
 from taizhang.core.statements import prepare
+from taizhang.domain.access import policy
 from taizhang.domain.orgs.kind_rules import BRANCHES
+from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.orgs.names import REVIEWING
 from taizhang.domain.records.models import Activity
@@ -48,6 +50,13 @@ class Collecting:
 
     organization__code: str
     is_entered: bool
+
+
+@dataclass(frozen=True, slots=True)
+class Unassessed:
+    """A member whose dues were never assessed."""
+
+    person_id: UUID
 
 
 def list_supplied_rules() -> Iterator[SuppliedRule]:
@@ -124,6 +133,19 @@ def add_to_organization(request: PageRequest, place: Placement) -> Iterator[Addi
         yield ToDo(gettext("Party dues"), gettext("Taken in, passed on and held"), url, ICON)
 
 
+def add_to_member(request: PageRequest, membership: Membership) -> Iterator[Addition]:
+    """Offer the first assessment to users who collect the member's dues; a temporary branch collects none."""
+    if request.on != request.today or not policy.may(request.account, COLLECT, on=request.today):
+        return
+    places = Placement.objects.on(request.today).filter(organization=OuterRef("organization"))
+    rows = Membership.objects.filter(
+        ~Exists(Assessment.objects.standing().filter(person=OuterRef("person"))),
+        ~Exists(places.filter(kind=Kind.TEMPORARY_BRANCH)),
+        pk=membership.pk,
+    )
+    yield Lookup(within(request, rows, COLLECT), Unassessed, _describe_unassessed)
+
+
 def _find_unticked(organization_id: UUID, on: date) -> QuerySet[Person]:
     """Find a branch's assessed members, as long as nobody has paid for a month within that month."""
     paid = Payment.objects.standing().filter(month=on.replace(day=1), paid_on__gte=F("month"), amount__gt=0)
@@ -194,3 +216,10 @@ def _describe_span(row: dict[str, Any]) -> str:
 def _describe_relief(row: dict[str, Any]) -> str:
     state = labels.LAPSED if row["is_lapsed"] else labels.RELIEF_STATES[row["state"]]
     return " · ".join(filter(None, (row["because"], str(state), row["answer"])))
+
+
+def _describe_unassessed(members: list[Unassessed]) -> Iterator[ToDo]:
+    for member in members:
+        what = gettext("This member's dues are not assessed yet")
+        note = gettext("Payments can be entered once the monthly amount is fixed.")
+        yield ToDo(what, note, reverse("dues:member", args=[member.person_id]), ICON, gettext("Assess the dues"))

@@ -27,7 +27,7 @@ class DuesConfig(AppConfig):
         from taizhang.domain.archives.parts import Part, register_part
         from taizhang.domain.orgs.actions.import_runs import IMPORT_KINDS
         from taizhang.domain.records.facts import register_facts
-        from taizhang.modules.dues import additions, asking, columns, facts, import_kind, ledger_table, new_members
+        from taizhang.modules.dues import additions, asking, columns, facts, import_kind, ledger_table
         from taizhang.web.additions import gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines, register_sheets
         from taizhang.web.orgs.people.additions import member_page
@@ -41,7 +41,7 @@ class DuesConfig(AppConfig):
         home_page.register("dues", additions.add_to_home, order=40, reads=HOME_TABLES)
         gathering_page.register("dues", additions.add_to_gathering, order=40)
         organization_page.register("dues", additions.add_to_organization, order=40)
-        member_page.register("dues", new_members.add_to_member, order=40)
+        member_page.register("dues", additions.add_to_member, order=40)
         register_column(ModuleColumn("dues", _("Party dues"), columns.read_dues, order=20))
         register_part("dues", Part(_("Party dues"), Permission.DUES_VIEW, ledger_table.read_archive_part, order=40))
         asking.register()

@@ -6,20 +6,24 @@ from django.contrib import messages
 from django.contrib.auth import logout
 from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from taizhang.domain.access.actions.networks import Entrance
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.password_age import PasswordAge, find_password_age
 from taizhang.domain.access.second_factor import has_second_factor, needs_second_factor
 from taizhang.web.access.networks import check_network
-from taizhang.web.access.password_age import find_age_in_session, warn_of_expiry
+from taizhang.web.access.receivers import BY_PASSWORD, METHOD
 from taizhang.web.api.problems import FORBIDDEN, problem_response
 from taizhang.web.ui import clock
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import is_htmx, redirect_to_sign_in, refusal_sentence
 from taizhang.web.ui.middleware import MACHINES
 from taizhang.web.ui.pages import signed_in_account
 
 OPEN_PATHS = ("/accounts/logout/", "/accounts/first-password/", "/language/", "/static/", "/help/")
 OWN_ACCOUNT = "/accounts/"  # where the second factor is set up, after entering the password again
+WARNED = "password_warned_on"  # in the session
 
 
 def require_admin_network(
@@ -55,6 +59,22 @@ def require_secure_account(
     return answer
 
 
+def _find_age_in_session(request: HttpRequest, account: Account) -> PasswordAge | None:
+    """Return the age of the password that began a session; None if it is unlimited, or another service began it."""
+    if request.session.get(METHOD, BY_PASSWORD) != BY_PASSWORD:
+        return None
+    return find_password_age(account, clock.today())
+
+
+def _warn_of_expiry(request: HttpRequest, age: PasswordAge) -> None:
+    """Say that the password expires soon, once a day in each session."""
+    if not age.expires_soon or request.session.get(WARNED) == age.on.isoformat():
+        return
+    request.session[WARNED] = age.on.isoformat()
+    sentence = gettext("Your password is valid until %(day)s. Choose “Change password” in the menu under your name.")
+    messages.warning(request, sentence % {"day": format_day(age.last_day)})
+
+
 def _find_missing_step(request: HttpRequest) -> str:
     """Return the address of what the user must do first; "" if there is nothing."""
     if request.session.session_key is None or request.path.startswith(OPEN_PATHS):
@@ -69,12 +89,12 @@ def _find_missing_step(request: HttpRequest) -> str:
 
 def _find_password_step(request: HttpRequest, account: Account) -> str:
     """Return the address at which an expired password is changed, and warn of one that expires soon."""
-    age = find_age_in_session(request, account)
+    age = _find_age_in_session(request, account)
     if age is None or request.path == (url := reverse("account_change_password")):
         return ""
     if age.is_expired:
         return url
-    warn_of_expiry(request, age)
+    _warn_of_expiry(request, age)
     return ""
 
 

@@ -5,9 +5,11 @@ from datetime import date
 from io import BytesIO
 from typing import Any
 
+from allauth.socialaccount.models import SocialAccount
 from django.db.models import Value
 from django.db.models.functions import Least
 from django.urls import reverse
+from django.utils import timezone
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
@@ -32,8 +34,8 @@ from taizhang.domain.records.entry import ABSENCE_REASONS
 from taizhang.domain.records.models import Mention
 from taizhang.kernel.files import sheet_name
 from taizhang.kernel.origins import Origin
-from taizhang.web.access.outside.sheets import list_link_sheets
-from taizhang.web.me.cards import list_module_sheets
+from taizhang.web.access.outside.registry import name_service
+from taizhang.web.me.cards import Sheet, list_module_sheets
 from taizhang.web.me.lists import describe_presence, find_attendances
 from taizhang.web.me.personal_data import find_looks, list_personal_items, name_look
 from taizhang.web.orgs.people.labels import ENDING_LABELS, SHORT_GROUND_LABELS
@@ -67,7 +69,7 @@ def list_sheets(request: PageRequest) -> Iterator[tuple[str, Sequence[str], Rows
     yield gettext("Exemptions"), (gettext("Ground"), gettext("Approved by"), *dated), list(_exemptions(person))
     yield from _list_activity_sheets(person, today)
     yield from list_module_sheets(request)
-    yield from list_link_sheets(request)
+    yield from _list_link_sheets(request)
 
 
 def _list_activity_sheets(person: Person, today: date) -> Iterator[tuple[str, Sequence[str], Rows]]:
@@ -121,6 +123,17 @@ def write_workbook(file: BytesIO, sheets: Sequence[tuple[str, Sequence[str], Row
             for place, value in enumerate(row):
                 cells.write(sheet, (number, place), value)
     workbook.close()
+
+
+def _list_link_sheets(request: PageRequest) -> Iterator[Sheet]:
+    """Yield the sheet of the other ways to sign in, if there are any."""
+    rows = [
+        (name_service(link.provider), timezone.localdate(link.date_joined), timezone.localdate(link.last_login))
+        for link in SocialAccount.objects.filter(user=request.account).order_by("provider")
+    ]
+    if rows:
+        headings = (gettext("Name"), gettext("Linked on"), gettext("Last used"))
+        yield Sheet(gettext("Other ways to sign in"), headings, rows)
 
 
 def _last_day(today: date) -> Least:

@@ -1,17 +1,22 @@
 """Lead to actions and pages: those of the menu, and further ones."""
 
 from collections.abc import Iterator
+from datetime import date
 
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.language import in_words
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.duties.packfile.programme import QUOTED, list_names
+from taizhang.domain.duties.programmes import find_programme
 from taizhang.kernel.asking.vocabulary import split_words
 from taizhang.web.duties.lookups import list_own_places
 from taizhang.web.search.registry import Examples, FurtherPage, Subject, further_pages, load_vocabulary, load_words
 from taizhang.web.search.replies import Asked, Reply, Result
-from taizhang.web.search.subjects.programme import list_programme_pages
 from taizhang.web.ui import navigation
 from taizhang.web.ui.pages import PageRequest
 
@@ -62,7 +67,7 @@ def list_pages(request: PageRequest) -> dict[str, FurtherPage]:
     menu = [FurtherPage(page.url, page.title, None, words.get(page.url, ())) for page in listed]
     further = [page for page in further_pages if page.permission is None or page.permission in permissions]
     if Permission.DUTIES_VIEW in permissions:
-        further += list_programme_pages(request.today)
+        further += _list_programme_pages(request.today)
     return {page.url: page for page in (*menu, *further)}
 
 
@@ -79,3 +84,23 @@ def lead_to_pages(asked: Asked) -> Reply:
     """Lead to the pages that a question names."""
     pages = list_pages(asked.request)
     return Reply("", rows=[link for url in asked.question.items for link in describe_page(asked.request, pages[url])])
+
+
+def _list_programme_pages(on: date) -> Iterator[FurtherPage]:
+    """Yield a page, or a place on the overview, for each heading, the theme, each mechanism and each project."""
+    programme = find_programme(on)
+    overview = reverse("programme:overview")
+    for key, heading in programme.headings.items():
+        quoted = QUOTED.fullmatch(heading.zh)  # A programme is also called by its number alone.
+        yield _build_page(f"{overview}#{key}", heading, *([quoted[2]] if quoted else []))
+    if programme.theme:
+        yield _build_page(f"{overview}#theme", programme.theme.name)
+    for mechanism in programme.mechanisms:
+        yield _build_page(f"{overview}#mechanisms-{mechanism.code}", mechanism.name)
+    for project in programme.projects:
+        yield _build_page(reverse("programme:project", args=[project.code]), project.name)
+
+
+def _build_page(url: str, name: Wording, *further: str) -> FurtherPage:
+    words = [word.replace("|", " ").replace("+", " ") for word in (*list_names(name), *further)]  # not as patterns
+    return FurtherPage(url, in_words(name), Permission.DUTIES_VIEW, words)
