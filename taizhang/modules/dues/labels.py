@@ -11,12 +11,12 @@ from django_stubs_ext import StrPromise
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.kernel.dues.amounts import format_yuan
-from taizhang.kernel.dues.bands import Band
+from taizhang.kernel.dues.bands import Band, Calculation
 from taizhang.kernel.dues.months import as_period
 from taizhang.modules.dues.members import Member
 from taizhang.modules.dues.models import Decidable, Payment, Relief, Remittance, State, Withdrawable
 from taizhang.web.orgs.people.labels import ENDING_LABELS
-from taizhang.web.ui.formats import format_day, format_moment
+from taizhang.web.ui.formats import format_day, format_moment, format_number
 
 RELIEF_STATES: Mapping[str, StrPromise] = {
     State.WAITING: pgettext_lazy("relief", "waiting for approval"),
@@ -49,6 +49,24 @@ def count_months(count: int) -> str:
 def describe_band(band: Band | Mapping[str, str]) -> str:
     """Describe a band, or its stored form."""
     return (band if isinstance(band, Band) else Band.load(band)).describe(gettext)
+
+
+def describe_calculation(calculation: Calculation) -> str:
+    """Say in a sentence how the dues follow from the income; for a fixed amount, describe its band."""
+    band = calculation.band
+    if calculation.income is None or band.percent is None:
+        return describe_band(band)
+    if band.ceiling:
+        sentence = gettext("{rate} of {income} yuan is above the ceiling of {ceiling} yuan a month.")
+    elif calculation.income * band.percent / 100 == calculation.amount:
+        sentence = gettext("The base is {income} yuan, and the rate is {rate}.")
+    else:
+        sentence = gettext("The base is {income} yuan, and the rate is {rate}. The amount is rounded.")
+    return sentence.format(
+        income=f"{calculation.income:.2f}",
+        rate=f"{band.percent.normalize():f}%",
+        ceiling=format_number(band.ceiling, 0),
+    )
 
 
 def describe_standing(member: Member, on: date, organization_id: UUID | None = None) -> str:

@@ -39,7 +39,8 @@ def dump_everything(client) -> str:
 def test_a_member_calculates_and_saves_and_the_income_is_nowhere(town, caplog):
     member, form = browser_of(town.member), {"kind": "employed", "income": f"￥{INCOME}元"}
     shown = member.post(at("own"), form)
-    assert f"{INCOME} × 1.5% = 109.79205 ≈ 109.79" in shown.text
+    assert f"计算基数{INCOME}元，交纳比例1.5%，金额四舍五入。" in shown.text
+    assert "每月109.79元" in shown.text
     assert (shown["Cache-Control"], Assessment.objects.count()) == ("no-store", 0)
     assert member.post(at("own"), form | {"save": "1"})["Location"] == at("own")
     assert "待交5个月" in member.get("/me/").text

@@ -237,7 +237,7 @@ def _show_member(request: PageRequest, member: Member, *, is_own: bool) -> HttpR
         "is_own": is_own,
         "is_renewal": is_renewal,
         "plan": plan,
-        "sum": plan[1].describe(gettext) if plan else "",
+        "sum": labels.describe_calculation(plan[1]) if plan else "",
         "labels": labels,
     }
     return render_form(request, "dues/member.html", form, context)
