@@ -2,6 +2,7 @@
 
 from django.conf import settings
 from django.utils.translation import get_language, gettext, override
+from django_stubs_ext import StrPromise
 
 from taizhang.kernel.errors import Wordy
 from taizhang.kernel.language import localize
@@ -22,9 +23,19 @@ def localized(*, zh: str, en: str) -> str:
     return localize(active_language(), zh=zh, en=en)
 
 
-def join_sentences(*sentences: str) -> str:
-    """Join sentences into a paragraph; Chinese has no spaces between them."""
-    return ("" if active_language().startswith("zh") else " ").join(filter(None, sentences))
+def get_space() -> str:
+    """Return what stands between two sentences, or between a number and its unit; in Chinese that is nothing."""
+    return "" if active_language().startswith("zh") else " "
+
+
+def join_unit(number: str, unit: str) -> str:
+    """Write a number with its unit, if it has one."""
+    return get_space().join(filter(None, (number, unit)))
+
+
+def join_sentences(*sentences: StrPromise | str) -> str:
+    """Join sentences into a paragraph."""
+    return get_space().join(str(sentence) for sentence in sentences if sentence)
 
 
 def in_site_language(text: str) -> str:

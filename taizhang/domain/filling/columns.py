@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.filling.catalogue import MEMBERS, OFFICE, RowKind
 from taizhang.domain.filling.days import ask_period
 from taizhang.domain.filling.dialogue import EMPTY, Dialogue, Question
@@ -164,7 +165,7 @@ class ColumnChooser:
             return
         text = gettext("What does the form mean by “{heading}”?").format(heading=column.slot.title)
         if answer:
-            text = f"{gettext('“{answer}” does not name one source.').format(answer=answer)} {text}"
+            text = join_sentences(gettext("“{answer}” does not name one source.").format(answer=answer), text)
         options = {source.code: source.label for source in filter(None, (likely, *column.suggestions))}
         if likely and not answer and not self._kind.counts.may_read(likely):
             column.choice = default or EMPTY

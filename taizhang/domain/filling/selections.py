@@ -3,6 +3,7 @@
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.filling.catalogue import IS, Catalogue, RowKind
 from taizhang.domain.filling.dialogue import EMPTY, Dialogue
 from taizhang.domain.filling.parts import Part
@@ -66,5 +67,5 @@ def describe_rows(part: Part, dialogue: Dialogue) -> str:
         rows=name_rows(part.kind, list_filters(part, dialogue)), count=f"{len(part.lines or part.waiting):,}"
     )
     if named := sum(line.is_named for line in part.lines):
-        return f"{sentence} {gettext('Rows that the form itself names: {count}.').format(count=named)}"
+        return join_sentences(sentence, gettext("Rows that the form itself names: {count}.").format(count=named))
     return sentence

@@ -8,6 +8,7 @@ from django.core.exceptions import ValidationError
 from django.db import models
 
 from taizhang.core.inputs import list_labels
+from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.inputs import ADDRESS, OrganizationDetails, PersonDetails
 from taizhang.domain.orgs.models.person import Person, Sex
 from taizhang.domain.orgs.secrets import blind_index, seal
@@ -131,7 +132,7 @@ def clean_field(row: models.Model, name: str, value: Any) -> Any:
             N_("“{field}” is not valid: {complaint}"),
             code="orgs.wrong-value",
             field=field_label(name),
-            complaint=" ".join(error.messages),
+            complaint=join_sentences(*error.messages),
         ) from None
 
 

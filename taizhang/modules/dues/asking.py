@@ -6,6 +6,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.models import Placement
 from taizhang.modules.dues.actions.payments import find_dues_requirement
 from taizhang.modules.dues.additions import list_own_lines
@@ -54,7 +55,7 @@ def answer_dues(asked: Asked) -> Reply:
     if not state or not requirement:
         return Reply(note, reverse("dues:account", args=[asked.code]))
     reply = count_duties(asked, requirement, state)
-    return reply._replace(note=f"{note} {reply.note}")
+    return reply._replace(note=join_sentences(note, reply.note))
 
 
 def _list_subjects(_request: PageRequest, _text: str) -> Iterator[Subject]:

@@ -7,6 +7,7 @@ from typing import Any
 
 from django.http import HttpResponse
 
+from taizhang.core.language import join_sentences
 from taizhang.core.workbooks import CellWriter, Formatted, create_workbook, show_places, to_cell_text
 from taizhang.kernel.files import sheet_name
 from taizhang.kernel.origins import Origin
@@ -30,7 +31,7 @@ def print_table(request: PageRequest, grid: Grid) -> HttpResponse:
         for position, label in enumerate((grid.corner, *grid.list_flat_headings()))
     )
     lines = [(grid.name_row(row), *(cell.text for cell in grid.list_cells(row))) for row in grid.rows]
-    notes = " ".join(note.text for note, _number in grid.notes)
+    notes = join_sentences(*(note.text for note, _number in grid.notes))
     return print_response(request, Table(tuple(columns), order=()), lines, grid.title, [(grid.scope, "")], notes)
 
 

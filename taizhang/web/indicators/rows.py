@@ -7,6 +7,7 @@ from django.http import HttpResponseBase
 from django.utils.translation import gettext
 from django_stubs_ext import StrOrPromise
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.indicators.areas import describe_area
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.numbers import PART, WHOLE, Number
@@ -75,7 +76,7 @@ def _export(request: PageRequest, listed: RowList, table: Table, name: str, scop
     withheld = listed.describe_withheld()
     if request.GET["format"] == "print":
         return print_response(request, table, listed.name(listed.rows[: MOST + 1]), name, [(scope, "")], withheld)
-    note = " ".join(filter(None, (withheld, get_lock_note(request))))
+    note = join_sentences(withheld, get_lock_note(request))
     return workbook_response(
         table, listed.name(listed.rows), f"{name} · {scope}", Origin(name, request.path), ExportNames(sheet=name), note
     )

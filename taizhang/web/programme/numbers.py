@@ -8,7 +8,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.language import in_words, localized
+from taizhang.core.language import in_words, join_sentences, localized
 from taizhang.domain.duties.packfile.definitions import CATEGORIES, LineRule, ProgrammeEntry
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.programmes import find_programme
@@ -96,7 +96,7 @@ class YearNumbers:
         """Word a number. In English the name of its line says what is counted, unless it is an amount."""
         unit = number.term.unit
         word = "" if number.term.subject.code.startswith("register.") and not unit.places else str(unit.word)
-        notes = " ".join((number.term.definition, *(note.text for note in number.notes)))
+        notes = join_sentences(number.term.definition, *(note.text for note in number.notes))
         word = localized(zh=word, en=word if unit.places else "")
         return Value(number.text, self._addresses.build(number), word, notes=notes)
 

@@ -13,7 +13,7 @@ from django.db.models import Count, Sum
 from django.db.models.functions import TruncMonth
 from django.utils.translation import gettext
 
-from taizhang.core.language import in_words
+from taizhang.core.language import in_words, join_unit
 from taizhang.domain.access import policy
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -86,12 +86,12 @@ class Chart:
         """Write a number with its unit; an amount that stands `alone` in the size that suits it."""
         if find_quantity(self.field) is Quantity.YUAN:
             scale = choose_scale([number]) if alone else self.scale
-            return f"{scale.format(number)} {scale.name(gettext('yuan'))}"
+            return join_unit(scale.format(number), scale.name(gettext("yuan")))
         if self.field.type is FieldType.DURATION:
             return write_hours(number)
         if self.is_average:
             return f"{write_number(round(number, 1), amount=False)}%"
-        return f"{write_number(number, amount=False)} {self.field.unit}".strip()
+        return join_unit(write_number(number, amount=False), self.field.unit)
 
     @property
     def option(self) -> dict[str, Any]:

@@ -9,7 +9,7 @@ from django import forms
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.language import in_words
+from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.orgs.fields import LONGEST_REASON as LONGEST_REVEAL_REASON
 from taizhang.domain.registers.actions.entries import LONGEST_REASON
 from taizhang.domain.registers.actions.steps import NOTE
@@ -91,7 +91,8 @@ class ValuesForm(forms.Form):
     def _add_misfit(self, field: FieldDefinition, text: str) -> None:
         built = self.fields[field.code]
         said = gettext("Kept as written: “%(text)s”. A value that you enter replaces it.") % {"text": text}
-        built.required, built.help_text = False, f"{said} {built.help_text}".strip()
+        built.required = False
+        built.help_text = join_sentences(said, built.help_text)
         if not (field.required or built.disabled):
             label = gettext("Clear this text in “%(field)s”") % {"field": in_words(field.label)}
             self.fields[field.code + CLEAR] = forms.BooleanField(label=label, required=False)
@@ -306,10 +307,10 @@ def _write_help(field: FieldDefinition) -> str:
     size = find_own_size(field) if find_typed_unit(field) else 1
     if size == 1 and find_quantity(field) is Quantity.YUAN:
         limits = "" if field.least == 0 and field.most is None else limits
-        limits = f"{_IN_YUAN} {limits}"
+        limits = join_sentences(_IN_YUAN, limits)
     least, most = (write_limit(None if limit is None else limit / size) for limit in (field.least, field.most))
     said = limits % {"least": least, "most": most}
-    return f"{_HELP.get(field.type, '')} {said}".strip()
+    return join_sentences(_HELP.get(field.type, ""), said)
 
 
 class WordFileForm(forms.Form):

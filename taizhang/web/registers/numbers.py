@@ -11,6 +11,7 @@ from typing import Any
 from django.db import DataError, transaction
 from django.db.models import Aggregate, Count, DecimalField, Sum, Value
 
+from taizhang.core.language import join_unit
 from taizhang.domain.registers.calculation import add_up, iterate_states
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
@@ -101,7 +102,7 @@ def write_value(field: FieldDefinition, value: Any) -> str:
         text = format_number(number, 2)
     else:
         text = write_digits(field, number)
-    return f"{text}%" if field.type is FieldType.PERCENT else f"{text} {field.unit}".strip()
+    return f"{text}%" if field.type is FieldType.PERCENT else join_unit(text, field.unit)
 
 
 def write_digits(field: FieldDefinition, number: Decimal) -> str:

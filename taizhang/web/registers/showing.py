@@ -10,7 +10,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.language import active_language, in_words
+from taizhang.core.language import active_language, in_words, join_unit
 from taizhang.domain.orgs.kinds import district_codes
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -82,7 +82,7 @@ def _build_fact(state: EntryState, field: FieldDefinition, shown: str | None) ->
     if quantity is not Quantity.YUAN:
         percentage = format_percent(as_share(number, quantity), PLACES if field.typed else 2)
         return {"name": name, "value": written or percentage}
-    exact = f"{format_number(number, 2)} {gettext('yuan')}"
+    exact = join_unit(format_number(number, 2), gettext("yuan"))
     if find_own_size(field) > 1:
         return {**fact, "name": name, "note": exact}
     if choose_scale([number]).size > 1:
@@ -116,7 +116,7 @@ def show_written(field: FieldDefinition, values: Mapping[str, Any], *, bare: boo
         return text and mask_numbers(text)
     if find_quantity(field) is Quantity.PERCENT:
         return f"{text}%"
-    return mask_numbers(text if bare else f"{text} {field.unit}".strip())
+    return mask_numbers(text if bare else join_unit(text, field.unit))
 
 
 def explain_missing(state: EntryState, field: FieldDefinition) -> str | None:

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.cache import watch_tables
+from taizhang.core.language import join_sentences
 from taizhang.core.statements import prepare
 from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -199,7 +200,7 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
     message = ngettext("%(n)s approval has been withdrawn.", "%(n)s approvals have been withdrawn.", result.count) % {
         "n": result.count
     }
-    show_message(request, " ".join([message, *(skipped.why.sentence(gettext) for skipped in result.skipped)]))
+    show_message(request, join_sentences(message, *(skipped.why.sentence(gettext) for skipped in result.skipped)))
     return _to_queue(request)
 
 
@@ -213,9 +214,9 @@ def _approve(request: PageRequest, keys: list[UUID]) -> HttpResponse:
         message = gettext("Records approved: %(n)s.") % {"n": result.count}
     if result.doubtful:
         left = gettext("Records that need checking and are still waiting: %(n)s.")
-        message += " " + left % {"n": result.doubtful}
+        message = join_sentences(message, left % {"n": result.doubtful})
     for skipped in result.skipped:
-        message += " " + skipped.why.sentence(gettext)
+        message = join_sentences(message, skipped.why.sentence(gettext))
     undoing = reverse("reviews:reversal", args=[batch_number(request.by.at)]) + QueueFilter.carried(request.GET)
     show_message(request, message, undo=undoing if result.count else "")
     return _to_queue(request)

@@ -9,6 +9,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access import policy
 from taizhang.kernel.asking.question import Question
 from taizhang.kernel.asking.reader import read_question
@@ -185,7 +186,7 @@ def link_question(text: str) -> str:
 def mention_ranking(reply: Reply, question: Question) -> Reply:
     """Tell users who ask for the best or the worst that the rows are not ranked."""
     unranked = gettext("Nobody is ranked here; the rows are in their usual order.")
-    return reply._replace(note=f"{unranked} {reply.note}") if question.has(Role.RANKING) else reply
+    return reply._replace(note=join_sentences(unranked, reply.note)) if question.has(Role.RANKING) else reply
 
 
 def _tell_own(request: PageRequest, subject: Subject) -> Reply:

@@ -6,7 +6,7 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.core.language import localized
+from taizhang.core.language import join_unit, localized
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.indicators.frames import describe_days
 from taizhang.domain.indicators.numbers import NO_DATA, PART, WHOLE, Number
@@ -117,7 +117,7 @@ class Count:
     def _tell_total(self, position: int) -> str:
         total = self.table.total
         number = total.numbers[position]
-        value = _add_unit(number.text, "" if number.gap else str(number.term.unit.word))
+        value = join_unit(number.text, "" if number.gap else str(number.term.unit.word))
         statement = pgettext("note on a number", "{name}: {text}").format(name=number.term.label, text=value)
         change = number.subtract(total.earlier[position]) if total.earlier else None
         if change is None:
@@ -127,7 +127,7 @@ class Count:
         points = gettext("{number} percentage points").format(number=size)
         return (UNCHANGED if not change else RISEN if change > 0 else FALLEN).format(
             statement=statement,
-            change=points if unit.is_rate else _add_unit(size, str(unit.word)),
+            change=points if unit.is_rate else join_unit(size, str(unit.word)),
             earlier=describe_days(total.earlier[position].frame.days),
         )
 
@@ -155,10 +155,6 @@ def _add_time(number: Number, statement: str) -> str:
     if number.term.during:
         return statement
     return gettext("{time} · {statement}").format(time=describe_time(number), statement=statement)
-
-
-def _add_unit(value: str, unit: str) -> str:
-    return localized(zh=value + unit, en=f"{value} {unit}".strip())
 
 
 def _describe_division(number: Number) -> str:

@@ -15,6 +15,7 @@ from django.utils import formats, timezone
 from django.utils.translation import get_language, gettext, pgettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
+from taizhang.core.language import join_unit
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.tables.values import KnownDay
@@ -178,7 +179,7 @@ def format_amount(value: Any, unit: StrPromise | str = "") -> str:
     if value is None or value == "":
         return NOTHING
     scale = choose_scale([value])
-    return f"{scale.format(value)} {scale.name(unit)}".strip()
+    return join_unit(scale.format(value), scale.name(unit))
 
 
 def format_percent(value: Any, places: int = 1) -> str:

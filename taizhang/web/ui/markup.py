@@ -11,6 +11,7 @@ from django.urls import get_script_prefix, reverse
 from django.utils.translation import get_language, gettext, pgettext
 from markupsafe import Markup, escape
 
+from taizhang.core.language import join_unit
 from taizhang.web.ui.formats import NOTHING, Scale, format_amount, format_number, is_unbreakable, translate_label
 
 SPRITE = "vendor/icons.svg"
@@ -93,7 +94,7 @@ def forget_markup(**_signal: Any) -> None:
 
 
 def _with_exact_value(value: Any, unit: Any, text: str) -> Markup:
-    return ROUNDED.format(value, f"{format_number(value)} {unit}".strip(), text)
+    return ROUNDED.format(value, join_unit(format_number(value), str(unit)), text)
 
 
 @lru_cache(maxsize=CACHED_TEXTS)

@@ -22,6 +22,7 @@ from django.utils.translation import get_language, gettext
 
 from taizhang.core.actor import Actor, Channel
 from taizhang.core.cache import Sources, cached, cached_as, request_cache
+from taizhang.core.language import join_sentences
 from taizhang.core.statements import bind_text, prepare, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
@@ -484,4 +485,4 @@ def _ribbon() -> str:
     sentences = [gettext("Demo district on %(day)s: every person here is fictional.") % {"day": day}]
     if settings.INCOMPLETE_DEMO_MARK.exists():
         sentences.append(str(gettext("Reports, forms and registers are still loading.")))
-    return " ".join(sentences)
+    return join_sentences(*sentences)

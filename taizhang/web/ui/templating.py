@@ -6,11 +6,12 @@ from typing import Any
 from django.conf import settings
 from django.http import QueryDict
 from django.utils import translation
+from django.utils.functional import lazy
 from django.utils.translation import get_language
 from jinja2 import Environment, pass_context
 from jinja2.runtime import Context
 
-from taizhang.core.language import in_words
+from taizhang.core.language import get_space, in_words
 from taizhang.core.statements import Statement, as_statement, bind_text
 from taizhang.domain.orgs.kinds import DistrictWord, by_tier
 from taizhang.domain.orgs.models.placement import Placement, PlacementQuerySet
@@ -185,6 +186,7 @@ def _add_globals(env: Environment) -> None:
         page_name=get_page_name,
         query=query,
         query_of=query_of,
+        space=lazy(get_space, str)(),
         static=markup.asset,
         styles=STYLES if settings.DEBUG else (COMBINED_SHEET,),
         url=markup.url,

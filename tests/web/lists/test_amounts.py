@@ -12,13 +12,13 @@ from taizhang.web.ui.formats import choose_scale, format_amount, format_day, for
 @pytest.mark.parametrize(
     ("value", "chinese", "english"),
     [
-        (69_000_000_000, "690 亿", "69 billion"),
-        (210_000_000, "2.1 亿", "210 million"),
-        (21_000_000, "2,100 万", "21 million"),
-        (99_999_999, "1 亿", "100 million"),
-        (999_999_999, "10 亿", "1 billion"),
-        (12_350, "1.24 万", "12,350"),
-        (-30_000, "\u22123 万", "\u221230,000"),
+        (69_000_000_000, "690亿", "69 billion"),
+        (210_000_000, "2.1亿", "210 million"),
+        (21_000_000, "2,100万", "21 million"),
+        (99_999_999, "1亿", "100 million"),
+        (999_999_999, "10亿", "1 billion"),
+        (12_350, "1.24万", "12,350"),
+        (-30_000, "\u22123万", "\u221230,000"),
         (Decimal("9999.5"), "9,999.50", "9,999.50"),
         (Decimal("0.004"), "0.004", "0.004"),
         (0, "0", "0"),
@@ -34,10 +34,10 @@ def test_an_amount_is_counted_in_the_way_of_the_language(value, chinese, english
 
 def test_a_rounded_amount_keeps_its_exact_value_and_its_unit_stays_text():
     with translation.override("zh-hans"):
-        assert markup.amount(123_456_789, "元") == '<data value="123456789" title="123,456,789 元">1.23 亿元</data>'
+        assert markup.amount(123_456_789, "元") == '<data value="123456789" title="123,456,789元">1.23亿元</data>'
         assert "<b>" not in markup.amount(1, "<b>")
     with translation.override("zh-hant"):
-        assert format_amount(30_000, "元") == "3 萬元"
+        assert format_amount(30_000, "元") == "3萬元"
 
 
 def test_a_scale_suits_most_of_its_amounts_and_makes_none_of_them_zero():

@@ -56,8 +56,8 @@ def texts(row: str) -> list[str]:
 def test_what_all_rows_say_is_said_once_and_amounts_have_one_unit():
     columns, rows, common = draw(Layout(TABLE, projects()))
     assert [column.label for column in columns] == ["项目", "总投资（亿元）"]
-    assert [texts(row) for row in rows] == [["港口", "690"], ["&lt;i&gt;公园", "2.1"], ["围墙", "999 元"]]
-    assert 'title="210,000,000 元"' in rows[1]
+    assert [texts(row) for row in rows] == [["港口", "690"], ["&lt;i&gt;公园", "2.1"], ["围墙", "999元"]]
+    assert 'title="210,000,000元"' in rows[1]
     assert common == [("地点", "二七区"), ("进度", "74%"), ("期限", "2001年5月1日")]
 
 

@@ -28,7 +28,7 @@ def test_amounts_have_two_decimals_and_only_what_can_be_is_added_up(town, office
     entry(found, town.street, name="菊院", budget="1000.1", paid=100, age=80)
     entry(found, town.street, name="荷院", budget=500, age=70)
     page = text_of(officer.get("/registers/yards/").content.decode())
-    assert "合计： 预算 1,500.10 元 · 已付 100 元 · 未付 1,400.10 元 " in page
+    assert "合计： 预算 1,500.10元 · 已付 100元 · 未付 1,400.10元 " in page
     assert "1,000.10" in page and "未付合计" in page
     one = text_of(officer.get(f"/registers/entries/{Entry.objects.get(name='荷院').pk}/").content.decode())
     assert "500.00" in one and "（缺“已付（元）”" in one

@@ -115,7 +115,7 @@ def test_the_list_goes_by_light_then_deadline_and_each_number_opens_its_rows(tow
 def test_an_entry_begins_with_its_next_step_and_undoing_stands_at_its_step(town, bridges):
     street = browser_of(town.street_officer)
     page = text_of(said(street.get(at("entry", bridges["南桥"].pk))))
-    order = ("下一步", "5月1日 · 已逾期30天", "设计院", "图纸", "登记“设计”", "已完成1步", "撤销“列入计划”", "2.1 亿元")
+    order = ("下一步", "5月1日 · 已逾期30天", "设计院", "图纸", "登记“设计”", "已完成1步", "撤销“列入计划”", "2.1亿元")
     places = [page.index(words) for words in order]
     assert places == sorted(places)
     page = text_of(said(street.get(at("entry", bridges["东桥"].pk))))
@@ -176,8 +176,8 @@ def test_the_chart_has_months_in_one_unit_the_plan_and_a_bar_for_each_office(tow
         "实际支出": [None, 40, None, 34, None],
         "计划支出": [None, 50, None, 50, None],
     }
-    assert "2018年累计74 万元，是同期“计划支出”100 万元的74%" in page
-    assert "30 万元 · 75%" in page and f"?organization={town.street.code}" in page and "44 万元 · 73%" in page
+    assert "2018年累计74万元，是同期“计划支出”100万元的74%" in page
+    assert "30万元 · 75%" in page and f"?organization={town.street.code}" in page and "44万元 · 73%" in page
 
 
 def test_what_is_spent_outside_a_plan_or_done_of_it_is_no_plan():

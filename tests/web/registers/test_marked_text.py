@@ -60,7 +60,7 @@ def test_list_print_and_entry_show_what_was_written_and_mark_what_does_not_fit(t
         assert "0%" not in cells
         assert {"收入（万元）", "4.10", "57.0%", "7%", "30:45", "2018年5月2日 08:30", "1975.10", "12345"} <= set(cells)
     facts = " ".join(say(read(browser.get(at("entry", first.pk))).xpath("//dd")))
-    assert all(text in facts for text in ("4.10 万元", "41,000.00 元", "57.0%", "30:45", "1975.10"))
+    assert all(text in facts for text in ("4.10万元", "41,000.00元", "57.0%", "30:45", "1975.10"))
     assert "未报" in say(read(browser.get(at("entry", second.pk))).xpath("//dd/mark"))
 
 
@@ -68,8 +68,8 @@ def test_sums_keep_periods_apart_and_lead_to_the_cells_that_they_skip(town):
     keep(town, key="name", period="month")
     browser, address = browser_of(town.district_officer), at("entries", "income")
     latest, together = say(read(browser.get(address)).find_class("tz-entries-sum"))
-    assert latest == "2018年4月合计： 收入 12 万元 · 时长 1:00:30"
-    assert together.startswith("全部2期相加： 收入 16.1 万元 另有1格为文字，未计入 · 时长 32:05:30")
+    assert latest == "2018年4月合计： 收入 12万元 · 时长 1:00:30"
+    assert together.startswith("全部2期相加： 收入 16.1万元 另有1格为文字，未计入 · 时长 32:05:30")
     (march,) = read(browser.get(address + "?field_month=2018-03")).find_class("tz-entries-sum")
     skipped = read(browser.get(address + march.find("a").get("href")))
     assert say(skipped.xpath("//tbody//th")) == ["西坡村"]

@@ -19,6 +19,7 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.language import join_sentences
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.departures import revoke_keys_of
 from taizhang.domain.access.actions.grants import GrantEntry, build_grants
@@ -170,7 +171,7 @@ def _hash(password: str, account: Account) -> str:
         raise Refused(
             N_("This password cannot be used: {complaint}"),
             code="access.password",
-            complaint=" ".join(error.messages),
+            complaint=join_sentences(*error.messages),
         ) from None
     return make_password(password)
 

@@ -6,6 +6,7 @@ from datetime import date
 from django.utils.translation import gettext
 
 from taizhang.core.import_questions import Question
+from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.imports.cells import CellParser, name_some
 from taizhang.domain.orgs.imports.roster import Roster
 from taizhang.domain.orgs.imports.row_checks import RosterRow
@@ -50,6 +51,6 @@ class OpenDays:
             try:
                 row.said |= itemize(key, self._reader.day(key, answer))
             except Refused as refusal:
-                text = f"{text} {refusal.sentence(gettext)}"
+                text = join_sentences(text, refusal.sentence(gettext))
         if key not in row.said:
             self._roster.ask(Question(question, text, 1), [row])

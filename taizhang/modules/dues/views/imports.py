@@ -5,6 +5,7 @@ from typing import Any
 from django.http import HttpResponse
 from django.utils.translation import gettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun, Placement
 from taizhang.kernel.dues.sheets import YEAR
@@ -40,7 +41,7 @@ class SheetPages(ImportPages):
         """Go on to the members, with a way back."""
         if run.added:
             message = gettext("The sheet is imported. Neither the file nor any income was stored.")
-            show_message(request, " ".join([message, *run.because.splitlines()]), undo=self.address(run, "undoing"))
+            show_message(request, join_sentences(message, *run.because.splitlines()), undo=self.address(run, "undoing"))
         return account_url(_find_branch(request, run), "members")
 
 

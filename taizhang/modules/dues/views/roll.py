@@ -12,6 +12,7 @@ from django.http import HttpResponse, QueryDict
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access.member_accounts import describe_sign_ins
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
@@ -100,7 +101,7 @@ def _announce(request: PageRequest, collection: Collection) -> None:
     sentence = gettext("Recorded: %(amount)s yuan. Members who paid: %(count)s.") % values
     booking = labels.describe_booking(sums["booked_on"])
     sign_ins = describe_sign_ins(Q(organization=collection.organization_id), request.by.at)
-    message = " ".join(filter(None, (sentence, booking, sign_ins)))
+    message = join_sentences(sentence, booking, sign_ins)
     show_message(request, message, undo=reverse("dues:collection_withdrawal", args=[collection.pk]))
 
 

@@ -8,6 +8,7 @@ from django.http import HttpResponse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.committees import Seat, complete_committee, propose_committee
@@ -103,7 +104,7 @@ def committee(request: PageRequest, code: str) -> HttpResponse:
 
     title = gettext("Enter the committee")
     rule = gettext("A committee has at least three members, who make up the roll of its meetings.")
-    lead = " ".join([rule, *form.describe_state()])
+    lead = join_sentences(rule, *form.describe_state())
     back = organization_url(code, "profile/")
     sheet = FormPage(title, lead, gettext("Save"), back, act, trail=build_breadcrumbs(place, title))
     return handle_form(request, form, sheet)
@@ -123,7 +124,7 @@ def proposal(request: PageRequest, code: str) -> HttpResponse:
 
     title = gettext("Propose the committee")
     rule = gettext("Choose the members who were elected. The office above confirms them.")
-    lead = " ".join([rule, *form.describe_state()])
+    lead = join_sentences(rule, *form.describe_state())
     back = organization_url(code, "profile/")
     return handle_form(request, form, FormPage(title, lead, title, back, act, trail=build_breadcrumbs(place, title)))
 

@@ -12,6 +12,7 @@ from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.burden.actions import OPENED, fill_known_values, save_answer_draft, submit_answer
 from taizhang.domain.burden.cost import FORM_SOURCE, add_effort
 from taizhang.domain.burden.models import Answer, Question
@@ -121,7 +122,7 @@ def _submit(request: PageRequest, answer: Answer, questions: list[Question], for
         if none
         else ""
     )
-    show_message(request, f"{gettext('Submitted. It can be corrected until it is due.')} {noted}".strip())
+    show_message(request, join_sentences(gettext("Submitted. It can be corrected until it is due."), noted))
     return see_other("/forms/filling/")
 
 

@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waivers import (
@@ -81,7 +82,7 @@ def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
     result = withdraw_waivers(at=at, duty_ids=keys, because=because, by=request.by)
     n = len(result.possible)
     words_ = ngettext("%(n)s waiver has been withdrawn.", "%(n)s waivers have been withdrawn.", n) % {"n": n}
-    show_message(request, " ".join([words_, *(why.sentence(gettext) for _duty, why in result.refused)]))
+    show_message(request, join_sentences(words_, *(why.sentence(gettext) for _duty, why in result.refused)))
     return _to_list(request)
 
 
@@ -113,7 +114,7 @@ def _waive(request: PageRequest, keys: list[Any]) -> HttpResponse:
     n = len(result.possible)
     sentence = ngettext("%(n)s duty has been waived.", "%(n)s duties have been waived.", n) % {"n": n}
     for _duty, why in result.refused:
-        sentence += " " + why.sentence(gettext)
+        sentence = join_sentences(sentence, why.sentence(gettext))
     undo = reverse("duties:withdrawals", args=[batch_number(request.by.at)]) + DutyFilter.carried(request.GET)
     show_message(request, sentence, undo=undo if n else "")
     return _to_list(request)

@@ -8,6 +8,7 @@ from django.http import HttpResponse
 from django.utils.translation import gettext, ngettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.organizations import (
@@ -270,7 +271,7 @@ def _found(request: PageRequest, under: Placement, form_data: FormData) -> str:
     if since == organization.founded_on:
         return message
     addition = gettext("It was founded on %(day)s. Earlier periods stay as they were, without it.")
-    return f"{message} {addition % {'day': format_day(organization.founded_on)}}"
+    return join_sentences(message, addition % {"day": format_day(organization.founded_on)})
 
 
 def _founded(under: Placement, form_data: FormData) -> str:

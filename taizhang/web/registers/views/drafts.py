@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.import_questions import Answers
+from taizhang.core.language import join_sentences
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun, Placement
@@ -89,5 +90,5 @@ def _convert(request: PageRequest, run: ImportRun, form: BasisForm) -> HttpRespo
     run = convert_workbook(run=run, basis=basis, **import_rights(request))
     added = run.added
     words = ngettext("“%(title)s” is ready, with %(num)s row.", "“%(title)s” is ready, with %(num)s rows.", added)
-    show_message(request, " ".join([words % {"title": title, "num": added}, *run.because.splitlines()]))
+    show_message(request, join_sentences(words % {"title": title, "num": added}, *run.because.splitlines()))
     return see_other(reverse("registers:entries", args=[code]))

@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.core.language import in_words
+from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows, correct_log_row, remove_log_row, require_log
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -52,7 +52,7 @@ def new_log_rows(request: PageRequest, key: UUID, log: str) -> HttpResponse:
         except Refused as refused:
             add_refusal(form, refused)
         else:
-            show_message(request, f"{describe_saved(made)} {_describe_row(entry, definition, made)}".strip())
+            show_message(request, join_sentences(describe_saved(made), _describe_row(entry, definition, made)))
             return see_other(reverse("registers:entry", args=[key]))
     return render_entry(request, entry, log_forms={log: form})
 

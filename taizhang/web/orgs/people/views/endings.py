@@ -6,6 +6,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access.actions.accounts import is_administrator
 from taizhang.domain.access.models import Account, Grant
 from taizhang.domain.access.roles import Permission
@@ -165,7 +166,7 @@ def _describe_end(request: PageRequest, person: Person, said: FormData) -> str:
         sentences.append(text % {"count": count})
     if ground in FINAL_ENDINGS and Account.objects.filter(person=person, is_active=True).exists():
         sentences.append(_describe_closure(request, person))
-    return " ".join(sentences)
+    return join_sentences(*sentences)
 
 
 def _describe_closure(request: PageRequest, person: Person) -> str:
@@ -182,4 +183,4 @@ def _describe_undoing(request: PageRequest, person: Person, undone: UndoneEnding
         sentences.append(text % {"posts": format_posts([kind.value for kind in undone.lost_posts])})
     if Grant.objects.filter(person=person, ends_on__gte=undone.departure.membership.ends_on).exists():
         sentences.append(gettext("Ask the security administrator to grant again the roles that have been revoked."))
-    return " ".join(sentences)
+    return join_sentences(*sentences)

@@ -16,6 +16,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.workdays import (
@@ -92,7 +93,7 @@ def loading(request: PageRequest) -> HttpResponse:
     """Enter the published holidays of a year."""
     year = _year(request.POST.get("year", ""), request.today)
     count, moves = load_workdays(year=year, by=request.by)
-    show_message(request, f"{_entered(count, year)} {describe_moved_duties(len(moves))}".strip())
+    show_message(request, join_sentences(_entered(count, year), describe_moved_duties(len(moves))))
     return see_other(reverse("calendar:workdays") + f"?year={year}")
 
 
@@ -136,7 +137,7 @@ def workday_change_undo(request: PageRequest, key: UUID) -> HttpResponse:
     undone, moves = undo_workdays(change=change, by=request.by)
     show_message(
         request,
-        f"{gettext('The days are as they were before.')} {describe_moved_duties(len(moves))}".strip(),
+        join_sentences(gettext("The days are as they were before."), describe_moved_duties(len(moves))),
         undo=_undo(undone),
     )
     return _to_year(undone)
@@ -243,7 +244,7 @@ def _changed(request: PageRequest, form: ChangeForm, read: ParsedHolidays) -> Ht
     count = len(change.days)
     message = ngettext("%(n)s day has been changed.", "%(n)s days have been changed.", count) % {"n": count}
     sentences = (message, describe_moved_duties(len(moves)), *_describe_passed_over(read))
-    show_message(request, " ".join(filter(None, sentences)), undo=_undo(change))
+    show_message(request, join_sentences(*sentences), undo=_undo(change))
     return _to_year(change)
 
 
