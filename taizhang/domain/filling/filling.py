@@ -39,11 +39,12 @@ from taizhang.domain.filling.sentences import add_list_sources
 from taizhang.domain.filling.sources.source import Masked, keep_highest
 from taizhang.domain.filling.titles import Title, complete_titles, list_open_titles, propose_period
 from taizhang.domain.filling.totals import list_totals
-from taizhang.domain.filling.trials import try_proposal
+from taizhang.domain.filling.words import list_words
 from taizhang.domain.indicators.reading.reader import Reader
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.filling.files import require_writable
 from taizhang.kernel.filling.fillers import Filler, erase_fillers, hide_fillers
+from taizhang.kernel.filling.fitting import Kind
 from taizhang.kernel.filling.layout import outline_form
 from taizhang.kernel.filling.structure import Blank, FormSheet, SheetChanges
 from taizhang.kernel.tables.corrections import Role
@@ -51,6 +52,7 @@ from taizhang.kernel.tables.corrections import Role
 MOST_ROWS = 50_000  # of a table
 MOST_CELLS = 1_000_000  # of the whole form
 BYTES_PER_ROW = 10  # what a written row of the form, or a record, counts for in the budget of the analysis
+MOST_TRIED_LINES = 200
 
 
 @dataclass(frozen=True)
@@ -288,7 +290,7 @@ def _fill_cells(part: Part, filling: Filling) -> None:
     for column in part.columns:
         filler = ColumnFiller(part, column, filling.dialogue)
         filler.fill()
-        column.trial = try_proposal(part, column, filling.dialogue)
+        column.trial = _try_proposal(part, column, filling.dialogue)
         overwriting.check_lines(column)
         overwriting.check_unfilled(column)
         filler.report()
@@ -343,3 +345,20 @@ def _list_part_notes(part: Part, *, is_ready: bool) -> Iterator[str]:
     rows = [line.row for line in part.lines] if part.kind.is_place and part.table.totals else []
     if len(keep_highest(rows)) < len(rows):
         yield gettext("Some rows include others. A formula that adds up all rows counts these twice.")
+
+
+def _try_proposal(part: Part, column: Column, dialogue: Dialogue) -> Column | None:
+    """Fill a copy of a column that waits for its source or its unit. Nothing of it reaches the file."""
+    source = column.source or column.proposed
+    if source is None or column.cells:
+        return None
+    unit = column.slot.unit or (list_words("lists", "money_units")[0] if source.kind is Kind.MONEY else "")
+    slot = replace(column.slot, unit=unit, format=replace(column.slot.format, choices=()))
+    trial = Column(slot, column.name, source.code, source)
+    lines = part.lines[:MOST_TRIED_LINES] or [Line(None, row) for row in part.waiting[:MOST_TRIED_LINES]]
+    ColumnFiller(replace(part, lines=lines), trial, Dialogue({})).fill()
+    if column.slot.format.choices:  # Their likely spellings are accepted together with the source.
+        misfits = Dialogue(dialogue.answers)
+        ColumnFiller(replace(part, lines=lines), replace(trial, slot=column.slot), misfits).fill()
+        dialogue.questions += [question for question in misfits.questions if question.likely]
+    return trial

@@ -5,6 +5,8 @@ from dataclasses import replace
 from datetime import date
 from typing import Any
 
+from django.db.models import Max
+
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
@@ -29,7 +31,7 @@ from taizhang.domain.orgs.actions.people import (
 from taizhang.domain.orgs.fields import ONE_DAY, require_near, require_past, require_reason
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, Kind
-from taizhang.domain.orgs.merges.organizations import refuse_later_events
+from taizhang.domain.orgs.merges.rules import load_rules
 from taizhang.domain.orgs.models import Group, Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.names import build_organization_names, first_day, placement
 from taizhang.domain.orgs.reorganizations import (
@@ -40,7 +42,7 @@ from taizhang.domain.orgs.reorganizations import (
 )
 from taizhang.domain.orgs.signals import tenures_ended, tree_changed
 from taizhang.kernel import trees
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.periods import Span
 
 
@@ -256,7 +258,7 @@ def _end_organization(place: Placement, on: date, audit_note: Note) -> Placement
             name=place.name,
             founded=place.starts_on,
         )
-    refuse_later_events(place, on)
+    _refuse_later_events(place, on)
     if place.starts_on < on:
         place.ends_on = on - ONE_DAY
         place.save(update_fields=["ends_on"])
@@ -431,3 +433,18 @@ def _refuse_overlap(person: Person, current: Membership, rows: list[Membership],
             name=place.name,
             founded=place.starts_on,
         )
+
+
+def _refuse_later_events(place: Placement, on: date) -> None:
+    """Refuse to end an organisation from a day on which, or after which, something took place there."""
+    for events in load_rules().events:
+        last = events.find().filter(organization=place.organization_id).aggregate(last=Max(events.day))["last"]
+        if last is not None and last >= on:
+            raise Refused(
+                N_("{name} has {what} on {day}, which would disappear from the ledgers."),
+                N_("Choose a date after that day, or withdraw the entry first."),
+                code="orgs.later-event",
+                name=place.name,
+                what=Word(events.what),
+                day=last,
+            )

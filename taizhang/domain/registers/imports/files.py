@@ -1,5 +1,6 @@
 """Read a file for a published register, which the answers about the file may revise."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from pathlib import Path
@@ -13,7 +14,6 @@ from taizhang.domain.registers.drafting.revisions import Revision
 from taizhang.domain.registers.imports.columns import number_headings
 from taizhang.domain.registers.imports.headless import add_known_headings
 from taizhang.domain.registers.imports.last_file import find_layout, recall_columns
-from taizhang.domain.registers.imports.other_lists import drop_other_lists
 from taizhang.domain.registers.imports.own_rows import mark_own_rows
 from taizhang.domain.registers.imports.reading import find_entry_tables, read_tables
 from taizhang.domain.registers.imports.revising import is_revising, revise_by_answers
@@ -22,6 +22,8 @@ from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.queries import find_register
 from taizhang.kernel.origins import read_origin
 from taizhang.kernel.tables.heads import find_head_by_shape
+from taizhang.kernel.tables.table import Table
+from taizhang.kernel.tables.vocabulary import plain_heading
 
 
 def read_entries(path: Path, today: date, _fictional: bool, answers: Answers) -> EntryReading:
@@ -50,5 +52,17 @@ def _find_tables(path: Path, definition: RegisterDefinition, reading: EntryReadi
     if layout := find_layout(definition.code, reading.office):
         heads = filter(None, (find_head_by_shape(sheet) for sheet in sheets if not sheet.hidden))
         answers = {**recall_columns(layout, next((head.titles for head in heads), ()), definition), **answers}
-    tables = drop_other_lists(find_entry_tables(sheets, definition, answers, reading.today))
+    tables = _drop_other_lists(find_entry_tables(sheets, definition, answers, reading.today))
     return replace(reading, answers=answers, sheets=sheets, tables=tables, misfits=misfits)
+
+
+def _drop_other_lists(tables: Sequence[Table]) -> list[Table]:
+    """Keep the tables that are like the one with the most known columns, and those that the user has picked."""
+    main = max(tables, key=lambda table: len(table.head.columns), default=None)
+    return [table for table in tables if main and (table.answer or table.continues or _is_alike(table, main))]
+
+
+def _is_alike(table: Table, main: Table) -> bool:
+    """Check that a table has no unknown heading of its own, or shares most columns, as a draft asks of one list."""
+    own, others = ({*part.head.columns, *map(plain_heading, part.unread)} for part in (table, main))
+    return others.issuperset(map(plain_heading, table.unread)) or 2 * len(own & others) > len(own | others)

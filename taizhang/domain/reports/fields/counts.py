@@ -9,12 +9,34 @@ from taizhang.domain.indicators.frames import Days
 from taizhang.domain.indicators.listings import list_keys
 from taizhang.domain.indicators.numbers import PART, WHOLE, Number
 from taizhang.domain.indicators.terms import Term
-from taizhang.domain.reports.fields.cited_names import name_number
 from taizhang.domain.reports.fields.scope import CountedNumber, FieldGroup, FieldValues, Portion, Scope, Subject
 from taizhang.domain.reports.models import PRIVATE_NOUN
 
 NOTE_START = "统计说明"
 WITHHELD = "（无权查看）"  # in place of a number that the user may not see
+# The names under which numbers are cited. They name the sheets of exports, so they must not change.
+# They are listed by the code of a term, where the name is not that of its group followed by that of its part.
+CITED_NAMES = {
+    "gatherings.held": "开展活动",
+    "gatherings.present": "到会人次",
+    "gatherings.attendance": "到会率",
+    "visits.made": "督导",
+    "visits.organizations": "督导：覆盖组织",
+    "visits.regular": "督导：定期督查",
+    "visits.random": "督导：随机抽查",
+    "visits.unannounced": "督导：走访暗查",
+    "findings.found": "发现问题",
+    "findings.closed": "发现问题：已整改销号",
+    "findings.open": "发现问题：正在整改",
+    "findings.overdue": "发现问题：超期未销号",
+    "members": "党员",
+    "members+formal": "正式党员",
+    "members+probationary": "预备党员",
+    "study.expected": "有学时要求的党员",
+    "study.met": "达到学时要求的党员",
+    "study.rate": "学时达标率",
+    "study.trained": "参加培训班的党员",
+}
 
 
 def cite(number: Number, what: str = "") -> CountedNumber:
@@ -61,7 +83,7 @@ class CountedGroup:
         """Yield its one line, or a line for each portion in which something is counted."""
         totals = {part: self._read(term) for part, term in self._terms.items()}
         if not self._group.split:
-            yield {part: cite(number, name_number(self._group, part)) for part, number in totals.items()}
+            yield {part: cite(number, _name_number(self._group, part)) for part, number in totals.items()}
         for portion, terms in self._lines:
             if any(self._read(terms[part], portion).part for part in self._shown_if):
                 cited = {
@@ -107,3 +129,8 @@ def describe_coverage(
 def _is_stated(number: Number, days: Collection[date]) -> bool:
     """Check whether the document has said since when a number of its own period is complete."""
     return not number.term.during and number.column.since in days
+
+
+def _name_number(group: FieldGroup, part: str) -> str:
+    """Return the name of one number of a group that has a single line."""
+    return CITED_NAMES.get(group.terms[part], f"{group.zh}：{group.parts[part][0]}")
