@@ -165,10 +165,6 @@ class Region:
         """Return whether another division is or lies within this one."""
         return other.code.startswith(self.code)
 
-    def padded(self, digits: int = 6) -> str:
-        """Pad the code with zeros: 41 as 410000."""
-        return self.code.ljust(digits, "0")
-
     def __str__(self) -> str:
         return self.code
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import StrEnum
 from fractions import Fraction
@@ -66,28 +65,6 @@ class Measure:
             return self.percent(lang)
         parts = f"{self.numerator}/{self.denominator}"
         return localize(lang, zh=f"{parts}（{self.percent(lang)}）", en=f"{parts} ({self.percent(lang)})")
-
-
-def weighted(parts: Iterable[tuple[int, Measure | None]]) -> Fraction | None:
-    """Return the mark out of 100: Σ(w·rate) / Σ(w of the applicable) × 100; None if none applies.
-
-    What does not apply (None, or nothing due) leaves the denominator, so a small branch is not punished for duties
-    it does not have.
-    """
-    total, weights = Fraction(0), 0
-    for weight, measure in parts:
-        if weight < 0:
-            raise Refused(
-                N_("A weight cannot be negative: {weight}."),
-                N_("Enter zero or a positive number."),
-                code="measures.weight",
-                weight=weight,
-            )
-        rate = None if measure is None else measure.rate
-        if rate is not None:
-            total += weight * rate
-            weights += weight
-    return total / weights * 100 if weights else None
 
 
 class Light(StrEnum):

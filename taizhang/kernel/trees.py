@@ -86,11 +86,6 @@ def moved(path: str, old_prefix: str, new_prefix: str) -> str:
     return new_prefix + path[len(old_prefix) :]
 
 
-def upper_bound(prefix: str) -> str:
-    """Return the first text after every path with a prefix, to scan: ``prefix <= path < upper_bound(prefix)``."""
-    return _checked(prefix)[:-1] + chr(ord("/") + 1)
-
-
 def _checked(path: str) -> str:
     if _PATH.fullmatch(path) is None:
         raise Refused(

@@ -188,7 +188,6 @@ def test_divisions_contain_what_lies_within():
     district = Region.parse("410103")
     assert district.contains(Region.parse("410103001001")) and district.contains(district)
     assert not district.contains(Region.parse("410102")) and not district.contains(Region.parse("41"))
-    assert (district.padded(), Region.parse("41").padded()) == ("410103", "410000")
 
 
 @pytest.mark.parametrize(

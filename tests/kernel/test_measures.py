@@ -5,7 +5,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.measures import Light, Measure, light, weighted
+from taizhang.kernel.measures import Light, Measure, light
 
 MEASURES = st.builds(Measure, st.integers(0, 10**6), st.integers(0, 10**6))
 
@@ -54,27 +54,6 @@ def test_measures_add_in_any_order(a, b, c):
 def test_a_count_is_never_negative(numerator, denominator):
     with pytest.raises(Refused, match="cannot be negative"):
         Measure(numerator, denominator)
-
-
-def test_a_branch_without_committee_and_groups_still_reaches_a_hundred():
-    weights = [10, 8, 4, 6, 10, 6, 6, 4, 3, 3, 2, 8, 6, 5, 4, 5, 4, 3, 3]
-    assert sum(weights) == 100
-    parts = [
-        (weight, None if weight_is_for in (1, 2) else Measure(1, 1)) for weight_is_for, weight in enumerate(weights)
-    ]
-    assert sum(weight for weight, measure in parts if measure) == 88
-    assert weighted(parts) == Fraction(100)
-
-
-def test_what_is_not_owed_leaves_the_denominator_and_what_is_missed_does_not():
-    assert weighted([(10, Measure(1, 2)), (90, Measure(0, 0))]) == 50
-    assert weighted([(50, Measure(1, 1)), (50, Measure(0, 1))]) == 50
-    assert weighted([(50, None)]) is None and weighted([]) is None
-
-
-def test_a_negative_weight_is_refused():
-    with pytest.raises(Refused, match="weight"):
-        weighted([(-1, Measure(1, 1))])
 
 
 @pytest.mark.parametrize(

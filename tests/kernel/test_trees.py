@@ -73,11 +73,6 @@ def test_moving_leaves_the_rest_of_the_tree(path, old):
         assert trees.moved(path, old, "/zz/") == path
 
 
-@given(PATHS, PATHS)
-def test_a_range_scan_finds_exactly_the_subtree(path, prefix):
-    assert (prefix <= path < trees.upper_bound(prefix)) == trees.under(path, prefix)
-
-
 @given(PATHS)
 def test_the_ancestors_are_the_chain_of_parents(path):
     chain, each = [], trees.parent(path)

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 
 from taizhang.kernel.language import localize
@@ -94,18 +94,6 @@ def pair_parts(now: Score, before: Score) -> list[MarkPair]:
         else:
             pairs.append(MarkPair(difference.node, _get_mark(part), _get_mark(earlier)))
     return pairs
-
-
-def chain(now: Score, before: Score) -> Iterator[Difference]:
-    """Down the tree, each time to what moved the mark above it most: where a change came from."""
-    score: Score | None = now
-    other: Score | None = before
-    while score is not None and other is not None and score.units != other.units:
-        moved = next((difference for difference in since(score, other) if difference.moved), None)
-        if moved is None:
-            return
-        yield moved
-        score, other = moved.now, moved.before
 
 
 def _get_mark(part: Score | None) -> int | None:

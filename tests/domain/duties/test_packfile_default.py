@@ -8,7 +8,6 @@ from taizhang.domain.duties.packfile.definitions import CATEGORIES, FACTS, KINDS
 from taizhang.domain.duties.packfile.pack import check_pack_file, load_pack_file
 from taizhang.domain.duties.packfile.sections import is_picture
 from taizhang.domain.orgs import kinds
-from taizhang.kernel.measures import Measure, weighted
 from taizhang.kernel.periods import Period
 from taizhang.kernel.quorum import most_allowed
 from taizhang.kernel.workdays import Calendar
@@ -56,12 +55,10 @@ def test_weights_are_those_of_the_founded_proposal():
 
 
 def test_a_branch_without_committee_and_groups_is_not_punished_for_them():
-    """Weights 100 − 8 − 4 = 88; all else full comes to 100 (vectors.md)."""
+    """The weights that apply to it are 100 − 8 − 4 = 88."""
     small = BRANCH | {"has_committee": False, "group_count": 0}
     missing = {code for code in ("L02", "L03") if not PACK.institution(code).applies.holds(small)}
-    marks = [(rule.weight, None if rule.code in missing else Measure(1, 1)) for rule in PACK.institutions]
-    assert sum(weight for weight, mark in marks if mark) == 88
-    assert weighted(marks) == 100
+    assert sum(rule.weight for rule in PACK.institutions if rule.code not in missing) == 88
 
 
 @pytest.mark.parametrize(

@@ -21,7 +21,7 @@ from taizhang.kernel.scoring import (
     evaluate,
 )
 from taizhang.kernel.scoring.changing import Gain, Lift, OpenItem, Way
-from taizhang.kernel.scoring.comparing import Quartiles, chain, quartiles, since
+from taizhang.kernel.scoring.comparing import Quartiles, quartiles, since
 from taizhang.kernel.scoring.telling import way
 from tests.kernel.scoring.strategies import YEAR, facts, trees
 
@@ -93,21 +93,12 @@ def test_bonus_deduction_and_least_say_what_they_did():
     now = evaluate(tree, Table({"a": (7, 10), "b": (8, 10), "p": (2, 1), "d": (3, 1)}), Q2)
     before = evaluate(tree, Table({"a": (9, 10), "b": (8, 10)}), Q1)
     assert moved(since(now, before)) == [("l", -10.0), ("d", -3.0), ("p", 2.0)]
-    assert [each.node.code for each in chain(now, before)] == ["l", "b"]  # b was the least, and is not any more
 
 
 def test_of_equal_least_parts_one_makes_the_mark():
     tree = Least("l", NAME, (rate("a"), rate("b")))
     now, before = (evaluate(tree, Table({"a": (met, 10), "b": (met, 10)}), Q2) for met in (7, 9))
     assert moved(since(now, before)) == [("a", -20.0), ("b", 0.0)]
-
-
-def test_a_chain_leads_down_to_where_a_change_came_from():
-    tree = Weighted("top", NAME, ((40, SUM), (60, rate("z"))))
-    now = evaluate(tree, Table({"a": (9, 10), "b": (1, 10), "c": (1, 1), "z": (50, 100)}), Q2)
-    before = evaluate(tree, Table({"a": (8, 10), "b": (9, 10), "c": (1, 1), "z": (51, 100)}), Q1)
-    assert moved(chain(now, before)) == [("w", -7.6), ("b", -24.0)]
-    assert list(chain(now, now)) == []
 
 
 @pytest.mark.parametrize(

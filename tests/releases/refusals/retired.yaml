@@ -27,3 +27,6 @@ reviewing.tampered: It is `ballots.tampered`, as for every vote.
 
 # This was never the code of a refusal.
 members.age: It is the code of a source of forms, and now of the same indicator.
+
+# No user or program could get this.
+measures.weight: Only tests called the function that raised it.
