@@ -53,15 +53,16 @@ def activity_day_members(on: date, path: str = ROOT) -> int:
     return fewest
 
 
-def months_without_theme(on: date, path: str = ROOT) -> int:
+def months_without_theme(on: date, path: str = ROOT, start: date = date.min) -> int:
     """Months of the year, up to the last activity day that has passed, without a theme day on a subject of its own.
 
-    A subject of its own is a title that says more than the institution's name, or a topic.
+    A subject of its own is a title that says more than the institution's name, or a topic. Nothing is known of the
+    days before the records `start`.
     """
     pack = find_pack(on)
     with_subject = theme_days(on, path).filter(~Q(title__in=_names(pack)) | ~Q(topics=[]))
     covered_months = {day.month for day in with_subject.dates("held_on", "month")}
-    return sum(month.number not in covered_months for month in _months(on) if _day_of(month, pack) <= on)
+    return sum(month.number not in covered_months for month in _months(on) if start <= _day_of(month, pack) <= on)
 
 
 def theme_days(on: date, path: str = ROOT) -> ActivityQuerySet:

@@ -19,6 +19,7 @@ from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.duties import measures as duties
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.duties.packfile.sections import read_wording
+from taizhang.domain.indicators.subjects.programme import find_records_start
 from taizhang.domain.inspections.supervision import queries
 from taizhang.domain.orgs import measures as orgs
 from taizhang.domain.orgs.kinds import Kind, district_codes
@@ -52,7 +53,9 @@ SOURCES: dict[str, Source] = {
     "supervision.groups": Source(queries.count_supervision_groups, queries.find_charges),
     "supervision.coverage_gaps": Source(queries.count_coverage_gaps, queries.find_uncovered),
     "activity_day.members": Source(records.activity_day_members, records.theme_days),
-    "activity_day.months_without_theme": Source(records.months_without_theme, records.theme_days),
+    "activity_day.months_without_theme": Source(
+        lambda on, path: records.months_without_theme(on, path, find_records_start()), records.theme_days
+    ),
     "activities.red_theme": build_count_source(lambda _on: "gatherings.held+red_theme+any_record"),
     "life.dual_cadres": Source(records.count_dual_cadres, records.dual_life),
     "inspections.kinds": Source(count_visit_kinds, partial(select_rows, "visits.made")),
@@ -61,7 +64,7 @@ SOURCES: dict[str, Source] = {
     ),
     "life.records": build_count_source(name_life_term),
     "documents.issued": Source(schedule.count_policies, schedule.find_issued_policies),
-    "targets.key_items": Source(schedule.count_key_items, schedule.find_issued_items),
+    "targets.key_items": build_count_source(lambda _on: "key_items.issued"),
     "rhythm.weekly_bulletins": Source(
         schedule.count_weeks_without_bulletin, partial(schedule.find_signed_reports, schedule.WEEKLY_KINDS)
     ),

@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Container, Iterable, Sequence
+from collections.abc import Collection, Container, Sequence
 from datetime import date
-
-from django.db.models import QuerySet
 
 from taizhang.core.cache import cached
 from taizhang.domain.assessments.models import Assessment
@@ -13,7 +11,8 @@ from taizhang.domain.indicators.subjects.programme import find_records_start
 from taizhang.domain.orgs.kinds import Kind as Organization
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.documents import DocumentKind
-from taizhang.domain.reports.models import KeyItem, Report, ReportQuerySet
+from taizhang.domain.reports.figure_terms import select_rows
+from taizhang.domain.reports.models import Report, ReportQuerySet
 from taizhang.domain.reports.states import ReportMove
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -21,7 +20,8 @@ from taizhang.kernel.trees import ROOT
 
 WEEKLY_KINDS = ("weekly-bulletin",)
 MONTHLY_KINDS = ("key-items", "monthly-report", "regular-meeting")
-QUARTERLY_KINDS = ("observation-tour", "quarterly-review")
+TOUR_KIND = "observation-tour"
+QUARTERLY_KINDS = (TOUR_KIND, "quarterly-review")
 POLICY_KIND = "policy"
 MOST_PERIODS = 60  # that are offered for a kind: more than the weeks of a year
 
@@ -42,32 +42,29 @@ def list_periods(kind: DocumentKind, offices: Collection[str], on: date) -> list
     return periods
 
 
+def list_expected_periods(year: int, last: Period, start: date) -> list[Period]:
+    """List the periods of a year up to a last one, without those that ended before the records `start`."""
+    period = Period.containing(date(year, 1, 4), last.kind)  # The first week of a year holds 4 January.
+    periods = []
+    while period.year == year and period <= last:
+        periods.append(period)
+        period = period.next
+    return [period for period in periods if period.last >= start]
+
+
 def count_weeks_without_bulletin(on: date, path: str = ROOT) -> int:
-    """Finished weeks of the year without a signed bulletin."""
-    return _count_missing(
-        Period.containing(date(on.year, 1, 4), Kind.WEEK), WEEKLY_KINDS, on, path
-    )  # ISO 8601: it holds 4 January
+    """Count the finished weeks of the year without a signed bulletin."""
+    return _count_missing(Kind.WEEK, WEEKLY_KINDS, on, path)
 
 
 def count_incomplete_months(on: date, path: str = ROOT) -> int:
-    """Finished months without list of key items, monthly report or regular meeting."""
-    return _count_missing(Period.containing(date(on.year, 1, 1), Kind.MONTH), MONTHLY_KINDS, on, path)
+    """Count the finished months without list of key items, monthly report or regular meeting."""
+    return _count_missing(Kind.MONTH, MONTHLY_KINDS, on, path)
 
 
 def count_incomplete_quarters(on: date, path: str = ROOT) -> int:
-    """Finished quarters without observation tour or review."""
-    return _count_missing(Period.containing(date(on.year, 1, 1), Kind.QUARTER), QUARTERLY_KINDS, on, path)
-
-
-def find_issued_items(on: date, path: str = ROOT) -> QuerySet[KeyItem]:
-    """Key items of this year's issued lists."""
-    lists = _reports_after_move(ReportMove.ISSUE, on, path).filter(kind="key-items", period__startswith=str(on.year))
-    return KeyItem.objects.filter(report__in=lists)
-
-
-def count_key_items(on: date, path: str = ROOT) -> int:
-    """Count these key items."""
-    return find_issued_items(on, path).count()
+    """Count the finished quarters without observation tour or review."""
+    return _count_missing(Kind.QUARTER, QUARTERLY_KINDS, on, path)
 
 
 def find_issued_policies(on: date, path: str = ROOT) -> ReportQuerySet:
@@ -85,23 +82,20 @@ def find_signed_reports(kinds: Sequence[str], on: date, path: str = ROOT) -> Rep
     return _reports_after_move(ReportMove.SIGN, on, path).filter(kind__in=kinds, period__startswith=str(on.year))
 
 
-def _count_missing(first: Period, kinds: Sequence[str], on: date, path: str) -> int:
-    """Count the finished periods, from the first on, without one of some kinds of document."""
+def _count_missing(length: Kind, kinds: Sequence[str], on: date, path: str) -> int:
+    """Count the finished periods without one of some kinds of document."""
+    periods = list_expected_periods(on.year, Period.containing(on, length), find_records_start())
     reported = _reported_periods(on, path)
-    return sum(any((str(period), kind) not in reported for kind in kinds) for period in _finished_periods(first, on))
+    return sum(any((str(period), kind) not in reported for kind in kinds) for period in periods if period.last < on)
 
 
 @cached
 def _reported_periods(on: date, path: str) -> Container[tuple[str, str]]:
-    """Return the periods of the year that an office has signed for, each with its kind."""
+    """Return the periods that an office has signed for, each with its kind; a held tour needs no report."""
     rows = _reports_after_move(ReportMove.SIGN, on, path).filter(period__startswith=str(on.year))
-    return set(rows.values_list("period", "kind"))
-
-
-def _finished_periods(period: Period, on: date) -> Iterable[Period]:
-    while period.last < on:
-        yield period
-        period = period.next
+    days = select_rows("tours.held", on, path).values_list("held_on", flat=True)
+    toured = {(str(Period.containing(day, Kind.QUARTER)), TOUR_KIND) for day in days}
+    return toured | set(rows.values_list("period", "kind"))
 
 
 def _reports_after_move(move: ReportMove, on: date, path: str) -> ReportQuerySet:

@@ -15,7 +15,6 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Mention
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import name_openly
-from taizhang.domain.reports.models import KeyItem
 from taizhang.web.history.subjects import SUBJECT_KINDS
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing
@@ -63,8 +62,6 @@ def row_url(row: Any) -> str:
     match row:
         case Placement():
             return reverse("organization", args=[row.organization.code])
-        case KeyItem():
-            return reverse("reports:report", args=[row.report_id])
         case Standard():
             return reverse("packs:institution", args=[row.pack.code, row.pack.version, row.code])
         case ProgrammeItem():

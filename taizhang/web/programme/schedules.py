@@ -1,7 +1,6 @@
 """Say of recurring work, such as a bulletin or an assessment, whether it is done, due or missing."""
 
 from collections.abc import Collection, Iterator
-from datetime import date
 from typing import NamedTuple
 from uuid import UUID
 
@@ -20,6 +19,7 @@ from taizhang.domain.inspections.tours.models import TourState
 from taizhang.domain.inspections.tours.queries import find_quarter_tour
 from taizhang.domain.reports.documents import DocumentKind, find_kinds
 from taizhang.domain.reports.models import ReportStep
+from taizhang.domain.reports.schedule import TOUR_KIND, list_expected_periods
 from taizhang.domain.reports.states import ReportMove
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, join_periods
@@ -31,7 +31,6 @@ from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.templating import keep_day
 
 ASSESSMENT = "assessment"
-TOUR = "observation-tour"
 TOUR_STATES = {
     TourState.HELD: (_("{host}, held {day}"), DONE),
     TourState.PLANNED: (_("{host}, planned for {day}"), QUIET),
@@ -67,14 +66,14 @@ class Schedules:
         kind = find_kinds().get(code)
         if kind is None:
             return []
-        return list(self._describe_tours() if code == TOUR else self._describe_reports(kind))
+        return list(self._describe_tours() if code == TOUR_KIND else self._describe_reports(kind))
 
     def _describe_tours(self) -> Iterator[State]:
         numbers = self._numbers
         if numbers.find("tours.held") is None or numbers.is_partial:
             return
         running = Period.containing(self._request.on, Kind.QUARTER)
-        states = {quarter: self._find_tour(quarter) for quarter in self._list_periods(Kind.QUARTER, running)}
+        states = {quarter: self._find_tour(quarter) for quarter in self._list_periods(running)}
         url = numbers.build_url(reverse("tours:list"), year=numbers.year)
         if self._is_district and running in states and not states[running]:
             yield State(gettext("{period} to be planned").format(period=self._name(running)), DUE, url)
@@ -88,7 +87,7 @@ class Schedules:
         """Describe the tour of a quarter. A signed report on one also shows that it was held."""
         tour = find_quarter_tour(self._numbers.place, quarter, self._request.on)
         if tour is None:
-            report = self._find_own_reports(TOUR).get(str(quarter))
+            report = self._find_own_reports(TOUR_KIND).get(str(quarter))
             return self._describe_report(report) if report else None
         text, tone = TOUR_STATES[tour.state]
         return State(
@@ -107,7 +106,7 @@ class Schedules:
         reports = [report for report in self._reports if report.kind == kind.code]
         own = self._find_own_reports(kind.code)
         due = kind.due(self._request.on)
-        periods = self._list_periods(kind.period, due)
+        periods = self._list_periods(due)
         if self._is_district and due in periods and str(due) not in own:
             text = gettext("{period} to be issued").format(period=self._name(due))
             yield State(text, DUE, self._build_list_url(kind))
@@ -130,7 +129,7 @@ class Schedules:
         return State(gettext("Office above: {state}").format(state=text), QUIET, url)
 
     def _describe_assessment(self) -> State:
-        ended = self._list_periods(Kind.QUARTER, Period.containing(self._request.on, Kind.QUARTER).previous)
+        ended = self._list_periods(Period.containing(self._request.on, Kind.QUARTER).previous)
         if not ended:
             return State(gettext("After the quarter ends"))
         name = self._name(ended[-1])
@@ -147,16 +146,9 @@ class Schedules:
             return State(gettext("{period} published").format(period=name), DONE, url)
         return State(gettext("{period} to be published").format(period=name), DUE, url)
 
-    def _list_periods(self, kind: Kind, last: Period) -> list[Period]:
-        """List the periods of the year up to a last one, without those that ended before the records begin."""
-        year = self._numbers.year.year
+    def _list_periods(self, last: Period) -> list[Period]:
         start = self._numbers.calculation.call_once(find_records_start)
-        period = Period.containing(date(year, 1, 4), kind)  # The first week of a year holds 4 January.
-        periods = []
-        while period.year == year and period <= last:
-            periods.append(period)
-            period = period.next
-        return [period for period in periods if period.last >= start]
+        return list_expected_periods(self._numbers.year.year, last, start)
 
     def _name(self, period: Period) -> str:
         if period.kind is Kind.WEEK:

@@ -5,17 +5,21 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
+from taizhang.domain.duties.actions.issue import issue_duties
+from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.indicators.subjects.programme import find_records_start
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.orgs.models import Post
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.domain.reports.actions.reports import KeyItemEntry
+from taizhang.domain.reports.figures import SOURCES
 from taizhang.domain.reports.models import KeyItem
-from taizhang.domain.reports.schedule import count_incomplete_months, count_key_items, count_weeks_without_bulletin
 from taizhang.domain.reports.typesetting.document import Table, unpack_document
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from tests.factories import access, records
+from taizhang.kernel.trees import ROOT
+from tests.factories import access, inspections, orgs, records
 from tests.factories import reports as make
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -114,14 +118,47 @@ def test_a_monthly_report_lists_no_items(branch):
         actions.add_key_item(report=make.report(branch), entry=entry(branch), by=make.hand())
 
 
-def test_the_rhythm_counts_what_is_missing_of_the_district(branch):
-    day = date(2018, 1, 15)
-    assert (count_weeks_without_bulletin(day), count_incomplete_months(date(2018, 3, 1)), count_key_items(day)) == (
-        2,
-        2,
-        0,
-    )
-    office = branch.street.organization.placements.get().parent
-    written = make.report(branch, kind="weekly-bulletin", office=office, period=Period.parse("2018-W01"))
+def read_figure(name: str, on: date) -> object:
+    return SOURCES[name].value(on, ROOT)
+
+
+def test_a_signed_bulletin_is_no_longer_missing(branch):
+    issue_duties(period=Period.parse("2018-M01"), on=date(2018, 1, 1), by=orgs.SEED)
+    assert read_figure("rhythm.weekly_bulletins", date(2018, 6, 11)) == 23
+    written = make.report(branch, kind="weekly-bulletin", office=orgs.district(), period=Period.parse("2018-W01"))
     actions.sign_report(report=actions.approve_report(report=written, by=make.hand()), by=make.hand())
-    assert count_weeks_without_bulletin(date(2018, 6, 11)) == count_weeks_without_bulletin(date(2018, 6, 4)) + 1
+    assert read_figure("rhythm.weekly_bulletins", date(2018, 6, 11)) == 22
+    assert read_figure("rhythm.weekly_bulletins", date(2018, 1, 15)) == 2
+    assert read_figure("rhythm.monthly_missing", date(2018, 3, 1)) == 2
+
+
+def test_nothing_is_missing_from_before_the_records_begin(branch):
+    day = date(2018, 6, 4)
+    assert find_records_start() == date(2018, 5, 1)
+    assert read_figure("rhythm.weekly_bulletins", day) == 5
+    assert read_figure("rhythm.monthly_missing", day) == 1
+    assert read_figure("rhythm.quarterly_missing", day) == 0
+    assert read_figure("activity_day.months_without_theme", day) == 1
+
+
+def test_a_tour_that_was_held_needs_no_report(branch):
+    def hand():
+        return replace(make.hand(), at=datetime(2018, 7, 2, 9, tzinfo=UTC))
+
+    period = Period.parse("2018-Q2")
+    review = actions.draft_report(kind="quarterly-review", office=orgs.district(), period=period, by=hand())
+    actions.sign_report(report=actions.approve_report(report=review, by=hand()), by=hand())
+    tour = inspections.observation_tour()
+    assert read_figure("rhythm.quarterly_missing", date(2018, 7, 3)) == 1
+    inspections.tour_stop(tour)
+    assert read_figure("rhythm.quarterly_missing", date(2018, 7, 3)) == 0
+
+
+def test_the_figure_of_key_items_leaves_out_waived_ones_as_the_indicator_does(branch):
+    draft = make.report(branch, kind="key-items", office=orgs.district(), period=JUNE)
+    for text in "甲乙":
+        item = replace(entry(branch, text=text), organization=branch.street.organization)
+        actions.add_key_item(report=draft, entry=item, by=make.hand())
+    issued(draft)
+    waive_duty(duty=Duty.objects.get(title="甲"), because="任务取消", by=make.hand())
+    assert read_figure("targets.key_items", JUNE.last) == 1
