@@ -30,7 +30,7 @@ from taizhang.core.language import in_words
 from taizhang.core.statements import prepare
 from taizhang.core.statements.arguments import NotPreparable, Parameters, Restorable, find_shape
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.measures import select_child_path
+from taizhang.domain.duties.measures import find_last_counted_day, select_child_path
 from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, met_until_revoked
 from taizhang.domain.duties.packfile.definitions import ProgrammeEntry
 from taizhang.domain.duties.packfile.pack import PackFile
@@ -65,7 +65,7 @@ from taizhang.web.ui.templating import organization_options
 
 APART = DECISION  # the key of the decisions among the totals; no rate of completion counts them
 COUNTED = ("owed", "met", "on_time", "review", "unrecorded", "overdue", "waived")
-STORED = ("owed", "met", "on_time", "review", "overdue", "waived", "due")  # the fields of a total
+STORED = ("owed", "met", "on_time", "review", "overdue", "waived", "due", "later")  # the fields of a total
 ISSUED_TABLES = watch_tables(Duty._meta.db_table, *TREE_TABLES)  # who owes what, whether or not it is met
 # For count(DISTINCT ...), PostgreSQL sorts all duties of the year. This lets it use hash tables.
 COUNT_DISTINCT = "(SELECT count(*) FROM (SELECT DISTINCT unnest(array_agg(%(expressions)s))) AS different)"
@@ -84,7 +84,8 @@ class Total:
     review: int = 0
     overdue: int = 0
     waived: int = 0
-    due: int = 0  # those owed, without the ones that were met early
+    due: int = 0  # those owed, without the ones that were met early or are due later
+    later: int = 0  # those owed that are neither due nor met; only a chosen last day brings them in
 
     @property
     def unrecorded(self) -> int:
@@ -94,7 +95,7 @@ class Total:
     @property
     def share(self) -> Measure:
         """The share of duties met; there is none while nothing is due."""
-        return Measure(self.met, self.owed) if self.due else Measure(0, 0)
+        return Measure(self.met, self.owed - self.later) if self.due else Measure(0, 0)
 
     def __getitem__(self, name: str) -> Any:
         return getattr(self, name)
@@ -119,13 +120,23 @@ def without_decisions(totals: Mapping[str, Total]) -> dict[str, Total]:
 
 
 def _total(row: Mapping[str, Any]) -> Total:
-    return Total(str(row["key"]), *(row[f"{name}_count"] for name in STORED))
+    return Total(str(row["key"]), *(row.get(f"{name}_count", 0) for name in STORED))
 
 
-def _counts(on: date, until: date) -> dict[str, Count]:
-    states = build_state_filters(on)
-    filters = {**states, "review": states["waiting"], "due": Q(due_on__lte=until) & states["owed"]}
-    return {f"{name}_count": Count("pk", filter=filters[name]) for name in STORED}
+def _counts(book: "Ledger") -> dict[str, Count]:
+    states = build_state_filters(book.on)
+    last = _find_last_rated_day(book)
+    filters = {**states, "review": states["waiting"], "due": Q(due_on__lte=last) & states["owed"]}
+    if last < book.until:
+        filters["later"] = Q(due_on__gt=last) & states["unmet"]
+    return {f"{name}_count": Count("pk", filter=filters[name]) for name in STORED if name in filters}
+
+
+def _find_last_rated_day(book: "Ledger") -> date:
+    """Return the day by which an unmet duty must be due to lower the rate, as the indicator has it."""
+    if book.since > book.on:
+        return book.on
+    return find_last_counted_day(book.chosen_days, book.on) if book.chosen_days else book.until
 
 
 def group_keys(path: str) -> dict[str, Any]:
@@ -274,7 +285,9 @@ class Ledger:
 
     @cached_property
     def _due(self) -> Q:
-        return Q(due_on__lte=self.until) if self.filter.until else due_or_met(self.on, self.until)
+        if self.filter.until:
+            return Q(due_on__lte=self.until)
+        return due_or_met(self.on, self.until) & Q(due_on__lte=date(self.until.year, 12, 31))
 
     def _cached(self, name: str, count: Callable[[], T], sources: Sources) -> T:
         """Cache a count that is the same in whichever state, order and columns the rows are shown."""
@@ -320,13 +333,7 @@ def _select_totals(book: Ledger) -> QuerySet[Any, Any]:
     key = group_keys(book.path)[book.by]
     if book.filter.institution != DECISION:
         key = Case(When(standard__isnull=True, then=Value(APART)), default=key, output_field=TextField())
-    return (
-        book.everything.order_by()
-        .annotate(key=key)
-        .values("key")
-        .annotate(**_counts(book.on, book.until))
-        .order_by("key")
-    )
+    return book.everything.order_by().annotate(key=key).values("key").annotate(**_counts(book)).order_by("key")
 
 
 def _select_owing(book: Ledger) -> QuerySet[Any, Any]:

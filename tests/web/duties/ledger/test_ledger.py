@@ -268,3 +268,24 @@ def test_a_persons_ledger_is_narrowed_sorted_and_taken_along_as_any_list(signed_
     book = openpyxl.load_workbook(BytesIO(client.get("/me/ledger/?format=xlsx").getvalue())).active
     assert book.cell(2, 1).value == "五月主题党日"
     assert "五月主题党日" in client.get("/me/ledger/?format=print").content.decode()
+
+
+def read_rate(page: str) -> str:
+    return html.fromstring(page).xpath("//tfoot//td[contains(@class, 'tz-rate')]")[0].text
+
+
+def test_duties_that_are_not_yet_due_are_listed_but_do_not_lower_the_rate(signed_in, cast, kept):
+    client = signed_in("secretary")
+    so_far = client.get("/ledger/").text
+    whole_year = client.get("/ledger/?until=2018-12-31").text
+    later = numbers(whole_year)["owed"][0] - numbers(so_far)["owed"][0]
+    assert f"其中{later}项任务尚未到期" in whole_year
+    assert read_rate(whole_year) == read_rate(so_far)
+    assert f'<data value="{read_rate(whole_year)}">' in client.get("/indicators/rows/?i=duties.rate&period=2018").text
+    assert "%" not in read_rate(client.get("/ledger/?since=2018-06-01&until=2018-06-30").text)
+
+
+def test_a_duty_of_next_year_that_was_met_early_is_not_in_this_year(signed_in, cast, kept):
+    days = dict.fromkeys(("last_on", "due_on", "grace_until", "closes_on"), date(2019, 1, 1))
+    Duty.objects.met().filter(organization=cast.first, institution="L04").update(**days)
+    assert numbers(signed_in("secretary").get("/ledger/").text)["met"][0] == 1
