@@ -15,6 +15,7 @@ from taizhang.core.days import keep_cutoff
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.models import met
 from taizhang.domain.duties.queries import Lights, LightStatus, calculate_lights, find_published_day
+from taizhang.domain.indicators.places import list_labels
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.kernel import trees
@@ -125,16 +126,15 @@ def _members(paths: tuple[str, ...], on: date) -> Counter[str]:
 
 @cached
 def _completion(paths: tuple[str, ...], on: date) -> dict[str, Measure]:
-    """Sum up what is met of what is due this month, by each and those below."""
+    """Sum up what is met of what is due this month, by each and those that were below it on the due day."""
     month = Period.containing(on, Kind.MONTH)
     rows = measures.find_duties_to_date(trees.ROOT, month, on=on).filter(_below(paths, "org_path"))
-    groups = rows.order_by().values_list("organization_id").annotate(done=Count("pk", filter=met(on)), owed=Count("pk"))
-    path_of = dict(_places(paths, on))
+    groups = rows.order_by().values_list("org_path").annotate(done=Count("pk", filter=met(on)), owed=Count("pk"))
     done: Counter[str] = Counter()
     owed: Counter[str] = Counter()
-    for key, own_done, own_owed in groups:
-        if path := path_of.get(key):
-            for step in (*trees.above(path), path):
-                done[step] += own_done
-                owed[step] += own_owed
-    return {path: Measure(done[path], count) for path, count in owed.items()}
+    for path, own_done, own_owed in groups:
+        for label in list_labels(path):
+            done[label] += own_done
+            owed[label] += own_owed
+    labels = {path: trees.label(path) for _key, path in _places(paths, on)}
+    return {path: Measure(done[label], owed[label]) for path, label in labels.items() if owed[label]}

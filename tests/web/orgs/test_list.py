@@ -6,7 +6,9 @@ from io import BytesIO
 import openpyxl
 import pytest
 
-from taizhang.domain.orgs.actions.placements import close_organization
+from taizhang.domain.indicators.frames import Viewer
+from taizhang.domain.indicators.progress import count_parts
+from taizhang.domain.orgs.actions.placements import close_organization, move_organization
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.policies.switches import Switch
@@ -153,3 +155,13 @@ def test_organisations_are_ranked_among_five_of_their_kind_and_not_among_fewer()
     ranks = OrganizationFigures((street.path,), duties.MAY.last).ranks
     assert [ranks.get(place.path) for place in branches] == [1, 2, 2, 2, 2]
     assert not {place.path for place in joint} & set(ranks)
+
+
+def test_a_duty_counts_where_its_branch_stood_on_its_due_day(cast):
+    day = date(2018, 5, 31)
+    move_organization(organization=cast.first, under=cast.unit, on=date(2018, 5, 25), because="区划调整", by=SEED)
+    figures = OrganizationFigures((placement(cast.district, day).path,), day)
+    for moved_or_above in (cast.first, cast.street, cast.unit):
+        place = placement(moved_or_above, day)
+        indicator = count_parts(Viewer(None, day, day), place, duties.MAY).total
+        assert figures.completion(place.path).denominator == indicator.owed > 0
