@@ -9,7 +9,7 @@ number: 第{serial}期
 longest: 800
 title: "{{office.short}}{{period.name}}问题整改清单"
 text: |
-  截至{{period.known}}，{{period.name}}共发现问题{{findings.found}}个，已整改销号{{findings.closed}}个，正在整改{{findings.open}}个，超期未销号{{findings.overdue}}个。
+  截至{{period.known}}，{{period.name}}共发现问题{{findings.found}}个，已整改销号{{findings.closed}}个，正在整改{{findings.open}}个（其中超期{{findings.overdue}}个）。
   【表：整改清单】
 tables:
   - name: 整改清单

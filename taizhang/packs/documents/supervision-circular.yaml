@@ -16,7 +16,7 @@ text: |
   一、督查方式和范围
   {{period.name}}共督查{{visits.made}}次，覆盖党组织{{visits.organizations}}个。其中定期督查{{visits.regular}}次，随机抽查{{visits.random}}次，走访暗查{{visits.unannounced}}次。随机抽查的名单由系统公开抽取，抽取结果可供复核。
   二、总体情况
-  共发现问题{{findings.found}}个，已整改销号{{findings.closed}}个，正在整改{{findings.open}}个，超期未销号{{findings.overdue}}个。
+  共发现问题{{findings.found}}个，已整改销号{{findings.closed}}个，正在整改{{findings.open}}个（其中超期{{findings.overdue}}个）。
   三、问题涉及的制度
   {{clauses.name}}：{{clauses.count}}个。
   四、问题清单
