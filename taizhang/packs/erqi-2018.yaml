@@ -324,7 +324,7 @@ checklists:
           essential: true
           may_not_apply: true
           categories: [B]
-          evidence: {zh: 该事项的决议和公开内容，查查看原件即可。, en: "Its decision and what was made public, as they are."}
+          evidence: {zh: 该事项的决议和公开内容，查看原件即可。, en: "Its decision and what was made public, as they are."}
           basis: {document: practice}
         - code: K1.6
           text: {zh: 书记与业务负责人共同研究工作，抽查一项重点业务，党员责任明确。, en: "The secretary plans work with the managers, and members have a clear part in a sampled key task."}
