@@ -9,11 +9,13 @@ from urllib.parse import parse_qs, urljoin, urlsplit
 
 import pytest
 from django.urls import resolve, reverse
+from django.utils.timezone import localdate
 
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import Result
 from taizhang.domain.assessments.schemefile.file import from_content
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.seals import Seal
 from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry
 from taizhang.domain.orgs.actions.placements import (
@@ -351,3 +353,11 @@ def test_the_overviews_of_modules_open_for_a_past_period_after_every_kind_of_cha
     )
     addresses = [f"/{page}/?{query}" for page in pages for query in ("on=2018-04-30", "year=2018")]
     assert follow_links(client, addresses) == {}
+
+
+def test_a_printout_as_of_the_day_of_the_lock_is_the_locked_one_as_on_pages():
+    cast = locked_april()
+    day = localdate(Seal.objects.get().at)
+    book = partial(compose_printout, find_kind("year-book"), cast.first, APRIL, day)
+    assert book(user=Viewer(None, DAY, day, ignores_locks=True)) == book()
+    assert book(user=Viewer(None, day, day, ignores_locks=True)) != book()

@@ -113,6 +113,11 @@ def describe_correction(seal: Seal, path: str, also: Collection[Aspect] = ()) ->
     return sentence.format(period=in_words(seal.period), day=date_format(timezone.localdate(corrected_at)))
 
 
+def is_after_lock(seal: Seal, on: date, today: date) -> bool:
+    """Check whether a day that a user names asks for the corrected view. On the day of the lock, only today can."""
+    return on > timezone.localdate(seal.at) or on >= today
+
+
 def describe_corrected_view(seal: Seal) -> str:
     """Say that a locked period is shown with what was entered later."""
     sentence = gettext("{period} is locked. This is the corrected view, with what was entered or withdrawn later.")

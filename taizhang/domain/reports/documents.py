@@ -21,7 +21,7 @@ from taizhang.core.yaml_cursor import Cursor, read_file
 from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.access.models import Account, Key
 from taizhang.domain.assessments.lock_days import find_known_day
-from taizhang.domain.duties.corrections import describe_corrected_view, describe_correction
+from taizhang.domain.duties.corrections import describe_corrected_view, describe_correction, is_after_lock
 from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.duties.packfile.sections import read_wording as words_of
 from taizhang.domain.duties.seals import find_seal
@@ -336,7 +336,7 @@ def compose_printout(
     held_on = Activity.objects.get(pk=str(about)).held_on if kind.of is Subject.GATHERING else None
     place = find_nearest_place(organization.pk, held_on or min(period.last, on))
     seal = find_seal(place.path, period) if kind.of in (Subject.ORGANIZATION, Subject.MEMBER) else None
-    is_later = bool(seal and user and user.ignores_locks and on >= timezone.localdate(seal.at))
+    is_later = bool(seal and user and user.ignores_locks and is_after_lock(seal, on, user.today))
     scope = Scope(place, period, seal.limit(on) if seal and not is_later else on, kind.of, about, held_on, user=user)
     document, _filled = compose_document(kind, apply_template(kind, place, on).wording, scope)
     if seal:

@@ -1,7 +1,5 @@
 """Find the place, the table or the number that a request asks for."""
 
-from dataclasses import replace
-
 from taizhang.domain.indicators.areas import parse_area
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
@@ -13,7 +11,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.indicators.grids import Grid
 from taizhang.web.ui.lists.names import find_distinct_names
-from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day, get_lock_note, mention_corrections
+from taizhang.web.ui.locked_periods import find_shown_day, get_lock_day, mention_corrections
 from taizhang.web.ui.pages import PageRequest, find_highest_organization, find_organization_or_past, tree_day
 from taizhang.web.ui.readers import find_viewer
 
@@ -29,8 +27,7 @@ class Inquiry:
         self.catalogue = Catalogue(request.on, named_on=tree_day(request))
         self.place = _find_place(request, self.parameters.organization)
         self.locked_on = get_lock_day(find_shown_day(request, self.place, self.days))
-        # At this point a note can only say that the address asks for the entries that came after the lock.
-        self.viewer = replace(find_viewer(request), ignores_locks=bool(get_lock_note(request)))
+        self.viewer = find_viewer(request)
         mention_corrections(request, self.place, self.days)
 
     def calculate_grid(self, name: str = "") -> Grid:

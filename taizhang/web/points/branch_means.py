@@ -1,7 +1,6 @@
 """Summarise the points of the branches below a committee. A mean does not depend on how many branches there are."""
 
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 from django.utils.functional import cached_property
@@ -15,7 +14,6 @@ from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
 from taizhang.web.indicators.addresses import RowAddresses
-from taizhang.web.ui.locked_periods import get_lock_note
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer
 
@@ -67,11 +65,9 @@ class BranchMeans:
         self._request = request
         self._place = place
         self._year = Period.of_year(year)
-        # At this point a note can only say that the address asks for the entries that came after a lock.
-        ignores_locks = bool(get_lock_note(request))
-        viewer = replace(find_viewer(request), ignores_locks=ignores_locks)
+        viewer = find_viewer(request)
         self._calculation = Calculation(viewer, place, by_place=True, allow_partial=True)
-        self._addresses = RowAddresses(place, ignores_locks=ignores_locks)
+        self._addresses = RowAddresses(place, ignores_locks=viewer.ignores_locks)
 
     def find(self, place: Placement) -> Mean | None:
         """Find the mean of an organisation; None if it has no branches with points rules that the user may see."""

@@ -1,7 +1,6 @@
 """Read the indicators of one organisation and year, and word them as lines."""
 
 from collections.abc import Iterable
-from dataclasses import replace
 from urllib.parse import urlencode
 
 from django.utils.functional import cached_property
@@ -21,7 +20,6 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
 from taizhang.web.indicators.addresses import RowAddresses
 from taizhang.web.programme.lines import Line, State, Value
-from taizhang.web.ui.locked_periods import get_lock_note
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer
 
@@ -46,7 +44,7 @@ class YearNumbers:
         self.day = min(year.last, request.on)
         self.rules = find_pack(self.day)
         self.programme = find_programme(self.day)
-        self.viewer = replace(find_viewer(request), ignores_locks=bool(get_lock_note(request)))
+        self.viewer = find_viewer(request)
         self.catalogue = Catalogue(request.on, named_on=self.day)
         self.may_be_cached = True
         self._addresses = RowAddresses(place, ignores_locks=self.viewer.ignores_locks)

@@ -72,7 +72,7 @@ def _read_year(request: PageRequest) -> Period:
 def _prepare(request: PageRequest, place: Placement) -> tuple[YearNumbers, dict[str, Any]]:
     year = _read_year(request)
     locked_on = get_lock_day(find_shown_day(request, place, year)) if year.last < request.on else None
-    numbers = YearNumbers(request, place, year)  # before the next line, whose note would mean the corrected view
+    numbers = YearNumbers(request, place, year)
     mention_corrections(request, place, year)
     first_year = min([year.year, *(days.first.year for _pack, days in find_validities())])
     may_publish = policy.may(request.account, Permission.PACKS_PUBLISH, on=request.today)

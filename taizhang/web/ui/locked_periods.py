@@ -4,10 +4,9 @@ from collections.abc import Collection
 from datetime import date
 
 from django.http import HttpRequest
-from django.utils import timezone
 
 from taizhang.core.days import LockedDay, end_of_day
-from taizhang.domain.duties.corrections import Aspect, describe_corrected_view, describe_correction
+from taizhang.domain.duties.corrections import Aspect, describe_corrected_view, describe_correction, is_after_lock
 from taizhang.domain.duties.seals import Seal, find_seal
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period, Span
@@ -19,8 +18,8 @@ def find_shown_day(request: PageRequest, place: Placement | None, days: Period |
     seal = _find_seal(request, place, days) if place and days else None
     if seal is None:
         return request.on
-    # On the day of the lock itself, the address of the corrected view can only name that day.
-    if request.GET.get("on") and (request.on > timezone.localdate(seal.at) or request.on >= request.today):
+    if request.GET.get("on") and is_after_lock(seal, request.on, request.today):
+        request.ignores_locks = True
         request.lock_note = describe_corrected_view(seal)
         return request.on
     return seal.limit(request.on)

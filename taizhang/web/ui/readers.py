@@ -35,8 +35,8 @@ class Reader(Restorable):
 
 
 def find_viewer(request: PageRequest) -> Viewer:
-    """Return the user of a request as the viewer of indicators."""
-    return Viewer(request.account, request.today, request.on)
+    """Return the user of a request as the viewer of indicators; after `find_shown_day`, of the view that it chose."""
+    return Viewer(request.account, request.today, request.on, ignores_locks=getattr(request, "ignores_locks", False))
 
 
 def register_readers() -> None:
