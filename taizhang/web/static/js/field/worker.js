@@ -1,5 +1,5 @@
 // Keeps the page of inspectors on the phone, whole and of one version, so that it opens without a signal.
-// FIELD = { page, files, version } stands before this; see taizhang/web/inspections/field/kept.py.
+// FIELD = { page, files, version } stands before this; see taizhang/web/inspections/field/views.py.
 const NAME = `field-${FIELD.version}`;
 
 addEventListener("install", (event) => {
