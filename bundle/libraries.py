@@ -16,6 +16,7 @@ from bundle.components import Component
 from bundle.runtime import GLIBC, STANDARD_LIBRARY
 
 SITE_PACKAGES = STANDARD_LIBRARY / "site-packages"
+INSTALLER = STANDARD_LIBRARY / "ensurepip"
 OLDEST_MANYLINUX = 17  # the minor version of glibc in manylinux2014
 LICENCE_FILE = re.compile(r"licen[cs]e|copying|notice", re.IGNORECASE)
 SOURCE_LABELS = ("source", "source code", "repository", "code", "github", "homepage")  # the preferred one first
@@ -38,6 +39,7 @@ def install_libraries(runtime: Path) -> list[Component]:
     shutil.rmtree(target / "bin")
     for record in target.glob("*.dist-info/direct_url.json"):  # So does this file.
         record.unlink()
+    shutil.rmtree(runtime / INSTALLER)
     for module in PYTHON_2_MODULES:
         (target / module).unlink()
     for wheel in ISOLATED_WHEELS:
@@ -58,9 +60,13 @@ def compile_bytecode(runtime: Path) -> None:
 
 
 def _install(runtime: Path, *arguments: str | Path) -> None:
-    """Run pip under the runtime's Python, whose version decides which lines of the lock file apply."""
+    """Run pip under the runtime's Python, whose version decides which lines of the lock file apply.
+
+    It is that Python's own pip, because the one of this machine may be too old to run there.
+    """
+    [wheel] = (runtime / INSTALLER).glob("_bundled/pip-*.whl")
     run(
-        *(sys.executable, "-m", "pip", "--python", runtime / "bin" / "python", "install", "--quiet", "--no-deps"),
+        *(runtime / "bin" / "python", "-I", "-B", wheel / "pip", "install", "--quiet", "--no-deps"),
         *("--no-compile", "--only-binary", ":all:", "--target", runtime / SITE_PACKAGES),
         *(f"--platform={tag}" for tag in list_platform_tags(platform.machine())),
         *arguments,

@@ -41,7 +41,7 @@ UNUSED = (
     ),
     *("lib/*.a", "lib/cmake", "lib/pkgconfig", "lib/pgxs", "lib/bitcode", "lib/libpython*"),
     *("lib/libtcl*", "lib/libtk*", "lib/tcl*", "lib/tk*", "lib/itcl*", "lib/tdbc*", "lib/thread*", "lib/sqlite3*"),
-    *(f"{STANDARD_LIBRARY}/{name}" for name in ("config-*", "ensurepip", "idlelib", "lib2to3", "test", "tkinter")),
+    *(f"{STANDARD_LIBRARY}/{name}" for name in ("config-*", "idlelib", "lib2to3", "test", "tkinter")),
     *(f"{STANDARD_LIBRARY}/{name}" for name in ("turtle*", "lib-dynload/_tkinter*", "site-packages/*")),
     "**/__pycache__",
 )
