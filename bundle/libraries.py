@@ -13,6 +13,7 @@ from tempfile import TemporaryDirectory
 
 from bundle.commands import run
 from bundle.components import Component
+from bundle.copyleft import describe_iconv, name_source_distribution, replace_libraries
 from bundle.runtime import GLIBC, STANDARD_LIBRARY
 
 SITE_PACKAGES = STANDARD_LIBRARY / "site-packages"
@@ -20,7 +21,6 @@ INSTALLER = STANDARD_LIBRARY / "ensurepip"
 OLDEST_MANYLINUX = 17  # the minor version of glibc in manylinux2014
 LICENCE_FILE = re.compile(r"licen[cs]e|copying|notice", re.IGNORECASE)
 SOURCE_LABELS = ("source", "source code", "repository", "code", "github", "homepage")  # the preferred one first
-SOURCE_DISTRIBUTIONS = {"psycopg-binary": "psycopg-c"}  # of wheels whose source is published under another name
 LONGEST_LICENCE_NAME = 100  # Some packages put the whole text into the field for the name.
 # The libraries of these wheels search only their own folder and the system's, not the runtime's.
 ISOLATED_WHEELS = ("pyarrow",)
@@ -45,7 +45,9 @@ def install_libraries(runtime: Path) -> list[Component]:
     for wheel in ISOLATED_WHEELS:
         for name in SYSTEM_LIBRARIES:
             (target / wheel / name).symlink_to(os.path.relpath(runtime / "lib" / name, target / wheel))
-    return [*map(_describe_wheel, distributions(path=[str(target)])), *_list_vendored(target / "taizhang")]
+    replace_libraries(target, runtime / "lib")
+    wheels = [_describe_wheel(wheel) for wheel in distributions(path=[str(target)])]
+    return [*wheels, describe_iconv(runtime / "bin" / "python", wheels), *_list_vendored(target / "taizhang")]
 
 
 def compile_bytecode(runtime: Path) -> None:
@@ -83,22 +85,18 @@ def list_platform_tags(machine: str) -> list[str]:
 def _describe_wheel(wheel: Distribution) -> Component:
     files = [file for file in wheel.files or () if file.parts[0].endswith(".dist-info")]
     licences = {"/".join(file.parts[1:]): Path(file.locate()) for file in files}
+    licence = _read_licence(wheel.metadata)
     return Component(
         name=wheel.name,
         version=wheel.version,
-        licence=_read_licence(wheel.metadata),
+        licence=licence,
         origin="Taizhang" if wheel.name == "taizhang" else "PyPI",
         source=_read_source(wheel.metadata),
         licence_files={
             name.removeprefix("licenses/"): path for name, path in licences.items() if LICENCE_FILE.search(name)
         },
-        exact_source=_name_source_distribution(wheel) if "GPL" in _read_licence(wheel.metadata) else "",
+        exact_source=name_source_distribution(wheel.name, wheel.version) if "GPL" in licence else "",
     )
-
-
-def _name_source_distribution(wheel: Distribution) -> str:
-    name = SOURCE_DISTRIBUTIONS.get(wheel.name, wheel.name)
-    return f"pip download --no-deps --no-binary {name} {name}=={wheel.version}"
 
 
 def _read_licence(metadata: PackageMetadata) -> str:

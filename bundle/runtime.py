@@ -15,7 +15,7 @@ from taizhang.kernel.bundle import TIME_ZONE_LINK
 
 GLIBC = "2.28"
 PYTHON = "3.12"
-PACKAGES = (f"python={PYTHON}", "postgresql=18", "libstdcxx", "ca-certificates", "tzdata")
+PACKAGES = (f"python={PYTHON}", "postgresql=18", "libstdcxx", "keyutils", "libxcrypt1", "ca-certificates", "tzdata")
 STANDARD_LIBRARY = Path("lib", f"python{PYTHON}")
 # The programs find their libraries and data relative to themselves. Their few absolute paths get this prefix instead
 # of the temporary folder of the build, which any account of the target could create.

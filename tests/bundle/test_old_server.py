@@ -170,6 +170,9 @@ def test_it_has_the_documents_and_lists_its_components_with_their_licences(serve
     # The files of a font are their own source.
     assert [name for name, row in copyleft.items() if row["version"] not in row["exact_source"]] == ["fandol"]
     assert list((top / copyleft["libgcc"]["licence_folder"] / "recipe").rglob("*.patch"))
+    assert {"keyutils", "libxcrypt1", "lxml-libiconv"} <= copyleft.keys()
+    [keyutils] = top.glob("runtime/lib/python3.??/site-packages/psycopg_binary.libs/libkeyutils-*")
+    assert keyutils.samefile(top / "runtime" / "lib" / "libkeyutils.so.1")
 
 
 def test_every_compiled_library_loads_as_the_first_one(server: OldServer) -> None:
