@@ -60,6 +60,12 @@ def test_the_message_says_what_a_notice_would_and_names_nobody(signed_in, cast):
     ]
 
 
+def test_a_record_without_participants_is_not_for_the_chat_group(signed_in, cast):
+    page = signed_in("secretary").get(f"/records/{gathering(cast, 'L14').pk}/").text
+    assert WENT in page
+    assert 'id="brief"' not in page
+
+
 def test_a_committee_meeting_is_not_for_the_chat_group(signed_in, cast):
     page = signed_in("secretary").get(f"/records/{gathering(cast, 'L02').pk}/").content.decode()
     assert WENT in page
