@@ -201,7 +201,7 @@ def keep_marked(rows: EntryQuerySet, definition: RegisterDefinition, name: str, 
 def list_stages(definition: RegisterDefinition) -> dict[str, str]:
     """Return the names of the steps at which an entry can stand; before the first one its code is empty."""
     steps = (step for step in definition.steps.values() if step.closes or not step.between)
-    return {"": gettext("Not begun"), **{step.code: in_words(step.label) for step in steps}}
+    return {"": gettext("No step recorded"), **{step.code: in_words(step.label) for step in steps}}
 
 
 def keep_by_steps(rows: EntryQuerySet, chosen: EntryFilter, on: date) -> EntryQuerySet:
