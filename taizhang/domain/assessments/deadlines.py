@@ -11,11 +11,12 @@ from datetime import date, datetime
 from django.db.models import Count, Exists, F, Max, OuterRef, Q
 from django.utils import timezone
 
-from taizhang.core.cache import cached
+from taizhang.core.cache import SUBTREE, cached
+from taizhang.core.statements import prepare
 from taizhang.domain.assessments.models import Assessment, Stage
 from taizhang.domain.duties.explanations import DutySubmission, Explanation, explained, handed_in, unanswered
 from taizhang.domain.duties.measures import find_counted_duties
-from taizhang.domain.duties.models import Duty, met
+from taizhang.domain.duties.models import Duty, DutyQuerySet, met
 from taizhang.domain.duties.seals import list_office_labels
 from taizhang.domain.records.models import Activity
 from taizhang.kernel import trees
@@ -49,6 +50,12 @@ def count_pending_duties(path: str, period: Period, on: date) -> PendingDuties:
         explained=Count("pk", filter=unanswered(on) & ~handed_in(on)),
     )
     return PendingDuties(counts["in_grace"], counts["last_day"], counts["submitted"], counts["explained"])
+
+
+@cached(SUBTREE)
+def count_unreviewed_duties(path: str, period: Period, on: date) -> int:
+    """Count the duties at or below a path that are due by a day, and unmet only because they await review."""
+    return prepare(_find_unreviewed_duties, path, period, on).count()
 
 
 def recorded_in_time(closed_at: datetime) -> Q:
@@ -88,6 +95,10 @@ def find_missed_assessment(path: str, duties: Iterable[Duty], recorded_at: datet
 @cached(Assessment._meta.db_table)
 def _list_assessments() -> list[Assessment]:
     return list(Assessment.objects.filter(scheme__overlay=False).select_related("organization"))
+
+
+def _find_unreviewed_duties(path: str, period: Period, on: date) -> DutyQuerySet:
+    return find_counted_duties(path, period, on=on).filter(~met(on), handed_in(on), due_on__lte=on)
 
 
 def _in_time(column: str, grace_until: F, closed_at: datetime) -> Q:

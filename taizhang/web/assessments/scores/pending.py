@@ -1,4 +1,4 @@
-"""Name the duties of a finished period that are still in grace or wait for an office."""
+"""Name the duties of a period that are still in grace or wait for an office."""
 
 from datetime import date
 from typing import NamedTuple
@@ -6,9 +6,10 @@ from typing import NamedTuple
 from django.urls import reverse
 from django.utils.translation import gettext
 
-from taizhang.domain.assessments.deadlines import PendingDuties, count_pending_duties
+from taizhang.domain.assessments.deadlines import PendingDuties, count_pending_duties, count_unreviewed_duties
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, Scheme
 from taizhang.web.additions import ToDo
 from taizhang.web.ui.formats import format_day, format_number
 
@@ -35,3 +36,18 @@ def describe_pending(place: Placement, period: Period, on: date) -> Pending:
             text = words.format(count=format_number(count), day=format_day(duties.grace_until))
             lines.append(ToDo(text, "", reverse("duties:list", query=query), "clock"))
     return Pending(duties, tuple(lines))
+
+
+def describe_unreviewed(place: Placement, period: Period, scheme: Scheme, on: date) -> ToDo | None:
+    """Name the recorded duties that the scores at or below a place still count as unmet; None if there are none."""
+    count = count_unreviewed_duties(place.path, period, on) if reads_duties(scheme) else 0
+    if not count:
+        return None
+    words = gettext("Recorded duties that count as unmet until they are approved: {count}.")
+    query = {"organization": place.organization.code, "period": str(period), "state": "submitted"}
+    return ToDo(words.format(count=format_number(count)), "", reverse("duties:list", query=query), "clock")
+
+
+def reads_duties(scheme: Scheme) -> bool:
+    """Check whether a scheme scores the completion of duties."""
+    return any(measure.startswith(("duty:", DUTIES_BELOW)) for measure in scheme.measures)

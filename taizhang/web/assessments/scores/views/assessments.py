@@ -35,7 +35,6 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring.scheme import DUTIES_BELOW
 from taizhang.web.assessments.scores import form_actions, labels
 from taizhang.web.assessments.scores.lookups import (
     VIEW,
@@ -47,7 +46,7 @@ from taizhang.web.assessments.scores.lookups import (
     visible_assessments,
 )
 from taizhang.web.assessments.scores.navigation import PERIOD_KINDS, overlay_code, scheme_tabs
-from taizhang.web.assessments.scores.pending import Pending, describe_pending
+from taizhang.web.assessments.scores.pending import Pending, describe_pending, reads_duties
 from taizhang.web.assessments.scores.shares import describe_full_grades
 from taizhang.web.assessments.scores.statistics import grade_distribution
 from taizhang.web.duties.lookups import find_chosen_organization
@@ -302,8 +301,7 @@ def _find_pending_of(request: PageRequest, assessment: Assessment) -> Pending:
 
 def _find_pending(request: PageRequest, place: Placement, period: Period, version: SchemeVersion) -> Pending:
     """Name the pending duties of a period, unless its scheme reads no duties."""
-    reads_duties = any(measure.startswith(("duty:", DUTIES_BELOW)) for measure in load_scheme(version).measures)
-    return describe_pending(place, period, request.today) if reads_duties else Pending()
+    return describe_pending(place, period, request.today) if reads_duties(load_scheme(version)) else Pending()
 
 
 def _take_step(request: PageRequest, key: UUID, step: Callable[..., Assessment], message: str) -> HttpResponse:

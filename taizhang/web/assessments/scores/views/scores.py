@@ -49,6 +49,7 @@ from taizhang.web.assessments.scores.navigation import (
     scheme_tabs,
     score_url,
 )
+from taizhang.web.assessments.scores.pending import describe_unreviewed
 from taizhang.web.assessments.scores.statistics import (
     GroupPosition,
     PointGap,
@@ -115,7 +116,9 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
     teller = RowBuilder(place.organization.code, find_clauses(found.version), known_on, has_links)
     units, calculated = result.units if result else score.units, found.graded
     grade = result.grade if result else calculated.grade if calculated else ""
+    is_open = has_links and (result is None or result.assessment.stage not in (Stage.PUBLISHED, Stage.LOCKED))
     return {
+        "unreviewed": describe_unreviewed(place, found.period, found.scheme, request.on) if is_open else None,
         "teller": teller,
         "row": teller.row(score),
         "sentence": explain_missing_mark(place, found) if units is None else summarize(score, active_language()),
@@ -311,6 +314,11 @@ def subtree_scores(request: PageRequest) -> HttpResponseBase:
     if summary is not None and scheme is not None:
         context |= {"spread": grade_distribution(scheme, summary.grades), "chart": trend_chart(summary.trend)}
         context["shared"] = any(band.share for band in scheme.bands)
+        if not summary.is_closed:
+            with recent_counts(request):
+                context["unreviewed"] = describe_unreviewed(
+                    place, period, scheme, find_shown_day(request, place, period)
+                )
     return render_list(request, listing, chosen, rows, options=_options(chosen, place, request.on), context=context)
 
 
