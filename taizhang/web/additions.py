@@ -7,7 +7,7 @@ prepared statements.
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field, fields
-from datetime import date, timedelta
+from datetime import date
 from enum import Enum, auto
 from functools import cache
 from itertools import chain
@@ -22,7 +22,7 @@ from pydantic import TypeAdapter
 from taizhang.core.cache import ALL_FACTS, cached_parts, watch_tables
 from taizhang.core.statements import Statement, as_statement, fetch_each
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.models import Duty, Pack
+from taizhang.domain.duties.models import HORIZON, Duty, Pack
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity
@@ -34,7 +34,6 @@ from taizhang.web.ui.pages import PageRequest, identify_reader
 Row = TypeVar("Row")
 Subject = TypeVar("Subject")
 FACTS = (ALL_FACTS,)  # whatever only audited actions write; not drafts, notices, accounts or cases
-HORIZON = timedelta(days=14)  # work that is due later is not on the to-do list yet
 ALWAYS_READ = (*TREE_TABLES, Pack._meta.db_table)
 
 

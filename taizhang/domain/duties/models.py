@@ -28,6 +28,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
 
 IN_TIME = timedelta(days=8)  # a duty issued within a week of its first day was issued in time
+HORIZON = timedelta(days=14)  # work that is due later is not on the to-do list yet, and affects no light
 STATE_RELATIONS = ("standard", "fulfilment", "waiver", "assignee")  # what `known` loads with a duty
 PlacedDuty: TypeAlias = "WithAnnotations[Duty, DutyColumns]"
 
@@ -223,11 +224,12 @@ def waived_until_revoked(on: date) -> RevocableQuerySet["Waiver"]:
 def affects_light(on: date) -> Q:
     """Return the condition that an unfinished duty affects the light of its organisation.
 
+    It does so once it is due within two weeks; otherwise every branch would begin June and December red.
     A duty issued well after its time had begun, as in the first weeks of a district, left less time than the rule
     gives: it affects the light only once it is overdue.
     """
     in_time = Q(issued_at__date__lt=F("starts_on") + IN_TIME) | Q(standard__isnull=True)
-    return in_time | Q(grace_until__lt=on)
+    return (in_time & Q(due_on__lte=on + HORIZON)) | Q(grace_until__lt=on)
 
 
 class DutyColumns(PlaceColumns):
@@ -369,8 +371,8 @@ class Duty(BaseModel):
 
     def presses(self, on: date) -> bool:
         """Check whether it affects the light while it is unfinished; see `affects_light`."""
-        in_time = timezone.localtime(self.issued_at).date() < self.starts_on + IN_TIME
-        return in_time or self.standard_id is None or self.grace_until < on
+        in_time = timezone.localtime(self.issued_at).date() < self.starts_on + IN_TIME or self.standard_id is None
+        return (in_time and self.due_on <= on + HORIZON) or self.grace_until < on
 
     @property
     def span(self) -> Span:

@@ -261,10 +261,9 @@ class LightDetail:
         """How many more must be done until it is green."""
         return max(0, self.line.unfinished - self.line.spared - self.rules.lights.green_up_to)
 
-    @property
-    def quickest(self) -> DutyDetail | None:
-        """What its organisation does soonest, when that would help."""
-        todo = [detail for detail in self.listed if not detail.finished]
+    def find_quickest(self, on: date) -> DutyDetail | None:
+        """Find the duty that improves the light of a day with the least effort; None if it is green."""
+        todo = [detail for detail in self.listed if not detail.finished and detail.duty.presses(on)]
         return min(todo, key=_effort) if todo and self.to_green else None
 
     @property

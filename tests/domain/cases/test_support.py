@@ -88,11 +88,10 @@ def test_it_goes_to_a_named_post_of_the_office_above(cast):
 
 
 def test_a_light_that_turned_red_today_waits_a_day(cast):
-    first = date(2018, 5, 1)
-    assert (
-        update_offers(on=first, by=system_actor(at(1), Channel.JOB)).opened == 0
-    )  # the duties of May were issued that day
-    assert calculate_lights(["/"], first)[cast.first.pk].light is Light.RED
+    day = date(2018, 5, 2)  # two weeks before the theme day
+    assert calculate_lights(["/"], day)[cast.first.pk].light is Light.RED
+    assert sweep(2).opened == 0
+    assert sweep(3).opened
 
 
 def test_an_offer_ends_by_itself_when_the_light_is_red_no_more(cast):

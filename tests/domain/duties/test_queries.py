@@ -6,6 +6,7 @@ import pytest
 
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.waivers import waive_duty
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import (
     LightStatus,
     calculate_light,
@@ -161,6 +162,18 @@ def test_a_list_is_one_query(place, django_assert_num_queries):
 def test_a_fulfilment_belongs_to_one_duty_only(place):
     made = fulfilment(duty(place, "L14"))
     assert next(each for each in find_current_duties(place.organization_id, END_OF_MAY) if each.pk == made.duty_id).done
+
+
+def test_the_duties_of_june_affect_the_light_only_in_their_last_two_weeks(place):
+    fulfil(claims=[claimed(owed) for owed in find_current_duties(place.organization_id, END_OF_MAY)], by=actor())
+    issue_months(6, 6)
+    Duty.objects.update(issued_at=datetime(2018, 1, 1, tzinfo=UTC))
+    # The theme day is due on the 16th, and seven other duties on the 30th.
+    for day, counted, light in ((1, 0, "green"), (2, 1, "green"), (15, 1, "green"), (16, 8, "red")):
+        on = date(2018, 6, day)
+        line = calculate_lights(["/s/"], on)[place.organization_id]
+        assert (line.unfinished, line.own_duties, line.light) == (8, counted, light), on
+        assert line == calculate_light(find_current_duties(place.organization_id, on), on)
 
 
 def test_a_district_that_begins_in_december_is_not_red_on_its_first_days():

@@ -61,6 +61,12 @@ def test_a_slow_street_has_the_same_number_on_the_home_above_and_on_its_page(sig
     assert "审核超时" in read(leader, "/wall/").xpath("//a[@href=$url]/@title", url=STREET)[0]
 
 
+def test_a_street_without_duties_is_green_on_its_page_as_in_the_lists(signed_in, cast):
+    Duty.objects.filter(organization=cast.street).delete()
+    (word,) = read(signed_in("leader"), STREET).find_class("tz-light-word")
+    assert word.text_content() == "绿灯"
+
+
 def test_only_what_still_waits_has_a_button(signed_in, cast, late):
     duty = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M04")
     explain_duties(duty=duty, words="支委都在外地，会没有开成", by=actor(cast.secretary))

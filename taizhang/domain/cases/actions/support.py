@@ -41,7 +41,7 @@ class OfferChanges:
 def update_offers(*, on: date, by: Actor) -> OfferChanges:
     """Open an offer for each branch that was red yesterday and is red today; end those whose light is red no more.
 
-    A branch must also have missed a due day, because every branch begins June and December with many open duties.
+    A branch must also have missed a due day, because many duties fall due together in June and December.
     """
     if find_pack(on) is None:
         return OfferChanges(0, 0)
