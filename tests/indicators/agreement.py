@@ -3,7 +3,7 @@
 import pkgutil
 from importlib import import_module
 
-from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.duties.seals import find_known_day
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.frames import Viewer

@@ -23,8 +23,6 @@ from taizhang.domain.orgs.merges.merge import LostDays, Merge, Option, Undoing, 
 from taizhang.domain.orgs.merges.references import Actors, Belongings, Reference
 from taizhang.domain.orgs.merges.rules import after_merge, before_undo, declare, name_no_person
 from taizhang.domain.orgs.merges.topics import holders
-from taizhang.domain.orgs.models import Placement
-from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
 LOCKED = "locked"  # the key of the option
@@ -88,19 +86,10 @@ def _list_joined_days(merge: Merge) -> list[LostDays]:
 
 def _find_seals(lost_days: Sequence[LostDays]) -> list[Seal]:
     """Find the seals that cover one of some organisations on one of its days."""
-    seals = list(Seal.objects.standing().order_by("first_on")) if lost_days else []
-    if not seals:
-        return []
-    organization_ids = {seal.organization_id for seal in seals} | {days.organization_id for days in lost_days}
-    places = list(Placement.objects.filter(organization__in=organization_ids))
-    return [seal for seal in seals if any(_covers(seal, days, places) for days in lost_days)]
+    seals = Seal.objects.standing().select_related("organization").order_by("first_on")
+    return [seal for seal in seals if _covers(seal, lost_days)] if lost_days else []
 
 
-def _covers(seal: Seal, days: LostDays, places: Sequence[Placement]) -> bool:
-    if days.last < seal.first_on or seal.last_on < days.first:
-        return False
-    begun = (place for place in places if place.starts_on <= seal.last_on)
-    during = [place for place in begun if seal.first_on <= (place.ends_on or date.max)]
-    tops = [place.path for place in during if place.organization_id == seal.organization_id]
-    paths = [place.path for place in during if place.organization_id == days.organization_id]
-    return any(trees.under(path, top) for top in tops for path in paths)
+def _covers(seal: Seal, lost_days: Sequence[LostDays]) -> bool:
+    keys = {days.organization_id for days in lost_days if days.first <= seal.last_on and seal.first_on <= days.last}
+    return seal.select_places().filter(organization__in=keys).exists()

@@ -96,6 +96,11 @@ class Seal(BaseModel):
         periods = (Period.containing(self.first_on, kind) for kind in Kind)
         return next(period for period in periods if (period.first, period.last) == (self.first_on, self.last_on))
 
+    def select_places(self) -> models.QuerySet[Placement]:
+        """Select the placements that were at or below its office on any of its days."""
+        places = Placement.objects.between(self.first_on, self.last_on)
+        return places.filter(path__contains=f"/{self.organization.label}/")
+
     def limit(self, on: date) -> LockedDay:
         """Return a day, or that of the lock if it is earlier, as it was known at the moment of the lock."""
         day = min(on, timezone.localdate(self.at))
@@ -127,6 +132,20 @@ def find_seal(path: str, days: Period | Span, among: list[Seal] | None = None) -
     seals = list_seals() if among is None else among
     covering = (seal for seal in seals if seal.first_on <= days.first and days.last <= seal.last_on)
     return next((seal for seal in covering if seal.organization.label in offices), None)
+
+
+def find_known_day(path: str, days: Period | Span, on: date) -> date:
+    """Return the day on which an office at or above a path first locked all of some days; `on` if none had by then."""
+    seal = find_seal(path, days) if days.last < on else None
+    return seal.limit(on) if seal else on
+
+
+def list_locked_labels(organization_ids: Iterable[UUID], since: date) -> list[str]:
+    """List the names of the locked results whose periods a change of some organisations from a day on would reach."""
+    places = Placement.objects.between(since, date.max).filter(organization__in=organization_ids)
+    paths = places.values_list("path", flat=True)
+    seals = Seal.objects.standing().over(*paths).filter(last_on__gte=since).order_by("first_on")
+    return list(dict.fromkeys(seals.values_list("label", flat=True)))
 
 
 def in_locked_year(on: date) -> Q:
@@ -188,8 +207,7 @@ def leave_out_locked(rows: Sequence[T], locate: Callable[[T], tuple[UUID, date]]
         return []
     seals = Seal.objects.standing().filter(last_on__gte=min(day for _row, _key, day in located))
     for seal in seals.select_related("organization"):
-        places = Placement.objects.between(seal.first_on, seal.last_on)
-        below = set(places.filter(path__contains=f"/{seal.organization.label}/").values_list("organization", flat=True))
+        below = set(seal.select_places().values_list("organization", flat=True))
         located = [
             (row, key, day) for row, key, day in located if key not in below or not seal.first_on <= day <= seal.last_on
         ]

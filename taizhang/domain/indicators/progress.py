@@ -11,7 +11,7 @@ from django.db.models import Q
 
 from taizhang.core.cache import cached_as
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.duties.seals import find_known_day
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import Condition, Dimension

@@ -12,9 +12,8 @@ from django.utils.formats import date_format
 from django.utils.translation import gettext, pgettext, pgettext_lazy
 
 from taizhang.domain.archives.parts import Folder, Item, Omission
-from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.duties.corrections import Aspect, describe_correction
-from taizhang.domain.duties.seals import find_seal
+from taizhang.domain.duties.seals import find_known_day, find_seal
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement

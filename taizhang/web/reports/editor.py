@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 from django.urls import reverse
 from django.utils import timezone
 
-from taizhang.domain.assessments.lock_days import find_known_day
+from taizhang.domain.duties.seals import find_known_day
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.reports.documents import find_hints, find_kind, report_wording

@@ -10,8 +10,8 @@ from taizhang.core.days import end_of_day
 from taizhang.core.language import in_words
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.archives.parts import NOT_PERMITTED, Folder, Item, Omission
-from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.seals import find_known_day
 from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.records.models import Activity, ActivityQuerySet, PlacedActivity
 from taizhang.domain.reports.documents import compose_printout, find_kind

@@ -5,7 +5,7 @@ from uuid import UUID
 from django import forms
 from django.utils.translation import gettext
 
-from taizhang.domain.assessments.lock_days import list_locked_labels
+from taizhang.domain.duties.seals import list_locked_labels
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.web.ui.late_changes import CONSENT as CONSENT
 
