@@ -11,13 +11,16 @@ from django.db.models import Count, Sum
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.burden.known_fact import KnownFact
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.measures import find_duties_to_date
+from taizhang.domain.duties.seals import find_known_day
 from taizhang.domain.orgs.facts import get_organization_facts
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Organization, Post
+from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.records.measures import THEME_DAY
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import find_gatherings
+from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 
 # Labels that mean the same; the first of each line is the normal form. Labels are compared after `_bare`.
@@ -158,17 +161,20 @@ def _load_post_values(organization_id: UUID, period: Period, on: date) -> Values
 
 
 def _load_record_values(organization_id: UUID, period: Period, on: date) -> Values:
-    rows = Activity.objects.standing_on(on).in_period(period).filter(organization_id=organization_id)
+    path = find_nearest_place(organization_id, min(period.last, on)).path
+    rows = find_gatherings(period, find_known_day(path, period, on)).filter(organization_id=organization_id)
     totals = rows.aggregate(count=Count("id"), came=Sum("attended"), present=Sum("present"), expected=Sum("expected"))
-    rate = f"{100 * totals['present'] / totals['expected']:.1f}%" if totals["expected"] else None
+    rate = Measure(totals["present"], totals["expected"]).percent("zh") if totals["expected"] else None
     theme_days = rows.of_institution(THEME_DAY).count()
     counts = {"gatherings": totals["count"], "attendances": totals["came"] or 0, "theme_days": theme_days}
     return {**counts, "attendance_rate": rate}
 
 
 def _load_duty_values(organization_id: UUID, period: Period, on: date) -> Values:
-    rows = Duty.objects.filter(standard__isnull=False, organization_id=organization_id).in_period(period).owed(on)
-    return {"duties_owed": rows.count(), "duties_met": rows.met(on).count()}
+    path = find_nearest_place(organization_id, min(period.last, on)).path
+    known_on = find_known_day(path, period, on)
+    rows = find_duties_to_date(path, period, on=known_on).filter(organization_id=organization_id)
+    return {"duties_owed": rows.count(), "duties_met": rows.met(known_on).count()}
 
 
 def _load_point_values(organization_id: UUID, period: Period, on: date) -> Values:

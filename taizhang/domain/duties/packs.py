@@ -1,6 +1,6 @@
 """The pack in force on a day, rebuilt from storage and cached by its digest."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 from functools import lru_cache
 from typing import Any
@@ -53,6 +53,11 @@ def find_rules_of(duty: Duty, at_hand: PackRules | None) -> PackRules | None:
     if standard is None or (at_hand and any(rule.content == standard.rule for rule in at_hand.institutions)):
         return at_hand
     return next((load_rules(pack) for pack, _days in find_validities() if pack.pk == standard.pack_id), at_hand)
+
+
+def list_published_rules(validities: Iterable[tuple[Pack, Span]], on: date) -> list[PackRules]:
+    """List the rules of some versions. The one in force on a day comes last, so that it prevails."""
+    return [load_rules(pack) for pack, _days in sorted(validities, key=lambda validity: on in validity[1])]
 
 
 def load_rules(pack: Pack) -> PackRules:

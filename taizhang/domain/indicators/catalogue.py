@@ -11,7 +11,7 @@ from django.utils.functional import cached_property
 from django.utils.module_loading import autodiscover_modules
 
 from taizhang.domain.duties.packfile.pack import PackFile
-from taizhang.domain.duties.packs import find_validities, load_rules
+from taizhang.domain.duties.packs import find_validities, list_published_rules
 from taizhang.domain.duties.programmes import Validities
 from taizhang.domain.indicators.definitions import Subject
 from taizhang.domain.indicators.terms import (
@@ -69,8 +69,7 @@ class Catalogue:
     @cached_property
     def packs(self) -> list[PackFile]:
         """All published rule packs. The one in force comes last, so that its names prevail."""
-        validities = sorted(self.validities, key=lambda validity: self.on in validity[1])
-        return [load_rules(pack) for pack, _days in validities]
+        return list_published_rules(self.validities, self.on)
 
     def list_terms(self) -> list[Term]:
         """List every indicator without conditions."""

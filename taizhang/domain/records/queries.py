@@ -13,6 +13,7 @@ from taizhang.core.statements import Statement, as_statement, bind_keys, prepare
 from taizhang.domain.duties.actions.decisions import Decided
 from taizhang.domain.duties.actions.fulfil import Claimed
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import PackRules, find_validities, list_published_rules
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Post
 from taizhang.domain.orgs.models.placement import DatedQuerySet
@@ -20,12 +21,13 @@ from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award, PointSource, ca
 from taizhang.domain.records.attendance import GROUND_BY_CODE
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.measures import NOT_GATHERED
 from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet, Decision
 from taizhang.domain.reviews.actions.transitions import Skipped
 from taizhang.domain.reviews.models import Submission
 from taizhang.domain.reviews.rules import find_next_state
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import Move, State
 
 WITHOUT_POINTS = ("suspended", "expelled")
@@ -243,6 +245,18 @@ class BatchPreview:
     decisions: int
     skipped: tuple[Skipped, ...]
     doubtful: frozenset[UUID]  # submissions that could be approved if chosen; the numbers leave them out
+
+
+def list_gathered_codes(packs: Iterable[PackRules]) -> list[str]:
+    """List the requirements whose records are gatherings rather than paperwork. The last pack that has one decides."""
+    asked = {rule.code: rule.asks for pack in packs for rule in pack.institutions}
+    return [code for code, asks in asked.items() if asks not in NOT_GATHERED]
+
+
+def find_gatherings(days: Period | Span, on: date) -> ActivityQuerySet:
+    """Find the records that the indicator `gatherings.held` counts, for the apps that cannot import its catalogue."""
+    codes = list_gathered_codes(list_published_rules(find_validities(), on))
+    return Activity.objects.standing_on(on).in_period(days).filter(institutions__overlap=codes)
 
 
 def preview_approvals(submission_ids: Iterable[UUID], by: Actor, doubtful: Collection[UUID] = ()) -> BatchPreview:

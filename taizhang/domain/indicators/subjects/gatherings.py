@@ -15,8 +15,8 @@ from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_wor
 from taizhang.domain.indicators.definitions import Basis, Indicator, Remark, Subject, Tally
 from taizhang.domain.indicators.frames import Frame
 from taizhang.domain.indicators.subjects import programme
-from taizhang.domain.records.measures import NOT_GATHERED
 from taizhang.domain.records.models import Activity, Decision
+from taizhang.domain.records.queries import list_gathered_codes
 from taizhang.domain.reviews.models import has_state
 from taizhang.kernel.workflow import State
 
@@ -147,7 +147,7 @@ def list_gathering_dimensions(catalogue: Catalogue, prefix: str = "") -> list[Di
 def _build_requirements(catalogue: Catalogue, match: programme.MatchRequirements) -> Dimension:
     """Build the dimension by which records that are no gatherings count only if they are asked for."""
     requirements = programme.build_requirements(catalogue, match)
-    gathered = [rule.code for rule in programme.list_requirements(catalogue) if rule.asks not in NOT_GATHERED]
+    gathered = list_gathered_codes(catalogue.packs)
     paperwork = [value for value in requirements.values if value.code not in gathered]
     every = Condition("any_record", _("including paperwork"), Q(pk__isnull=False))
     return replace(
