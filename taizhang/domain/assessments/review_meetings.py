@@ -8,7 +8,7 @@ from operator import or_
 from typing import Any
 from uuid import UUID
 
-from django.db.models import CharField, OuterRef, Q, Subquery, Sum
+from django.db.models import CharField, F, OuterRef, Q, Subquery, Sum
 from django.db.models.functions import Cast
 from django.utils.formats import date_format
 from django.utils.translation import gettext
@@ -23,7 +23,7 @@ from taizhang.domain.duties.models import Duty, waived
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.points.balances import organization_balance
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import find_gatherings
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period, Span
 
@@ -192,7 +192,8 @@ def _duties(path: str, days: Span, on: date) -> Iterator[ReportSentence]:
     dates = {"first": days.first.isoformat(), "last": days.last.isoformat()}
     if owed:
         yield ReportSentence("duties", {"owed": owed, "met": met, "on_time": on_time, **dates})
-    left_out = Duty.objects.filter(waived(on), standard__isnull=False).in_period(days).placed(on).under(path).count()
+    duties = Duty.objects.filter(standard__isnull=False).in_period(days).placed(F("due_on")).under(path)
+    left_out = duties.filter(waived(on)).count()
     if left_out:
         yield ReportSentence("waived", {"waived": left_out})
     unfinished = sorted(
@@ -211,7 +212,7 @@ def _left(code: str, completion: Completion, on: date) -> ReportSentence:
 
 
 def _gatherings(path: str, days: Span, on: date) -> Iterator[ReportSentence]:
-    activities = Activity.objects.approved().known_on(on).in_period(days).placed(on).under(path)
+    activities = find_gatherings(days, on).approved().placed(F("held_on")).under(path)
     if number := activities.count():
         yield ReportSentence("gatherings", {"gatherings": number})
     attendance = activities.order_by().aggregate(expected=Sum("expected"), present=Sum("present"))

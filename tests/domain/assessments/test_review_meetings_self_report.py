@@ -4,11 +4,15 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.assessments.review_meetings import draw_self_report, read_self_report
+from taizhang.domain.assessments.review_meetings import ReportSentence, draw_self_report, read_self_report
+from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.packs import pack_in_force
+from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.reviews import approve_records
-from tests.web.district import actor, district, gathering
+from taizhang.web.assessments.review_meetings.views.reports import source_url
+from tests.web.district import actor, browser_of, district, gathering
 
 pytestmark = pytest.mark.django_db
 MAY = date(2018, 5, 31)
@@ -49,6 +53,24 @@ def test_an_approved_gathering_is_told_with_who_came_and_with_its_points(town):
     assert values["attendance"] == {"expected": record.expected, "present": record.present}
     assert values["duties"]["met"] == 1
     assert values["points"]["points"] > 0
+
+
+def test_collecting_dues_is_no_gathering_in_the_report_or_behind_its_link(town):
+    dues = next(rule.code for rule in pack_in_force(MAY).institutions if rule.asks == "dues")
+    records = [gathering(town, title="参观纪念馆"), gathering(town, dues, title="收缴五月党费")]
+    approve_records(submission_ids=[record.submission_id for record in records], by=actor(town.street_officer))
+    assert said(town.first)["gatherings"] == {"gatherings": 1}
+    page = browser_of(town.secretary).get(source_url(ReportSentence("gatherings", {}), town.first.code, 2018, MAY)).text
+    assert "参观纪念馆" in page and "收缴五月党费" not in page
+
+
+def test_a_committee_keeps_the_gatherings_and_waivers_of_a_branch_that_was_merged(town):
+    by = actor(town.street_officer)
+    approve_records(submission_ids=[gathering(town).submission_id], by=by)
+    waive_duty(duty=Duty.objects.unfinished().filter(organization=town.first, due_on=MAY)[0], because="抗洪救灾", by=by)
+    merge_organizations(organization=town.first, into=town.second, on=date(2018, 6, 1), because="党员人数不足", by=by)
+    values = said(town.community, on=date(2018, 6, 2))
+    assert (values["gatherings"], values["waived"]) == ({"gatherings": 1}, {"waived": 1})
 
 
 def test_a_committee_reports_on_all_below_it(town):

@@ -85,7 +85,7 @@ class TestSelfReport:
         page = said(browser.get(at("writing", report.pk)))
         found = re.search(r"应完成任务(\d+)项，已完成(\d+)项", page)
         assert found
-        links = re.findall(r'href="(/(?:ledger|records|points)/\?[^"]+)"', page)
+        links = re.findall(r'href="(/(?:ledger|indicators/rows|points)/\?[^"]+)"', page)
         assert len(links) >= 3
         assert {browser.get(link.replace("&amp;", "&")).status_code for link in links} == {200}
         ledger = said(browser.get(next(link for link in links if "state=owed" in link).replace("&amp;", "&")))

@@ -61,7 +61,7 @@ def source_url(sentence: ReportSentence, code: str, year: int, on: date) -> str:
         return _with("ledger:ledger", {**query, "institution": sentence.institution, "on": on})
     if sentence.code == "points":
         return _with("points:points", {"organization": code, "year": year, "on": on})
-    return _with("records:list", {"organization": code, "state": "approved", "period": period, "on": on})
+    return _with("indicators:rows", {"i": "gatherings.approved", "organization": code, "period": period, "on": on})
 
 
 @page(HOLD, methods=("POST",))
