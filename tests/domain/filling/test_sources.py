@@ -10,7 +10,8 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.context import Context
 from taizhang.domain.indicators.movements import find_roster_start
 from taizhang.domain.orgs.actions.memberships import transfer_member
-from taizhang.domain.orgs.models import Post
+from taizhang.domain.orgs.models import PastAbsence, Post
+from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.records.entry import Absence
 from taizhang.domain.registers.models import Entry
 from taizhang.modules.appraisal.actions import sheets
@@ -166,3 +167,12 @@ def test_a_bare_post_is_proposed_only_if_the_form_asks_nothing_about_work(town):
     for other, proposed in (("性别", "posts"), ("工作单位", None)):
         desk = Desk(town.secretary, blank_form(["姓名", other, "职务"]), {"rows": "members"})
         assert desk.filling.dialogue.proposals.get("source:职务") == proposed
+
+
+@pytest.mark.parametrize(("day", "written"), [("3月31日", "2018-03-05"), ("4月1日", None)])
+def test_a_form_about_an_earlier_day_has_the_absence_of_a_member_who_has_returned(town, day, written):
+    days = {"starts_on": date(2018, 3, 5), "ends_on": date(2018, 3, 31)}
+    PastAbsence.objects.create(person=town.member.person, kind=AbsenceKind.FLOATING, **days)
+    form = blank_form(["姓名", "性别", "流出日期"], [["王师傅"]], title=f"党员名册（截至2018年{day}）")
+    since = Desk(town.street_officer, form).rows()[0][2]
+    assert (since and str(since)[:10]) == written

@@ -18,11 +18,13 @@ from taizhang.domain.access.visibility import PRESENT_DETAILS
 from taizhang.domain.filling.context import Context
 from taizhang.domain.filling.sources.source import Masked, Missing, Row, Source, find_headings
 from taizhang.domain.indicators.movements import find_roster_start
+from taizhang.domain.orgs.absences import ABSENCE_COLUMNS
 from taizhang.domain.orgs.fields import ETHNICITIES
 from taizhang.domain.orgs.imports.masking import HIDDEN
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
-from taizhang.domain.orgs.models import Membership, Person, Post
+from taizhang.domain.orgs.models import Membership, PastAbsence, Person, Post
+from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Registration, Sex
 from taizhang.domain.orgs.post_starts import MONTH, load_start_precisions
 from taizhang.kernel.errors import N_
@@ -163,17 +165,17 @@ class People:
             "lost_contact_on": (
                 gettext("Day on which contact was lost"),
                 Kind.DAY,
-                lambda person: self._keep_past(person.lost_contact_on),
+                partial(self._find_absence_start, AbsenceKind.LOST_CONTACT),
             ),
             "floating_since": (
                 gettext("Day of going away"),
                 Kind.DAY,
-                lambda person: self._keep_past(person.floating_since),
+                partial(self._find_absence_start, AbsenceKind.FLOATING),
             ),
             "floating_to": (
                 gettext("Where the member has gone"),
                 Kind.TEXT,
-                lambda person: self._keep_past(person.floating_since) and (person.floating_to or None),
+                self._read_destination,
             ),
         }
 
@@ -181,8 +183,20 @@ class People:
         """Return the full years from a day to that of the form; None if it is unknown or later."""
         return full_years(since, self.context.day) if since and since <= self.context.day else None
 
-    def _keep_past(self, day: date | None) -> date | str:
-        return day if day and day <= self.context.day else ""
+    @cached_property
+    def _ended_absences(self) -> Mapping[tuple[UUID, str], date]:
+        """The first days of the absences that lasted on the form's day, by person and kind."""
+        return {(row.person_id, row.kind): row.starts_on for row in PastAbsence.objects.on(self.context.day)}
+
+    def _find_absence_start(self, kind: AbsenceKind, person: Details) -> date | str:
+        day: date | None = getattr(person, ABSENCE_COLUMNS[kind])
+        return day if day and day <= self.context.day else self._ended_absences.get((person.id, kind), "")
+
+    def _read_destination(self, person: Details) -> str | None:
+        """Read where a floating member is. That of an absence which has ended is not recorded."""
+        if person.floating_since and person.floating_since <= self.context.day:
+            return person.floating_to or None
+        return None if (person.id, AbsenceKind.FLOATING) in self._ended_absences else ""
 
     def _read_confirmation(self, person: Details) -> KnownDay | str | None:
         is_later = person.confirmed_on is not None and person.confirmed_on > self.context.day
