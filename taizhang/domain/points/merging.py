@@ -8,10 +8,9 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.actor import Actor
 from taizhang.core.journal import changed_since_error
+from taizhang.core.language import in_site_language
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.merges.merge import Merge, Undoing
@@ -40,7 +39,7 @@ def carry_points(merge: Merge) -> None:
         return
     repeated = set(find_repeated(entries, standing.of_person(merge.survivor.pk), ("source_id", "rule")))
     originals = _choose_times(merge, list(entries))
-    _reverse(originals, gettext("Two records of this person were merged."), merge.by)
+    _reverse(originals, in_site_language(N_("Two records of this person were merged.")), merge.by)
     carried = _post_again({entry: at for entry, at in originals.items() if entry not in repeated}, merge.survivor.pk)
     merge.notes[REVERSED] = [str(entry.pk) for entry in originals]
     merge.notes[CARRIED] = [str(entry.pk) for entry in carried]
@@ -61,7 +60,7 @@ def refuse_reversed_points(undoing: Undoing) -> None:
 def carry_points_back(undoing: Undoing) -> None:
     """Reverse what the survivor got, and post the duplicate's entries again, each as of the time of the change."""
     successors = {entry: entry.posted_at for entry in _find_successors(undoing)}
-    _reverse(successors, gettext("The merge of two records was undone."), undoing.by)
+    _reverse(successors, in_site_language(N_("The merge of two records was undone.")), undoing.by)
     originals = PointEntry.objects.filter(pk__in=undoing.notes.get(REVERSED, ())).select_related("reversed_by")
     _post_again({entry: entry.reversed_by.posted_at for entry in originals}, undoing.merge.duplicate_id)
 
@@ -90,7 +89,7 @@ def _withdraw_points(merge: Merge, entries: Sequence[PointEntry]) -> None:
     """Reverse the points that came with lines on rolls, which are removed. All others are facts."""
     of_rolls = [entry for entry in entries if entry.source_kind == ACTIVITY_SOURCE]
     merge.object(POINTS, POINTS.select(*entries).exclude(source_kind=ACTIVITY_SOURCE))
-    _reverse(_choose_times(merge, of_rolls), gettext("This person was registered by mistake."), merge.by)
+    _reverse(_choose_times(merge, of_rolls), in_site_language(N_("This person was registered by mistake.")), merge.by)
     merge.notes[REVERSED] = [str(entry.pk) for entry in of_rolls]
     merge.count(POINTS.what, len(of_rolls))
 

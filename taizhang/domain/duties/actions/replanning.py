@@ -6,10 +6,10 @@ from datetime import date
 from uuid import UUID
 
 from django.db.models import QuerySet
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.clock import delete_unused_duties
 from taizhang.domain.duties.actions.issue import insert_duties
 from taizhang.domain.duties.actions.waivers import let_lapse, restore_lapsed
@@ -41,7 +41,7 @@ def replan_duties(*, first: date, without: Collection[Pack] = (), by: Actor) -> 
     _update({pk: planned[key] for key, pk in issued.items() if key in planned})
     unplanned = [pk for key, pk in issued.items() if key not in planned]
     deleted = delete_unused_duties(duties.filter(pk__in=unplanned))
-    because = gettext("The rules have changed.")
+    because = in_site_language(N_("The rules have changed."))
     for duty in duties.filter(pk__in=unplanned).unfinished():
         let_lapse(duty, because, by)
     for duty in duties.filter(waiver__lapsed=True).exclude(pk__in=unplanned).select_related("waiver"):

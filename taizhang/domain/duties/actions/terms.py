@@ -4,17 +4,16 @@ from collections.abc import Iterable, Sequence
 from datetime import date
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.waivers import let_lapse, lock_duties, restore_lapsed
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_validities, load_rules
 from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.orgs.facts import get_organization_facts
 from taizhang.domain.orgs.models.placement import MOST_TERM_YEARS
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import add_years
 
 
@@ -33,7 +32,7 @@ def correct_term_duties(*, organizations: Iterable[UUID] | None = None, by: Acto
         ends = _list_possible_ends(known.elected_on)
         is_right, has_lapsed = ends.get(duty.occurrence) == known.term_years, hasattr(duty, "waiver")
         if duty.occurrence in ends and is_right == has_lapsed and _lock_if_changeable(duty):
-            because = gettext("The term is %(years)s years and ends on %(day)s.") % {
+            because = in_site_language(N_("The term is %(years)s years and ends on %(day)s.")) % {
                 "years": known.term_years,
                 "day": add_years(known.elected_on, known.term_years),
             }

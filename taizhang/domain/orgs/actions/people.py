@@ -9,12 +9,12 @@ from typing import Any, Literal
 from uuid import UUID
 
 from django.db import IntegrityError, models
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
 from taizhang.core.inputs import Day, Text, list_inputs
+from taizhang.core.language import in_site_language
 from taizhang.domain.orgs.absences import keep_ended_absences
 from taizhang.domain.orgs.disclosure import require_daily_allowance, reveal_field
 from taizhang.domain.orgs.endings import find_departures, refuse_return
@@ -162,7 +162,7 @@ def _complete_known_person(person: Person, entry: PersonEntry, by: Actor, allow_
         for name in list_inputs(PersonDetails)
         if getattr(person, name) == getattr(empty, name) != getattr(entry, name)
     }
-    because = gettext("The person was registered again.")
+    because = in_site_language(N_("The person was registered again."))
     update_person(person=person, changes=changes, because=because, by=by, allow_fictional=allow_fictional)
 
 

@@ -9,11 +9,11 @@ from typing import Any
 from uuid import UUID
 
 from django.db import IntegrityError, connection
-from django.utils.translation import gettext
 from psycopg import sql
 
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import copy_rows
+from taizhang.core.language import in_site_language
 from taizhang.core.row_log import watch
 from taizhang.domain.orgs.absences import keep_ended_absences
 from taizhang.domain.orgs.actions.memberships import change_memberships, end_membership
@@ -171,7 +171,9 @@ def end_memberships(rows: Sequence[tuple[UUID, NewMember | MemberChange]], by: A
     endings = {key: row.ending for key, row in rows if row.ending}
     for person in Person.objects.filter(pk__in=endings):
         ending = endings[person.pk]
-        end_membership(person=person, on=ending.on, ground=ending.ground, because=gettext("Roster import"), by=by)
+        end_membership(
+            person=person, on=ending.on, ground=ending.ground, because=in_site_language(N_("Roster import")), by=by
+        )
 
 
 def _stored_columns(columns: dict[str, Any]) -> dict[str, Any]:
@@ -252,7 +254,7 @@ def write_divisions(plan: TreePlan, by: Actor, step: Step) -> ImportSummary:
     create_organizations(entries=entries, by=by)
     for _entry in entries:
         step()
-    because = gettext("Import of divisions")
+    because = in_site_language(N_("Import of divisions"))
     for planned_renaming in plan.changed:
         name, short = planned_renaming.to.name, planned_renaming.to.short_name
         rename_organization(

@@ -1,12 +1,12 @@
 """Reverse the deductions that were posted under a wrong date."""
 
-from django.utils.translation import gettext
-
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
+from taizhang.core.language import in_site_language
 from taizhang.domain.points.actions.entries import DUTY_SOURCE, reverse_sources
 from taizhang.domain.points.models import PointEntry
+from taizhang.kernel.errors import N_
 
 
 @action
@@ -16,6 +16,6 @@ def reverse_future_deductions(*, by: Actor) -> int:
     If the system reverses them, the nightly job posts them again when a duty has really been missed.
     """
     future = PointEntry.objects.standing().filter(source_kind=DUTY_SOURCE, posted_at__gte=end_of_day(by.on))
-    because = gettext("These points were deducted while the server's date was wrong.")
+    because = in_site_language(N_("These points were deducted while the server's date was wrong."))
     duty_ids = future.values_list("source_id", flat=True)
     return reverse_sources(source_ids=duty_ids, kind=DUTY_SOURCE, because=because, by=by)

@@ -9,10 +9,10 @@ from django.db import IntegrityError, transaction
 from django.db.models import Exists, F, Max, OuterRef, Q, Subquery
 from django.db.models.functions import Coalesce
 from django.utils import timezone
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.domain.access.policy import holders
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.late_changes import (
@@ -304,7 +304,7 @@ def post_missed_duties(*, on: date, by: Actor) -> int:
     met_after_all = _find_duties_met_since()
     reversed_ = 0
     if met_after_all:
-        reversed_ = reverse_sources(source_ids=met_after_all, kind=DUTY_SOURCE, because=gettext(MET), by=by)
+        reversed_ = reverse_sources(source_ids=met_after_all, kind=DUTY_SOURCE, because=in_site_language(MET), by=by)
     if posted or reversed_:
         details = {"on": on.isoformat(), "posted": posted, "reversed": reversed_}
         note(Note("points.misses", None, by, label=on.isoformat(), details=details))

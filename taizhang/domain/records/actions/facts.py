@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, hold, unfulfil
 from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Standard
@@ -23,6 +24,7 @@ from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.domain.records.claims import list_approved_claims
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.facts import FACTS_SOURCE, FactSource, list_sources
+from taizhang.kernel.errors import N_
 
 MET_BY_FACTS = Q(fulfilment__source_kind__startswith=FACTS_SOURCE)
 BATCH = 1000  # Duties whose facts are loaded together; those of dues are all members and payments of their branches.
@@ -53,7 +55,7 @@ def follow_duties(*, duties: DutyQuerySet, by: Actor) -> int:
 def yield_to_gatherings(duty_ids: Collection[UUID], by: Actor) -> None:
     """Give up the points that facts earned for duties for which a gathering has just been approved."""
     if met := list(Duty.objects.filter(MET_BY_FACTS, pk__in=duty_ids).values_list("pk", flat=True)):
-        because = gettext("An approved record now earns the points for this duty.")
+        because = in_site_language(N_("An approved record now earns the points for this duty."))
         reverse_sources(source_ids=met, kind=FACTS_SOURCE, because=because, by=by)
         _prefer_punctual_gatherings(met, by)
 

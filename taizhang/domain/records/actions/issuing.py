@@ -5,11 +5,11 @@ from datetime import date
 from uuid import UUID
 
 from django.db.models import Exists, Max, Min, OuterRef
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.language import in_site_language
 from taizhang.core.trusted_day import require_plausible_day
 from taizhang.domain.duties.actions.begun_periods import apply_choice, revoke_choice
 from taizhang.domain.duties.actions.fulfil import fulfil
@@ -82,7 +82,7 @@ def settle_begun_periods(*, treatment: Treatment, recorded: Collection[str] = ()
         reopened = revoke_choice(earlier, by)
         fulfil(claims=list_approved_claims(list(reopened.values_list("pk", flat=True)), by), by=by)
         _count_earlier_entries(reopened, by)
-    because = earlier.because if earlier else gettext("Its period began before this system came into use.")
+    because = earlier.because if earlier else in_site_language(N_("Its period began before this system came into use."))
     codes = [] if treatment is Treatment.RECORDS else sorted(recorded)
     count = apply_choice(BegunChoice(treatment, codes, first_day, because, by), select_begun_duties(first_day), by)
     details = {"treatment": treatment.value, "institutions": codes, "because": because, "count": count}

@@ -3,10 +3,9 @@
 from datetime import date
 from typing import Any
 
-from django.utils.translation import gettext
-
 from taizhang.core.actions import action, lock_audit_trail
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.registers.actions.publishing import publish_version
 from taizhang.domain.registers.actions.withdrawal import withdraw_register
@@ -55,7 +54,7 @@ def undo_revision(*, code: str, version: int, by: Actor) -> None:
             N_("Change its settings, or withdraw the register."),
             code="registers.first-version",
         )
-    withdraw_register(code=code, because=gettext("The change of its settings was undone."), by=by)
+    withdraw_register(code=code, because=in_site_language(N_("The change of its settings was undone.")), by=by)
 
 
 def _date_revision(revision: Revision, on: date) -> None:

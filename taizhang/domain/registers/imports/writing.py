@@ -4,9 +4,8 @@ from collections.abc import Mapping
 from functools import cache
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.core.row_log import watch
 from taizhang.domain.orgs.imports.changes import ImportSummary, Step
 from taizhang.domain.orgs.imports.writing import ImportKind
@@ -87,7 +86,9 @@ def _write(plan: EntryPlan, register: Register, changes: Mapping[UUID, EntryChan
     change_entries(changes=values, by=by)
     take_over_progress(changes=progress, by=by)
     if answer == REMOVE:
-        remove_entries(keys=[entry.pk for entry in plan.gone], because=gettext("Missing in the later file"), by=by)
+        remove_entries(
+            keys=[entry.pk for entry in plan.gone], because=in_site_language(N_("Missing in the later file")), by=by
+        )
 
 
 def _find_column(definition: RegisterDefinition, fault: Refused) -> str:
