@@ -12,7 +12,7 @@ class ExplanationForm(forms.Form):
     """The organisation's explanation of how it came about."""
 
     words = forms.CharField(
-        label=_("How the score was calculated"),
+        label=_("Why"),
         max_length=MAX_REMARK_LENGTH,
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text=_("One sentence is enough. You do not have to explain."),

@@ -49,6 +49,12 @@ def test_the_branch_sees_its_own_row_and_of_the_other_record_no_more_than_the_se
     assert browser.get(at("oddity", theirs.pk)).status_code == 404
 
 
+def test_the_branch_is_asked_for_a_reason_and_not_about_a_score(town, listed):
+    page = said(browser_of(town.secretary).get(at("oddity", listed.pk)))
+    assert "保存说明" in page
+    assert "得分构成" not in page
+
+
 def test_it_is_explained_looked_at_and_left_open_again(town, listed):
     branch, street = browser_of(town.secretary), browser_of(town.street_officer)
     assert branch.post(at("explanation", listed.pk), {"words": WHY}).status_code == 303
