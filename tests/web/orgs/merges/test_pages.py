@@ -33,6 +33,12 @@ def count_namesakes() -> int:
     return Person.objects.filter(name="徐萍").count()
 
 
+@pytest.mark.parametrize(("user", "is_offered"), [("secretary", True), ("street_officer", True), ("recorder", False)])
+def test_the_roster_leads_those_who_keep_it_to_the_duplicates(town, user, is_offered):
+    page = browser_of(getattr(town, user)).get("/people/").text
+    assert ('href="/people/duplicates/"' in page) == is_offered
+
+
 def test_registering_a_likely_duplicate_asks_first_and_remembers_the_answer(town, known):
     asked = register(town, joined_on="1988-02-01")
     assert (asked.status_code, count_namesakes()) == (200, 1)
