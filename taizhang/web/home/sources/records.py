@@ -49,9 +49,8 @@ class Begun:
 
 @dataclass(frozen=True, slots=True)
 class Explained:
-    """A duty that a branch cannot meet; those explained at one moment are answered at once."""
+    """A duty that a branch cannot meet."""
 
-    at: datetime
     duty: UUID
     is_in_list: bool  # the office's list of this year's duties has it
 
@@ -103,7 +102,7 @@ def _read_title(title: object) -> str:
 
 
 def list_explanations(request: PageRequest, desk: Desk) -> Iterator[Addition]:
-    """Yield how many branches wait for an office's answer about a duty that they cannot make up."""
+    """Yield how many explained duties wait for an office's answer; the list of duties has one row for each."""
     if desk.view is not View.OWN and desk.may(Permission.RECORDS_REVIEW):
         explanations = prepare(_select_explanations, desk.place.organization_id, desk.place.path, request.on)
         yield Lookup(explanations, Explained, partial(_describe_explanations, desk, request.on.year))
@@ -116,10 +115,10 @@ def _select_explanations(office_id: UUID, path: str, on: date) -> QuerySet[Any, 
 
 
 def _describe_explanations(desk: Desk, year: int, rows: list[Explained]) -> Iterator[ToDo]:
-    if count := len({row.at for row in rows}):
+    if count := len(rows):
         what = ngettext(
-            "%(count)s branch can no longer make up a duty and is waiting for your answer",
-            "%(count)s branches can no longer make up a duty and are waiting for your answer",
+            "%(count)s explanation of an unmet duty is waiting for your answer",
+            "%(count)s explanations of unmet duties are waiting for your answer",
             count,
         )
         url = f"/duties/?state=explained&period={year}&organization={quote(desk.code)}"
