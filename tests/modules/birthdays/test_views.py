@@ -42,6 +42,11 @@ def members(cast) -> dict[str, Person]:
     return people | {"孙预备": person(cast.first, name="孙预备", **probation)}
 
 
+def test_all_months_of_the_filter_are_written_alike(signed_in, members):
+    months = re.findall(r">(\w+)月</option>", read(signed_in("secretary"), "/birthdays/"))
+    assert months == [*"一二三四五六七八九十", "十一", "十二"]
+
+
 def test_the_secretary_is_led_from_the_home_page_to_the_record_and_the_cards(signed_in, cast, members):
     secretary = signed_in("secretary")
     assert "本月有2名党员过政治生日" in read(secretary, "/")

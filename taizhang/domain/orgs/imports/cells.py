@@ -7,7 +7,7 @@ from datetime import date
 from itertools import groupby
 from typing import Any, Protocol
 
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext
 from xlsxwriter.utility import xl_col_to_name
 
 from taizhang.core.import_questions import LEAVE_EMPTY, Question
@@ -106,8 +106,8 @@ def ask_october(item: str, title: str, example: str, rows: int) -> Question:
     """Ask which month a number such as 1998.1 means."""
     text = gettext("In the column “%(title)s”, %(example)s is a number, which drops a final zero. Which month is it?")
     options = (
-        ("10", gettext("October")),
-        ("01", gettext("January")),
+        ("10", pgettext("month number", "October")),
+        ("01", pgettext("month number", "January")),
         (VARIES, gettext("It varies: list these rows so that I can correct them")),
     )
     return Question(october_key(item), text % {"title": title, "example": example}, rows, options)
