@@ -54,7 +54,7 @@
     - at: .tz-gaps
       text: {zh: "某项制度普遍滞后时，建议先研究制度要求和工作量是否合理。", en: "If most organisations are behind on the same institution, the cause is probably the rule or the workload. Consider changing the rule first."}
     - at: "a[href='/duties/issuances/']"
-      text: {zh: "任务于每日夜间自动下达，也可通过“{Issue duties}”提前查看。", en: "Duties are issued automatically every night. Use “{Issue duties}” to look at them in advance."}
+      text: {zh: "任务于每日夜间自动下达，也可通过“{Issue duties}”提前下达。", en: "Duties are issued automatically every night. Use “{Issue duties}” to issue them in advance."}
     - at: ".tz-shortcuts a[href='/packs/'], .tz-me"
       text: {zh: "[/packs/]列出各项制度的条款、来源和示例；修订前可预览影响范围。", en: "The rules are in [/packs/]. Each institution has its clause, its source and an example. Before you change a version, check who it will affect."}
     - at: .tz-top-help
@@ -70,7 +70,7 @@
     - at: ".tz-nav a[href='/ledger/'], .tz-tabbar a[href='/ledger/']"
       text: {zh: "[/ledger/]汇总全部记录，筛选后可导出、打印或分享。", en: "[/ledger/] is one table of all records. Choose your conditions, then export it, print it or send it to a colleague."}
     - at: .tz-top-help
-      text: {zh: "您的账号仅可查看数据。如有疑问，可点击问号查看帮助。", en: "You can view data but not change it. If something is unclear, press the question mark."}
+      text: {zh: "您的账号可查看数据、签发报告，不能修改记录。如有疑问，可点击问号查看帮助。", en: "You can view data and sign reports, but not change records. If something is unclear, press the question mark."}
 - code: member
   first: [mine, points]
   second: [burden, sign-in, languages]

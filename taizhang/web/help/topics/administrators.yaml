@@ -49,8 +49,8 @@
   posts: [security_admin, district_office]
   question: {zh: "各岗位有哪些权限？", en: "What can each post see and do?"}
   answer:
-    zh: "详见“{What each role can do}”页面。权限按最小必要原则设置：书记管理本支部，党建办管理所属下级，领导仅可查看。"
-    en: "The page “{What each role can do}” lists it point by point. People get only the access they need. A secretary manages only their own branch, an office manages the organisations below it, and a leader can view data but not change it."
+    zh: "安全管理员可查看“{What each role can do}”页面。权限按最小必要原则设置：书记管理本支部，党建办管理所属下级，领导可查看数据、签发报告。"
+    en: "The security administrator's page “{What each role can do}” lists it point by point. People get only the access they need. A secretary manages only their own branch, an office manages the organisations below it, and a leader views data and signs reports."
 
 - code: audit
   pages: [/audit/]

@@ -4,8 +4,8 @@
   posts: [secretary, recorder]
   question: {zh: "如何登记民主评议党员的结果？", en: "How do we enter the appraisal of members?"}
   answer:
-    zh: 点击“{Begin an appraisal}”登记会议，再打开评议表。优秀一般不超过支部正式党员总数的三分之一；预备党员参加评议，不评定等次。公布后党员可查看本人等次，上级仅可查看汇总数。
-    en: "Press “{Begin an appraisal}” to record the gathering, then open the sheet. As a rule, at most a third of the formal members on the roll can be excellent; probationary members take part without a grade. After the announcement each member reads their own grade, and offices see only totals."
+    zh: 在[/appraisals/]点击“{Begin an appraisal}”登记会议，再打开评议表。优秀一般不超过支部正式党员总数的三分之一；预备党员参加评议，不评定等次。公布后党员可查看本人等次，上级仅可查看汇总数。
+    en: "In [/appraisals/], press “{Begin an appraisal}” to record the gathering, then open the sheet. As a rule, at most a third of the formal members on the roll can be excellent; probationary members take part without a grade. After the announcement each member reads their own grade, and offices see only totals."
   steps:
     - {zh: "民主测评可以用纸质测评表，也可以点击“{Vote on phones}”打印投票码，再由另一人点击“{Open the voting on phones}”。过半数人投票后，由打印人以外的人结束测评。", en: "For the ballot use paper, or press “{Vote on phones}” to print codes. A second person presses “{Open the voting on phones}”, and closes the ballot once more than half have voted."}
     - {zh: "点击“{Fill in the sheet}”，选择评为优秀的党员，其余可一次登记为合格。", en: "Press “{Fill in the sheet}” and tap the names of those who are excellent; all others can be saved as qualified at once."}

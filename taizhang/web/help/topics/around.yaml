@@ -8,15 +8,15 @@
     en: Open [/wall/] on the computer in the meeting room and press F for full screen. The subjects take turns; P pauses, and the arrow keys turn. The numbers update automatically every minute. The screen shows totals only, not individual people. Streets are arranged by location and are not ranked. The colours appear a day after the organisations below have seen their own.
   steps:
     - {zh: "点击数字可查看明细。", en: "Select any number to see the details behind it."}
-    - {zh: "手机上各主题自上而下排列；点击“{Another screen}”可切换党组织。", en: "On a phone, the same page appears in a single column. Press “{Another screen}” to see another organisation."}
+    - {zh: "手机上各主题自上而下排列；在“{Another screen}”中选择党组织，点击“{Show}”即可切换。", en: "On a phone, the same page appears in a single column. To see another organisation, choose it under “{Another screen}” and press “{Show}”."}
 
 - code: cases
   pages: [/cases/, /me/cases/]
   posts: [secretary, recorder, member, office]
   question: {zh: "如何投诉、提建议、求助或申请更正？", en: "How do I make a complaint or suggestion, or ask for help or a correction?"}
   answer:
-    zh: 可在任一页面底部提交，也可匿名，提交后生成编号。投诉和更正在15个工作日内答复，建议为30个工作日，帮扶为5个工作日；所涉单位须回避。
-    en: You can do this at the bottom of every page, anonymously if you like. You then get a number. Complaints and corrections are answered within 15 working days, suggestions within 30 and requests for help within 5. If your case concerns an office, that office does not answer it.
+    zh: 点击页脚的“{Too much work? Tell us}”提交，也可匿名，提交后生成编号；更正本人信息在[/me/]申请。投诉和更正在15个工作日内答复，建议为30个工作日，帮扶为5个工作日；所涉单位须回避。
+    en: Press “{Too much work? Tell us}” at the bottom of any page. You may stay anonymous, and you get a number. Ask for a correction of your data in [/me/]. Complaints and corrections are answered within 15 working days, suggestions within 30 and requests for help within 5. If your case concerns an office, that office does not answer it.
   steps:
     - {zh: "对答复不满意的，可申请重办一次，期限重新计算。", en: "If you are not satisfied with the answer, you can ask once for the case to be handled again. The deadline then starts again."}
     - {zh: "匿名提交的，凭回执上的编号和查询码查看答复。", en: "If you sent your case anonymously, use the number and the code on your receipt to see the answer."}
@@ -26,8 +26,8 @@
   posts: [secretary, member, office]
   question: {zh: "系统发送哪些消息？何时发送？", en: "Which messages will I get, and when?"}
   answer:
-    zh: 与您有关的消息均在“消息”中，每周至多发送一份摘要，夜间和节假日不发送。紧急消息的范围统一规定并公布。阅读状态仅本人可见。
-    en: Everything that concerns you is under “Notices”. You get at most one digest a week. Nothing is sent at night or on holidays. A published table says what is urgent, so nobody decides this on the spot. Only you know whether you have read a message.
+    zh: 与您有关的消息均在“消息”中，每周至多发送一份摘要，除账号安全提醒外，夜间和节假日不发送。紧急消息的范围统一规定并公布。阅读状态仅本人可见。
+    en: Everything that concerns you is under “Notices”. You get at most one digest a week. At night and on holidays, only warnings about the security of your account are sent. A published table says what is urgent, so nobody decides this on the spot. Only you know whether you have read a message.
 
 - code: circulars
   pages: [/circulars/]
@@ -79,7 +79,7 @@
     zh: 每个部门每年制定一项督查计划，其他检查内容一并纳入；未列入计划的不得开展。安排后支部即可查看。间隔不足的日期无法选用，系统会提示可合并开展的督查。
     en: Each office has one inspection plan a year, and anything else it wants to check goes into that plan. Without a plan, there can be no visits. The branch sees a visit as soon as it is planned. If the date is too close to another visit, you cannot choose it, and the page tells you who you could go with.
   steps:
-    - {zh: "在计划页点击“{Inspectors}”，将参加督查的人员列入名单。", en: "On the page of the plan, press “{Inspectors}” and add the people who will take part in visits."}
+    - {zh: "党建办在[/visits/]的“{Annual plans}”中打开计划，点击“{Inspectors}”，将参加督查的人员列入名单。", en: "In an office, open the plan under “{Annual plans}” in [/visits/], press “{Inspectors}” and add the people who will take part in visits."}
     - {zh: "在督查页面勾选人员、指定带队人，点击“{Send them}”；不得督查本人所在或任职的党组织。", en: "On the page of the visit, tick the people who will go, choose who leads and press “{Send them}”. Nobody can inspect an organisation that they belong to or hold a post in."}
 
 - code: findings
@@ -101,7 +101,7 @@
     zh: 每个{district}直单位由一个派驻纪检组负责。存在遗漏或重复时，新版本无法发布，系统会列出有关单位。历次版本均予保留，可查询任一日期的分工。
     en: "Each unit directly under the {district} has exactly one supervision group. If a unit has no group or more than one, the new version cannot be published, and the page lists the units concerned. All versions are kept, so you can check who supervised whom on any day."
   steps:
-    - {zh: "在“{Versions}”中点击“{Prepare the next version}”，以现行分工为底稿。", en: "Under “{Versions}”, press “{Prepare the next version}”. It starts as a copy of the current assignments."}
+    - {zh: "{district}级党建办在[/supervision/]的“{Versions}”中点击“{Prepare the next version}”，以现行分工为底稿；已有草稿的，直接打开。", en: "In the {district} office, open “{Versions}” in [/supervision/] and press “{Prepare the next version}”, or open the draft if there is one. It starts as a copy of the current assignments."}
     - {zh: "勾选单位，选择纪检组，点击“{Assign to this group}”。", en: "Tick the units, choose a supervision group and press “{Assign to this group}”."}
     - {zh: "确认无遗漏、无重复后，点击“{Publish}”。", en: "When no unit is left out and none has two groups, press “{Publish}”."}
 
@@ -110,8 +110,8 @@
   posts: [office, district_office]
   question: {zh: "现场没有信号时如何填写督查记录？", en: "How do I fill in an inspection in a village with no signal?"}
   answer:
-    zh: 出发前在手机上打开一次“{On-site inspection}”，此后无信号也可填写、拍照和签名。内容暂存于手机，恢复信号后自动发送，并逐项显示是否送达；未被接收的注明原因，可重新发送。照片和签名均非必需。
-    en: Open “{On-site inspection}” once on your phone before you leave. After that, you can open it, fill it in, take photos and sign without a signal. Everything is saved on the phone first and sent automatically when there is a signal. Each item shows whether it has arrived. If an item is refused, you see the reason and can send it again. Photos and signatures are optional.
+    zh: 被选派的督查人员出发前用手机打开[/visits/]，点击“{On-site inspection}”按钮，此后无信号也可填写、拍照和签名。恢复信号后自动发送并显示结果，未被接收的可重发。照片和签名均非必需。网址不以https开头的，途中请勿关闭页面。
+    en: If you are sent on a visit, press “{On-site inspection}” in [/visits/] on your phone before you leave. You can then fill it in, take photos and sign without a signal. Everything is saved on the phone and sent when there is a signal. Each item shows whether it has arrived, or why it was refused, and can be sent again. Photos and signatures are optional. Without https, keep the page open.
 
 - code: draws
   pages: [/draws/, /visits/rounds/]
@@ -121,7 +121,7 @@
     zh: "先公布名册，再以当众掷出的骰子点数或开奖号码确定结果，任何人无法预知。走访暗查的名单先行密封，全部督查结束后公开。无需登录即可在公开页面下载文件、复核结果。"
     en: The draw list is published first. Then dice thrown in public or lottery numbers decide the result, so nobody can know it in advance. For unannounced visits, the result is sealed and made public after the last visit. Anyone can download the files from the public page of draws, without signing in, and repeat the draw.
   steps:
-    - {zh: "在年度计划里点击“{Open a round}”，再点击“{Prepare the draw}”。", en: "In the yearly plan, press “{Open a round}”, then “{Prepare the draw}”."}
+    - {zh: "党建办在年度计划里点击“{Open a round}”，再点击“{Prepare the draw}”。", en: "In its yearly plan, an office presses “{Open a round}”, then “{Prepare the draw}”."}
     - {zh: "填写抽取数量和见证人，点击“{Publish the draw list}”。", en: "Enter how many to draw and who the witnesses are, then press “{Publish the draw list}”."}
     - {zh: "数值产生后，在抽取页面照实录入。", en: "When the value is known, enter it on the page of the draw exactly as it is."}
 
@@ -138,16 +138,16 @@
   posts: [secretary, member]
   question: {zh: "如何将任务和活动日加入手机日历？", en: "How do I add duties and activity days to the calendar on my phone?"}
   answer:
-    zh: 在本人页面新建日历订阅，将保密地址添加到手机或电脑。订阅内容不含姓名和到会情况；手机丢失的，请在该页撤销订阅。
-    en: Create a calendar subscription on your own page and add its secret address to your phone or computer. It contains no names and no attendance. If you lose your phone, revoke the subscription here.
+    zh: 在[/me/]的“{me|Other matters}”栏打开“{My calendars}”，建立日历，将保密地址添加到手机或电脑。订阅内容不含姓名和到会情况；手机丢失的，请在该页撤销订阅。
+    en: Under “{me|Other matters}” in [/me/], open “{My calendars}” and create a subscription. Add its secret address to your phone or computer. It contains no names and no attendance. If you lose your phone, revoke the subscription there.
 
 - code: filters
   pages: [/me/filters/, /filters/]
   posts: [office, district_office, leader]
   question: {zh: "如何保存常用的筛选条件？", en: "How do I save a filter that I often use?"}
   answer:
-    zh: 在任一列表设置条件后保存为常用筛选，可设为默认，也可共享。系统仅保存条件，他人打开时只显示其有权查看的数据。
-    en: Choose your conditions on any list and save them as a filter. You can have the list open with this filter, and you can share it. Only the conditions are saved, not the data. Other people see only what they have permission to see.
+    zh: 在列表中设置条件后，通过“…”菜单的“{Saved filters}”保存，可设为默认，也可共享。系统仅保存条件，他人打开时只显示其有权查看的数据。
+    en: Choose your conditions on a list, and save them under “{Saved filters}” in its “…” menu. You can have the list open with this filter, and you can share it. Only the conditions are saved, not the data. Other people see only what they have permission to see.
 
 - code: keys
   pages: [/me/keys/, /keys/]

@@ -11,7 +11,7 @@
     - {zh: "“{page name|To-do list}”列出已逾期、办理中和两周内到期的事项，其余折叠在下方。", en: "“{page name|To-do list}” lists what is overdue, begun or due within two weeks. The rest is folded below it."}
     - {zh: "顶栏数字为待办事项数。告知类消息不计入，可在“{Notices}”中查看。", en: "The number in the top bar counts that list. Messages that only inform you are not counted; read them under “{Notices}”."}
     - {zh: "点击数字可查看相应的记录。", en: "Select any number to see the records behind it."}
-    - {zh: "操作有误的，保存后可“撤销”；已审核通过的可以更正。", en: "After you save, you can press “Undo”. You can still correct what is already in the ledger."}
+    - {zh: "保存后页面顶部出现“{Undo}”的，可点击撤销本次操作。", en: "If “{Undo}” appears at the top after you save, it takes that change back."}
 
 - code: first-days
   pages: []
@@ -24,7 +24,7 @@
     - {zh: "在[/calendar/]载入当年节假日。", en: "In [/calendar/], load the holidays for the year."}
     - {zh: "在[/imports/]依次导入组织、党员和书记名单，用单位现有的表格即可。", en: "In [/imports/], import the lists of organisations, members and secretaries, in that order. You can use the spreadsheets that your office already has."}
     - {zh: "系统管理员在[/accounts-admin/]打印登录条，交给书记。", en: "The system administrator prints the sign-in slips in [/accounts-admin/] and gives them to the secretaries."}
-    - {zh: "在[/packs/]核对各项制度，再点击“{Issue duties}”。", en: "Read through the rules in [/packs/], then press “{Issue duties}”."}
+    - {zh: "在[/packs/]核对各项制度，再回首页点击“{Issue duties}”。", en: "Read through the rules in [/packs/], then press “{Issue duties}” on the home page."}
     - {zh: "按清单补齐班子成员，选用考核办法。书记登记首次活动，上级在[/reviews/]审核。", en: "Enter the missing committees and adopt a scheme. A secretary records the first gathering, and the office above reviews it in [/reviews/]."}
 
 - code: first-sign-in
@@ -49,7 +49,7 @@
   steps:
     - {zh: "可在右上角的个人菜单中{Change password}；建议同时开启身份验证器。", en: "Open your own menu at the top right and choose {Change password}. It is a good idea to turn on one-time codes as well."}
     - {zh: "登录页设有企业微信、钉钉、飞书等按钮的，首次使用时输入密码或登录码即可绑定，可在“{Other ways to sign in}”中解除。", en: "If the sign-in page offers WeCom, DingTalk, Feishu or another service, enter your password or sign-in code once to link it. You can unlink it under “{Other ways to sign in}”."}
-    - {zh: "长时间未操作将自动退出，正在填写的内容保存为草稿。", en: "If you do nothing for a while, you are signed out automatically. What you were typing is saved as a draft."}
+    - {zh: "长时间未操作将自动退出，正在填写的活动记录和报表保存为草稿。", en: "If you do nothing for a while, you are signed out automatically. A record of a gathering or an answer to a form is kept as a draft."}
 
 - code: languages
   pages: []
@@ -66,22 +66,22 @@
   posts: [secretary, office, district_office, leader]
   question: {zh: "搜索框可查询哪些内容？", en: "What can the search box find and answer?"}
   answer:
-    zh: 可按汉字、拼音或首字母（hjsq）查找党组织和党员，也可直接输入“哪些支部是红灯”“起草月报”。无法识别的词语会予以标明。
-    en: It finds organisations and people by characters, pinyin or initials (hjsq). It also answers questions such as “Which branches have a red light?”, and names any word that it did not understand.
+    zh: 可按汉字、拼音或首字母（如“淮河社区”输入hhsq）查找党组织和党员，也可直接输入“哪些支部是红灯”“起草月报”。无法识别的词语会予以标明。
+    en: It finds organisations and people by characters, pinyin or initials (hhsq for Huaihe Shequ). It also answers questions such as “Which branches have a red light?”, and names any word that it did not understand.
   steps:
-    - {zh: "也可查询数据，如“各街道女党员占比”“4月到会率比上月”“今年收了多少党费”。", en: "You can also ask for a number, such as “Attendance rate by month”."}
+    - {zh: "也可查询数据，如“女党员占比”“4月到会率比上月”“今年收了多少党费”。", en: "You can also ask for a number, such as “Attendance rate by month”."}
     - {zh: "点击“{Open in Statistics}”可调整、导出统计表。", en: "Press “{Open in Statistics}” to change or export the table."}
     - {zh: "按 Ctrl+K（苹果电脑 ⌘K）进入搜索框，用上下键选择，按回车键打开。", en: "Press Ctrl+K (⌘K on a Mac) to go to the search box. Choose a result with the up and down arrow keys and press Enter to open it."}
 
 - code: burden
   pages: []
   posts: [secretary, recorder, member]
-  question: {zh: "系统有哪些基层减负措施？", en: "What will this system never ask me to do?"}
+  question: {zh: "系统有哪些基层减负措施？", en: "How does the system keep my workload low?"}
   answer:
-    zh: 不打卡、不定位、不刷脸，不按登录和在线时长计分，不要求照片，不排名，夜间和节假日不发通知，已报内容不重复填报。
-    en: It never requires check-ins, locations, face scans, photos or the same data twice. There are no rankings, no points for signing in or time online, and no messages at night or on holidays.
+    zh: 不打卡、不定位、不刷脸，不按登录和在线时长计分，默认不要求照片、不排名，夜间和节假日仅发送账号安全提醒，已报内容不重复填报。
+    en: It never requires check-ins, locations, face scans or the same data twice, and gives no points for signing in or time online. By default it requires no photos and shows no rankings. At night and on holidays it sends only warnings about the security of your account.
   steps:
-    - {zh: "有关功能在“减负设置”中默认关闭，开启须登记依据文件和期限。", en: "The switches for these are on the policy page and are off by default. Turning one on requires a recorded document and an end date."}
+    - {zh: "要求照片、党组织排名等功能，须由{district}级登记依据文件和期限后方可开启。", en: "To require photos or to rank organisations, the {district} must record a document and an end date."}
     - {zh: "认为报表重复或事项多余的，可提出意见，将予编号并限期答复。", en: "Tell us about repeated forms or useless tasks. You get a number, a deadline and an answer."}
 
 - code: mine
@@ -89,8 +89,8 @@
   posts: [member, secretary]
   question: {zh: "如何查看我的积分、出席情况和信息被查看记录？", en: "Where do I find my points, my attendance and who can see my data?"}
   answer:
-    zh: "在[/me/]及其“其他”栏中，可查看积分明细、本年出席情况、系统保存的本人信息，以及完整号码的查看人和理由。"
-    en: "It is all in [/me/] or its last row: which gathering each point came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
+    zh: "在[/me/]及其“{me|Other matters}”栏中，可查看积分明细、本年出席情况、系统保存的本人信息，以及完整号码的查看人和理由。"
+    en: "It is all in [/me/] or under “{me|Other matters}” there: where your points came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
   steps:
     - {zh: "电话变更的，点击“{Change my number}”，保存后立即生效。", en: "If you have a new number, press “{Change my number}”. It applies as soon as you save."}
-    - {zh: "信息有误请联系支部书记更正。积分不能直接修改，须另记一笔更正，原记录保留。", en: "If something is wrong, ask your branch secretary to correct it. Nobody can edit points by hand. A correction is added as a new entry, and you can still see the original."}
+    - {zh: "信息有误的，点击“{Correct my data}”提出申请，或联系支部书记更正。", en: "If something is wrong, press “{Correct my data}”, or ask your branch secretary to correct it."}

@@ -7,9 +7,9 @@
     zh: 每年核定一次，从1月起执行；年内确需调整的，从领取新工资的当月起执行。系统不保存收入。每月勾选已交党员，过半数交清即完成本月任务。补交不超过六个月。确有困难的，由支部申请减免，上级党委批准。上缴的党费由接收方确认。登记有误的可撤回。
     en: "Dues are assessed once a year and apply from January. A change within the year applies from the month of the first new wage. The income is never stored. Each month, tick who paid; the duty is met once more than half have paid. Dues can be paid afterwards for six months. In hardship the branch asks for relief and the committee decides. The receiver confirms what is passed on. A mistake can be withdrawn."
   steps:
-    - {zh: "在[/dues/]点击“{Assess dues}”；已有Excel表的，点击“{Import a sheet of dues}”。", en: "In [/dues/], press “{Assess dues}”, or “{Import a sheet of dues}” if you keep one."}
+    - {zh: "支部在[/dues/]的“{Members}”中点击“{Assess dues}”；已有Excel表的，在党费首页点击“{Import a sheet of dues}”。", en: "In a branch, open “{Members}” in [/dues/] and press “{Assess dues}”. If you keep a spreadsheet, press “{Import a sheet of dues}” on the first page of dues."}
     - {zh: "收取党费后点击“{Tick who paid}”，取消勾选未交人员。", en: "After collecting, press “{Tick who paid}” and untick those who did not."}
-    - {zh: "上缴后点击“{Pass on dues}”。年底在同一页下载公示表。", en: "When the money has been sent to the level above, press “{Pass on dues}”. At the end of the year, download the statement from the same page."}
+    - {zh: "上缴后点击“{Pass on dues}”，由接收的党建办点击“{Confirm receipt}”。年底在同一页下载公示表。", en: "When the money has been sent to the level above, press “{Pass on dues}”. The receiving office presses “{Confirm receipt}”. At the end of the year, download the statement from the same page."}
 - code: dues-credit
   pages: [/dues/]
   posts: [secretary]
@@ -36,5 +36,5 @@
     zh: 按计算基数所在档次的比例计算，每月一般不超过1000元。基数不含个税、五险一金、年金、补贴和不定期奖金；离退休党员按基本养老金计算。农民、学生和困难党员另有标准。基数可自行填写，系统仅保存档次和金额，仅本人和本支部党费收缴人员可查看。
     en: "Your band's rate applies to your whole base, generally up to 1,000 yuan a month. The base leaves out tax, insurances, the housing fund, annuities, allowances and irregular bonuses; for the retired it is the basic pension. Farmers, students and those on welfare have their own bands. Only the band and the amount are stored, and only you and those who collect your branch's dues see them."
   steps:
-    - {zh: "在[/me/]点击“{Party dues}”。", en: "In [/me/], press “{Party dues}”."}
+    - {zh: "在[/me/]点击“{Party dues}”；已核定过的，再展开“{Change or correct the dues}”。", en: "In [/me/], press “{Party dues}”. If your dues are already assessed, open “{Change or correct the dues}”."}
     - {zh: "填写收入，点击“{Calculate dues}”核对金额，再点击“{Save}”。", en: "Enter your income, press “{Calculate dues}” to see the sum, then “{Save}”."}

@@ -15,30 +15,30 @@
   posts: [secretary]
   question: {zh: "未设支委会的支部是否会被扣分？", en: "Our branch has no committee. Will we lose points?"}
   answer:
-    zh: "不扣分。不适用的制度不计入应完成总数，详见“{Requirements that do not apply}”。实际情况与名册不符的，请先更正名册。"
-    en: "No. Institutions that do not apply are not counted in the total. See “{Requirements that do not apply}”. If the register is wrong, correct it first."
+    zh: "不扣分。不适用的制度不计入应完成总数，详见首页的“{Requirements that do not apply, and why}”。实际情况与名册不符的，请先更正名册。"
+    en: "No. Requirements that do not apply are not counted in the total. See “{Requirements that do not apply, and why}” on the home page. If the register is wrong, correct it first."
 
 - code: light
   pages: []
   posts: [secretary, office, district_office, leader]
   question: {zh: "绿灯、黄灯、红灯各表示什么？", en: "What do the green, yellow and red lights mean?"}
   answer:
-    zh: 灯色按当前未完成事项数确定：两项以内为绿灯，三至六项为黄灯，七项及以上为红灯。灯色仅作提醒，不是考核结果；上级比支部晚一天看到。
-    en: "They show how many items are unfinished at the moment: up to two is green, three to six is yellow, and more is red. The colour is a reminder and an offer of help, not an assessment result. The branch sees it first; the office above sees it a day later."
+    zh: 灯色按当前未完成事项数确定，默认两项以内为绿灯，三至六项为黄灯，七项及以上为红灯。灯色仅作提醒，不是考核结果；上级比支部晚一天看到。
+    en: "They show how many items are unfinished at the moment. By default, up to two is green, three to six is yellow, and more is red. The colour is a reminder and an offer of help, not an assessment result. The branch sees it first; the office above sees it a day later."
   steps:
     - {zh: "点击“{How it is calculated}”可查看计入的事项。已送审或已说明原因的不计入支部；审核超时的计入上级。", en: "“{How it is calculated}” lists the items that the light counts. Items that you have submitted, or have said can no longer be done, do not count against the branch. If they wait too long, they count against the office above."}
-    - {zh: "红灯且有任务超过期限的，自动列为上级的帮扶事项，不扣分。", en: "A red light with a missed due day becomes a support task for the office above. It costs no points."}
+    - {zh: "连续两天红灯且有任务超过期限的，自动列为上级的帮扶事项，不扣分。", en: "Two red days in a row with a missed due day lead to a support task for the office above. It costs no points."}
 
 - code: points
   pages: [/points/]
   posts: [secretary, member, leader]
   question: {zh: "积分如何计算？能否手工加分？", en: "Where do points come from? Can anyone add points by hand?"}
   answer:
-    zh: 记录审核通过后按制度清单自动计分，每笔积分均可查看对应活动，不能手工打分。有误的可更正积分，原记录保留。
-    en: "When a record is approved, its points are calculated automatically by the rule pack. You can open every point to see the gathering it came from. No one can enter points by hand. Mistakes can be corrected, and the original entry is kept."
+    zh: 记录审核通过后按制度清单自动计分，每笔均可查看对应活动，此类积分不能手工录入。有误的可更正积分，原记录保留。
+    en: "When a record is approved, its points are calculated automatically by the rule pack. You can open every point to see the gathering it came from. No one can enter these points by hand. Mistakes can be corrected, and the original entry is kept."
   steps:
     - {zh: "同一活动的同一项目只计一次；超出上限的部分在总分下方注明。", en: "The same item counts once per gathering. Points over the limit are shown below the total."}
-    - {zh: "已发布党员积分办法的，党员积分按办法计算。党建办可查看所属支部的平均积分。", en: "Under a scheme for members, its score is a member's points. An office sees the mean points of its branches."}
+    - {zh: "已发布党员积分办法的，党员积分按办法计算，可含支部写明理由的评分。党建办可查看所属支部的平均积分。", en: "Under a scheme for members, its score is a member's points. It may include marks that the branch gives with a reason. An office sees the mean points of its branches."}
     - {zh: "志愿服务只加分，不扣分。", en: "Volunteering only adds points. It never takes any away."}
 
 - code: calendar
@@ -50,7 +50,7 @@
     en: "[/calendar/] shows the due dates, the Party member activity day and the meetings of each month. Public holidays and make-up working days follow the official State Council calendar."
   steps:
     - {zh: "以后月份的任务按现行制度和名册预估，以灰色显示，于当月1日下达；记录表可提前打印。", en: "Duties of later months are calculated from today's rules and register and shown in grey. They are issued on the first of their month, and you can print their sheets ahead."}
-    - {zh: "点击“{Plan a gathering}”填写时间、地点和主题，即可生成群通知，党员可查看并请假；活动当天首页提供预填的记录。是否安排不考核、不统计。", en: "Press “{Plan a gathering}” and enter time, place and theme to get a notice for the chat group. Members see it on their own page and can ask for leave. On the day, the home page offers the record, filled in. Planning is neither assessed nor counted."}
+    - {zh: "支部点击“{Plan a gathering}”填写时间、地点和主题，即可生成群通知，党员可查看并请假；活动当天首页提供预填的记录。是否安排不考核、不统计。", en: "A branch presses “{Plan a gathering}” and enters time, place and theme to get a notice for the chat group. Members see it on their own page and can ask for leave. On the day, the home page offers the record, filled in. Planning is neither assessed nor counted."}
 
 - code: ledger
   pages: [/ledger/, /me/ledger/]
@@ -60,9 +60,9 @@
     zh: "在[/ledger/]按党组织、时间、制度和状态筛选，合计、明细和导出的表格口径一致。"
     en: "In [/ledger/], choose the organisation, period, institution and status. Totals, rows and exports show the same data."
   steps:
-    - {zh: "结果可“{Export}”或“{Print}”；分享网址时，筛选条件一并保留。", en: "Press “{Export}” or “{Print}”. A shared address keeps the filters."}
-    - {zh: "点击“{Weekly and monthly reports}”，可根据记录自动生成小结。", en: "“{Weekly and monthly reports}” drafts a summary from the records."}
-    - {zh: "设置“截至”日期可查看历史情况。", en: "Use the “As of” date to see a past day."}
+    - {zh: "结果可“{Export}”或“{Print}”，较长的列表在“…”菜单中操作；分享网址时，筛选条件一并保留。", en: "Press “{Export}” or “{Print}”; a long list has them in its “…” menu. A shared address keeps the filters."}
+    - {zh: "点击“{Weekly and monthly reports}”查看统计表；在“{More}”中可下载“{Summary with points or lights}”。", en: "“{Weekly and monthly reports}” opens a table of statistics. Under “{More}”, you can download the “{Summary with points or lights}”."}
+    - {zh: "查看历史情况时，先在党组织的页面选择“{As of}”日期并点击“{Show}”，再点击该页的“{Ledger}”。", en: "To see a past day, set “{As of}” on the organisation's page and press “{Show}”. Then open its tab “{Ledger}”."}
 
 - code: indicators
   pages: [/indicators/, /summary/]

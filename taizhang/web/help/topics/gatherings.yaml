@@ -8,7 +8,7 @@
     en: "A political birthday is the anniversary of a member's admission. It can be held together at a theme day, and counts once a year for each member. 29 February is observed on the 28th in a common year. Members on probation have none yet. If the day of admission is missing, add it on the member's page."
   steps:
     - {zh: "在[/birthdays/]查看本月名单，点击“{Birthday cards}”打印贺卡。", en: "See the month's names in [/birthdays/], and press “{Birthday cards}” to print cards."}
-    - {zh: "活动结束后点击“{Record a political birthday}”，本月尚未登记的党员已自动选中。", en: "Afterwards press “{Record a political birthday}”. Those of the month who have not had it are already selected."}
+    - {zh: "活动结束后，支部点击“{Record a political birthday}”，本月尚未登记的党员已自动选中。", en: "Afterwards the branch presses “{Record a political birthday}”. Those of the month who have not had it are already selected."}
 - code: committees
   pages: [/committees/, /committees/new/, /committees/decisions/]
   posts: [office, district_office]

@@ -16,8 +16,8 @@
   posts: [office, district_office]
   question: {zh: "如何确定需重点指导的支部？", en: "How do I know which branch needs help?"}
   answer:
-    zh: "首页的“{Organisations that need help}”列出未完成事项较多的党组织，可打开了解原因。红灯且有任务超过期限的，自动列为限期办理的帮扶事项。"
-    en: "“{Organisations that need help}” on the home page lists those with the most unfinished items. Open one to see why. A red light with a missed due day becomes a support task with a deadline."
+    zh: "首页的“{Organisations that need help}”列出未完成事项较多的党组织，可打开了解原因。连续两天红灯且有任务超过期限的，自动列为限期办理的帮扶事项。"
+    en: "“{Organisations that need help}” on the home page lists those with the most unfinished items. Open one to see why. Two red days in a row with a missed due day lead to a support task with a deadline."
   steps:
     - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason."}
     - {zh: "督查须先列入年度计划，对同一党组织的两次督查须满足间隔要求。", en: "Visits must be in the yearly plan, with enough time between two to the same organisation."}
@@ -30,8 +30,8 @@
     zh: 均按生效日期办理，以往台账仍按当时的隶属关系统计。合并、拆分可先预览再确认。
     en: "Every change takes effect on a set date, and earlier ledgers stay where they were. You can preview a merger or a split."
   steps:
-    - {zh: "在[/organizations/]打开上级组织，点击“{Set up an organisation}”。", en: "In [/organizations/], open the organisation above and press “{Set up an organisation}”."}
-    - {zh: "在党组织的班子页点击“{Change the secretary}”，职务、账号和权限一并交接；需管理员办理的事项显示在其首页。", en: "Among the posts of the organisation, press “{Change the secretary}”. Post, account and rights change together. What is left for the administrators appears on their home pages."}
+    - {zh: "在[/organizations/]点击“{Set up an organisation}”，选择上级组织。更名、合并和隶属调整，在该党组织页面的“{Changes}”中办理。", en: "In [/organizations/], press “{Set up an organisation}” and choose the organisation above. To rename, merge or move one, open “{Changes}” on its page."}
+    - {zh: "在党组织的“{Committee and contact}”页点击“{Change the secretary}”，职务、账号和权限一并交接；需管理员办理的事项显示在其首页。", en: "Under “{Committee and contact}” on the organisation's page, press “{Change the secretary}”. Post, account and rights change together. What is left for the administrators appears on their home pages."}
 
 - code: people
   pages: [/people/]
@@ -41,7 +41,7 @@
     zh: "[/people/]中每人只登记一次，按身份证号或姓名识别。电话和身份证号默认仅显示部分，查看完整号码须填写理由，本人可查询查看记录。"
     en: "In [/people/], each person is registered only once and is identified by identity number or name. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has viewed them."
   steps:
-    - {zh: "转接组织关系点击“{Transfer}”，批准不参加活动点击“{Exempt from attending}”，均须填写生效日期。", en: "Use “{Transfer}” to move a membership, and “{Exempt from attending}” for someone who does not have to attend. Enter the date from which each applies."}
+    - {zh: "在党员的页面点击“{Transfer}”办理转接；支部登记介绍信的，经接收支部确认后转入。批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” to move a membership. If a branch enters a letter of introduction, the member moves when the receiving branch confirms it. Press “{Exempt from attending}” for someone who does not have to attend."}
 
 - code: branch-members
   pages: []
@@ -71,7 +71,7 @@
     zh: "[/packs/]列出各项现行制度的要求、条款、来源和示例，并注明是否已核对。已发布的版本不能修改，修订须发布新版本，以往台账仍按原版本执行。“{Editions of regulations}”列出所依据的法规及其是否已修订。"
     en: "[/packs/] shows the rule, clause, source and an example for each institution, and whether it has been checked or is a proposal. A published version is never changed. To change something, publish a new version and set its start date. Earlier ledgers keep the earlier version. “{Editions of regulations}” shows which edition of a regulation each rule follows, and what is outdated."
   steps:
-    - {zh: "点击“{Draft a new version}”，在表中修改频次、宽限期、积分，或增加、停用制度。", en: "Press “{Draft a new version}”, and change frequencies, grace and points in the table, or add and switch off requirements."}
+    - {zh: "{district}级党建办点击“{Draft a new version}”，在表中修改频次、宽限期、积分，或增加、停用制度。", en: "In the {district} office, press “{Draft a new version}”, and change frequencies, grace and points in the table, or add and switch off requirements."}
     - {zh: "核对全年任务的增减，确定生效日期，点击“{Publish}”；生效前可撤回。", en: "Check what it costs in a year, choose the first day and press “{Publish}”. It can be withdrawn until it begins."}
 
 - code: schemes
@@ -92,16 +92,16 @@
   posts: [district_office]
   question: {zh: "每月的任务是否需要人工下达？", en: "Do I have to issue the duties every month?"}
   answer:
-    zh: "不需要。任务于每日夜间自动下达，新成立的党组织当天补发。提前查看或补发可点击“{Issue duties}”，不会重复下达。年中启用的，首次下达后在该页选择已开始任务的处理方式：不计入、视为已完成或要求补录，事后可修改。"
-    en: "No. Duties are issued every night, and to a new organisation on the same day. “{Issue duties}” shows them early or issues missing ones, without duplicates. After the first issue, choose there whether periods that have begun are left out, taken as done on paper, or need records. You can change the choice."
+    zh: "不需要。任务于每日夜间自动下达，新成立的党组织当天补发。提前下达或补发，可在首页点击“{Issue duties}”，不会重复下达。年中启用的，首次下达后在该页选择已开始任务的处理方式：不计入、视为已完成或要求补录，事后可修改。"
+    en: "No. Duties are issued every night, and to a new organisation on the same day. “{Issue duties}” on the home page issues them early or adds missing ones, without duplicates. After the first issue, choose there whether periods that have begun are left out, taken as done on paper, or need records. You can change the choice."
 
 - code: review-meetings
   pages: [/review-meetings/, /panel/, /vote/]
   posts: [secretary, office, district_office]
   question: {zh: "如何召开述职评议会？测评是否匿名？", en: "How do I hold a review meeting, and are the votes really anonymous?"}
   answer:
-    zh: "在[/review-meetings/]召集会议。述职报告根据台账自动起草，由书记修改后提交，提交后不再变动，实行一述一评。测评凭评议码进行，无需登录；系统仅保存票数，不保存姓名、时间和顺序，测评结束前任何人无法查看。"
-    en: "Call it in [/review-meetings/]. Each report is drafted from the ledger. The secretary edits and submits it, and it then cannot change. Each report receives a comment. People vote with the code on their slip and do not sign in. No names, times or order are kept, only the number of votes. No one can see the votes until voting closes."
+    zh: "党建办在[/review-meetings/]召集会议。述职报告根据台账自动起草，由书记修改后提交，提交后不再变动，实行一述一评。测评凭评议码进行，无需登录；系统仅保存票数，不保存姓名、时间和顺序，测评结束前任何人无法查看。"
+    en: "An office calls it in [/review-meetings/]. Each report is drafted from the ledger. The secretary edits and submits it, and it then cannot change. Each report receives a comment. People vote with the code on their slip and do not sign in. No names, times or order are kept, only the number of votes. No one can see the votes until voting closes."
   steps:
     - {zh: "书记点击“{Write the self-report}”，补充存在的问题和下一步打算，再点击“{Submit}”。", en: "Secretary: press “{Write the self-report}”, add the problems and plans that are not in the ledger, then press “{Submit}”."}
     - {zh: "党建办点击“{Add seats}”，已注明所属党组织的评议人不评议本组织；再点击“{Generate and print the codes}”，当场分发。", en: "Office: press “{Add seats}”. A seat that belongs to an organisation does not vote on that organisation. Press “{Generate and print the codes}” and hand them out at the meeting."}
@@ -130,7 +130,7 @@
     en: "A draft or a template can quote every indicator that you may see. A note at the end says what awaits review or is not yet due."
   steps:
     - {zh: "在草稿旁展开“{All other indicators}”，点选一项，或按名称查找，如女党员占比。", en: "Open “{All other indicators}” beside the draft. Choose one, or search for it by name."}
-    - {zh: "插入整张统计表时，在统计页选择草稿，点击“{Insert the table}”。", en: "A whole table comes from the page of statistics: choose the draft, and press “{Insert the table}”."}
+    - {zh: "插入整张统计表时，在[/indicators/]点击“{Insert into a report}”，选择草稿，再点击“{Insert the table}”。", en: "For a whole table, press “{Insert into a report}” in [/indicators/], choose the draft, and press “{Insert the table}”."}
 
 - code: yearly-report
   pages: []
@@ -153,14 +153,14 @@
     en: "Yes. In [/reports/], press “{Document templates}” and choose a type of document. Download the Word template, change it and upload it again. Try it with real records first, and start using it when you are satisfied. The layout follows the national standard automatically."
   steps:
     - {zh: "点击“{Download the Word template}”。双花括号内的数据项须保留，位置可以调整。", en: "Press “{Download the Word template}”. Keep the data fields in double braces. You can move them."}
-    - {zh: "点击“{Upload and try}”查看效果；点击“{Use it from now on}”后，新文稿均使用该模板；点击“{Withdraw}”可恢复原模板。", en: "Press “{Upload and try}” to see the result. Press “{Use it from now on}” to use it for all new documents, or “{Withdraw}” to go back to the earlier text."}
+    - {zh: "点击“{Upload and try}”查看效果；点击“{Use it from now on}”后，新文稿均使用该模板；在“{Versions}”中打开该版，点击“{Withdraw}”可恢复原模板。", en: "Press “{Upload and try}” to see the result. Press “{Use it from now on}” to use it for all new documents. To go back to the earlier text, open the new one under “{Versions}” and press “{Withdraw}”."}
 
 - code: figures
   pages: [/figures/]
   posts: [secretary, office, district_office, leader]
   question: {zh: "在哪里查看各项工作的主要数据？", en: "My leader wants some figures. Where do I find them?"}
   answer:
-    zh: "在[/figures/]查看，可切换单位和日期，点击数字可查看依据。党员人数年报见[/people/]的“{Party statistics}”。"
-    en: "In [/figures/]. You can choose another office or date, and open every number to see what it is based on. The yearly return of member numbers is under “{Party statistics}” in [/people/]."
+    zh: "点击页脚的“{All pages}”，打开[/figures/]，可切换单位和日期，点击数字可查看依据。党员人数年报见[/people/]的“{Party statistics}”。"
+    en: "Press “{All pages}” at the bottom of any page, and open [/figures/]. You can choose another office or date, and open every number to see what it is based on. The yearly return of member numbers is under “{Party statistics}” in [/people/]."
   steps:
     - {zh: "选择日期或单位，点击“{Show}”。", en: "Choose a date or an office and press “{Show}”."}

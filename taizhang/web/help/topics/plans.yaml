@@ -20,4 +20,4 @@
     en: "[/me/] shows the time and place of the next gathering. The branch sees your leave when it records that gathering."
   steps:
     - {zh: "点击“{Ask for leave}”，再选择原因。", en: "Press “{Ask for leave}”, and then a reason."}
-    - {zh: "如需销假，在同一页点击“{I will come after all}”。", en: "If you can come after all, press “{I will come after all}” on the same page."}
+    - {zh: "如需销假，点击“{Leave asked for}”，再点击“{I will come after all}”。", en: "If you can come after all, press “{Leave asked for}”, and then “{I will come after all}”."}

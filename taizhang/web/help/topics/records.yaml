@@ -7,7 +7,7 @@
     zh: 每次活动只登记一次。主题党日同时讲党课、召开党员大会的，一并勾选即可完成多项任务。
     en: "Record each gathering only once. If a theme day also included a Party lecture and a general meeting, tick them all. One record then fulfils several duties."
   steps:
-    - {zh: "在首页点击“{Record a gathering}”或任务后的“{action|Record}”，时间、地点、主持人已按上次预填。", en: "Press “{Record a gathering}” on the home page, or “{action|Record}” next to a duty. The time, place and chair are filled in from last time."}
+    - {zh: "在首页点击“{Record a gathering}”或任务后的“{action|Record}”，核对活动类型和预填的日期、地点、主持人。", en: "Press “{Record a gathering}” on the home page, or “{action|Record}” next to a duty. Check the kinds of gathering and the proposed day, place and chair."}
     - {zh: "名单默认全部到会，只需标记缺席人员并选择原因。", en: "Everyone is marked as present. Select only the people who were absent, then the reason."}
     - {zh: "谈心谈话选择谈话双方，政治生日选择有关党员，党费填写应交、已交金额和未交人员。", en: "For a talk, select the people who talked. For a political birthday, select the member whose birthday it was. For Party dues, enter the amounts due and paid, and select who has not paid."}
     - {zh: "有决议的，填写责任人和期限，审核通过后自动列为任务。", en: "For a decision, enter the person responsible and the deadline. It becomes a duty automatically when the record is approved."}
@@ -29,8 +29,8 @@
   posts: [secretary, recorder]
   question: {zh: "系统如何判定表决是否通过？", en: "How does the system decide whether a vote has passed?"}
   answer:
-    zh: 按制度规定的比例判定：有表决权的党员半数以上到会方可表决，赞成人数超过应到会有表决权党员的半数为通过。页面显示所需人数。
-    en: "It uses the shares set in the rules and compares whole numbers. At least half of the members with voting rights must be present for a vote. To pass, more than half of all expected members with voting rights must vote in favour. The calculation is shown on the page."
+    zh: 按制度规定的比例判定：有表决权的党员半数以上到会方可表决，赞成人数超过应到会有表决权党员的半数为通过。接收预备党员或讨论转正，到会人数须超过半数。页面显示所需人数。
+    en: "It uses the shares set in the rules and compares whole numbers. At least half of the members with voting rights must be present for a vote. To pass, more than half of all expected members with voting rights must vote in favour. To admit or confirm a member, more than half must be present. The calculation is shown on the page."
 
 - code: drafts
   pages: [/records/drafts/]
@@ -40,7 +40,7 @@
     zh: 内容随填随存。断网时暂存于本机，恢复后自动保存；更换电脑后可继续填写。
     en: "Your entries are saved as you type. Without a connection, they stay on your device and are saved when the connection is back. You can also continue on another computer."
   steps:
-    - {zh: "未送审的记录保存在“{My drafts}”中。", en: "Everything you have not submitted is under “{My drafts}”."}
+    - {zh: "最近的草稿列在首页的“{page name|To-do list}”中；搜索“{My drafts}”可查看全部草稿。", en: "Your latest drafts are in the “{page name|To-do list}” on the home page. Search for “{My drafts}” to see them all."}
 
 - code: late-record
   pages: []
@@ -59,7 +59,7 @@
   question: {zh: "记录被退回或送审后发现有误，如何处理？", en: "What if a record is sent back, or I find a mistake after I submit it?"}
   answer:
     zh: "被退回的记录及原因显示在首页，点击“{Revise}”后重新送审，审核人可看到修改之处。尚未审核的可自行“{Withdraw}”。已通过的请上级撤销，相应任务和积分一并撤销。"
-    en: "A returned record is at the top of the home page, with the reason. Press “{Revise}”, correct it and submit it again. The reviewer sees what you changed. You can “{Withdraw}” a record that has not been reviewed yet. If it is approved, ask the office above to undo the approval. This also undoes its duties and points."
+    en: "A returned record is in the to-do list on the home page, with the reason. Press “{Revise}”, correct it and submit it again. The reviewer sees what you changed. You can “{Withdraw}” a record that has not been reviewed yet. If it is approved, ask the office above to undo the approval. This also undoes its duties and points."
   steps:
     - {zh: "活动结束七天后登记的，标注“补录”，不扣分。", en: "Records entered over seven days after the gathering are marked late, but lose no points."}
 
@@ -68,8 +68,8 @@
   posts: [secretary, recorder, office]
   question: {zh: "是否需要上传照片和材料？", en: "Do I have to upload photos or documents?"}
   answer:
-    zh: 不需要。以会议记录和到会名单为依据，照片不作要求，也不加分。自愿上传的照片会自动去除定位和设备信息。
-    en: "No. The minutes and the attendance list are enough. Photos are never required and earn no extra points. If you add photos, their location and device information is removed automatically."
+    zh: 默认不需要，以会议记录和到会名单为依据；{district}级依据文件要求附照片的除外。照片不加分。自愿上传的照片会自动去除定位和设备信息。
+    en: "Not unless the {district} has recorded a document that requires a photo. The minutes and the attendance list are enough, and photos earn no points. If you add photos, their location and device information is removed automatically."
 
 - code: paper
   pages: [/paper/]

@@ -7,10 +7,10 @@
     zh: 单位日常使用的每份 Excel 清单均可建为一本台账，包含栏目、环节和明细，设有期限的环节自动列为任务。
     en: Each list that an office keeps in Excel is a register. It has fields, steps and dated rows. Steps with a deadline become duties.
   steps:
-    - {zh: "在[/registers/]打开台账，点击“{Add an entry}”，或通过“{Import from Excel}”导入现有表格。", en: "Open a register in [/registers/]. Press “{Add an entry}”, or use “{Import from Excel}” to import your existing workbook."}
+    - {zh: "在[/registers/]打开台账，点击“{Add an entry}”；党建办也可通过“{Import from Excel}”导入现有表格。", en: "Open a register in [/registers/]. Press “{Add an entry}”. An office can also use “{Import from Excel}” for an existing workbook."}
     - {zh: "完成一个环节后，打开该事项，在“{Next step}”中登记；需确认的环节经上级确认后生效。", en: "When a step is done, open its entry and enter it under “{Next step}”. A step that needs confirmation counts after the office above has confirmed it."}
-    - {zh: "批量修改可使用“{Edit as a table}”，支持粘贴 Excel 单元格；“{As your workbook}”保留本单位原有的表头、顺序和计量单位。", en: "To change many rows, use “{Edit as a table}”, where you can paste cells from Excel. “{As your workbook}” downloads the list with your own headings, order and units."}
-    - {zh: "在[/registers/]上传现有表格，系统按表头匹配台账；无对应台账的，填写依据文件即可新建。类型、选项和环节在“{Settings of the register}”中修改。", en: "Upload your workbook in [/registers/]: its headings find its register, or it becomes a new one once you name its document. Change types, options and steps under “{Settings of the register}”."}
+    - {zh: "批量修改可使用“{Edit as a table}”，支持粘贴 Excel 单元格；“…”菜单中的“{As your workbook}”保留本单位原有的表头、顺序和计量单位。", en: "To change many rows, use “{Edit as a table}”, where you can paste cells from Excel. In the “…” menu, “{As your workbook}” downloads the list with your own headings, order and units."}
+    - {zh: "党建办可在[/registers/]上传现有表格，系统按表头匹配台账；无对应台账的，由{district}级党建办填写依据文件后新建，并在“{Settings of the register}”中修改类型、选项和环节。", en: "An office can upload a workbook in [/registers/], and its headings find its register. If there is none, the {district} office can name its document to create one, and change types, options and steps under “{Settings of the register}”."}
 
 - code: word-forms
   pages: []
@@ -33,5 +33,5 @@
     zh: 时数由服务站登记，同一时段只记一次。参加志愿服务全凭自愿，不参加不扣分。
     en: The station records your hours. The same time counts once. Volunteering is voluntary, and nobody loses points for not taking part.
   steps:
-    - {zh: "在[/me/]的“其他”栏打开“{My volunteer hours}”，点击“{Get a certificate}”即可打印。", en: "In the last row of [/me/], open “{My volunteer hours}” and press “{Get a certificate}”. You can print it."}
-    - {zh: "任何人都可以扫描证明上的二维码核验，只显示姓氏。", en: "Anyone can check the certificate by scanning it. Only the first character of your name is shown there."}
+    - {zh: "在[/me/]的“{me|Other matters}”栏打开“{My volunteer hours}”，点击“{Get a certificate}”即可打印。", en: "Under “{me|Other matters}” in [/me/], open “{My volunteer hours}” and press “{Get a certificate}”. You can print it."}
+    - {zh: "证明上印有二维码的，任何人均可扫码核验，只显示姓氏；未印的，可凭编号向出具单位核验。", en: "If the certificate has a QR code, anyone can scan it to check it, and sees only the first character of your name. Otherwise the issuing office checks it by its code."}

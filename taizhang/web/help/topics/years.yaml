@@ -4,10 +4,10 @@
   posts: [office, district_office]
   question: {zh: "年底应办理哪些工作？到期的台账如何延续？", en: "What must be done at the end of a year, and how does a register go on?"}
   answer:
-    zh: "均在[/year-end/]办理，首页自12月1日起提醒，直至办结。页面上部为年底到期的台账和制度，下部为审核、考核、定案、报告、归档的进展。其他月份仍可补办。"
-    en: "It is all in [/year-end/]. The home page offers it from 1 December until you have finished. The top lists the registers and rules that end; the bottom shows how far reviewing, assessing, locking, reporting and archiving have come. It can be done late, and the search box finds it all year."
+    zh: "均在[/year-end/]办理，首页自12月1日起提醒，直至办结。页面上部为年底到期的台账和制度，下部为审核、考核、定案、报告、归档的进展。4月至11月菜单中不显示该页，可搜索打开后补办。"
+    en: "It is all in [/year-end/]. The home page offers it from 1 December until you have finished. The top lists the registers and rules that end; the bottom shows how far reviewing, assessing, locking, reporting and archiving have come. It is in the menu from December to March. It can be done later, and the search box finds it all year."
   steps:
-    - {zh: "逐项选择延续、重新开始或“{Let the list end}”，其余可“{Continue all the rest}”。选择有误的可“{Undo}”。", en: "Continue each register, begin it afresh, or press “{Let the list end}”. Then press “{Continue all the rest}”. A mistake can be corrected with “{Undo}”."}
+    - {zh: "{district}级党建办逐项选择延续、重新开始或“{Let the list end}”，其余可“{Continue all the rest}”。选择有误的可“{Undo}”。", en: "The {district} office continues each register, begins it afresh, or presses “{Let the list end}”. It then presses “{Continue all the rest}”. A mistake can be corrected with “{Undo}”."}
     - {zh: "次年依次办理各步骤，考核宜在宽限期满后进行；无需办理的点击“{Leave this step out}”。", en: "In the new year, take the steps in order, and assess once the grace has ended. Press “{Leave this step out}” for one that you do not need."}
     - {zh: "未制定年度考核办法也可定案。定案后，上年未完成的任务不再影响支部灯色。", en: "A year can be locked without a yearly scheme. Its missed duties then no longer count towards a branch's light."}
     - {zh: "归档也可以在组织的“打印件”页点击“{Archive of the year}”，再点击“{Make the archive}”；7天内可下载。", en: "To archive, you can also press “{Archive of the year}” among an organisation's printouts, then “{Make the archive}”. It can be downloaded for seven days."}
@@ -21,9 +21,9 @@
     en: "The duties of the new year are issued automatically, and the roster stays as it is. Record the gatherings that are still missing before the office locks the year."
   steps:
     - {zh: "民主评议结束后，在[/appraisals/]登记结果。", en: "After the appraisal of members, enter its results in [/appraisals/]."}
-    - {zh: "在[/dues/]下载公示表；新年点击“{Assess dues}”。", en: "Download the statement in [/dues/]. In the new year, press “{Assess dues}”."}
+    - {zh: "在[/dues/]下载公示表；新年在该页的“{Members}”中点击“{Assess dues}”。", en: "Download the statement in [/dues/]. In the new year, press “{Assess dues}” under “{Members}” there."}
     - {zh: "在[/scores/]核对得分，如有异议请在异议期内提出。", en: "Check the score in [/scores/], and object in time if it is wrong."}
-    - {zh: "在支部的“打印件”页点击“{Archive of the year}”，下载全年的材料。", en: "On the branch's page of printed papers, press “{Archive of the year}” to download the papers of the whole year."}
+    - {zh: "搜索并打开本支部，依次点击“{Printouts}”“{Archive of the year}”“{Make the archive}”，生成后下载全年的材料。", en: "Find your branch with the search box. Press “{Printouts}”, “{Archive of the year}” and “{Make the archive}”, and download the papers of the whole year."}
 
 - code: own-year
   pages: []
