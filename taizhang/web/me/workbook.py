@@ -14,6 +14,7 @@ from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
+from taizhang.core.language import in_site_language
 from taizhang.core.workbooks import CellWriter, create_workbook
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.rights import ROLES
@@ -32,6 +33,7 @@ from taizhang.domain.preferences.models import SavedFilter
 from taizhang.domain.records.attendance import RecordRequirements
 from taizhang.domain.records.entry import ABSENCE_REASONS
 from taizhang.domain.records.models import Mention
+from taizhang.kernel.errors import N_
 from taizhang.kernel.files import sheet_name
 from taizhang.kernel.origins import Origin
 from taizhang.web.access.outside.registry import name_service
@@ -55,7 +57,7 @@ Rows = Sequence[Sequence[Any]]
 def list_sheets(request: PageRequest) -> Iterator[tuple[str, Sequence[str], Rows]]:
     """Yield the kinds with their headings and rows, each by one query."""
     person, today = request.account.person, request.today
-    because = gettext("by the member")
+    because = in_site_language(N_("by the member"))
     secrets = [(label, reveal_protected_field(person=person, what=what, because=because, by=request.by))
                for what, label in SECRET_ITEMS.items() if getattr(person, what)]  # fmt: skip
     items = [*list_personal_items(person, today), *secrets]

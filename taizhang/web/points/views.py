@@ -11,6 +11,7 @@ from django.urls import reverse as address_of
 from django.utils.http import urlencode
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -157,7 +158,9 @@ def entry_undo(request: PageRequest, key: UUID) -> HttpResponse:
         code="points.unknown",
     )
     point_entry = first_or_refuse(within(request, own_entries), refusal)
-    reverse_entry(entry=point_entry, because=gettext("Withdrawn by the person who entered it."), by=request.by)
+    reverse_entry(
+        entry=point_entry, because=in_site_language(N_("Withdrawn by the person who entered it.")), by=request.by
+    )
     show_message(request, gettext("The entry has been corrected and no longer counts towards the balance."))
     return see_other(f"/points/{key}/")
 

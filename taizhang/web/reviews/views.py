@@ -10,7 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
 from taizhang.core.cache import watch_tables
-from taizhang.core.language import join_sentences
+from taizhang.core.language import in_site_language, join_sentences
 from taizhang.core.statements import prepare
 from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.orgs.kinds import TREE_TABLES
@@ -195,7 +195,9 @@ def reversal(request: PageRequest, number: int) -> HttpResponse:
     if not keys:
         raise record_not_found()
     result = undo_approvals(
-        submission_ids=keys, because=gettext("Withdrawn by the reviewer immediately after approval."), by=request.by
+        submission_ids=keys,
+        because=in_site_language(N_("Withdrawn by the reviewer immediately after approval.")),
+        by=request.by,
     )
     message = ngettext("%(n)s approval has been withdrawn.", "%(n)s approvals have been withdrawn.", result.count) % {
         "n": result.count

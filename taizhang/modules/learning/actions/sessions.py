@@ -4,11 +4,11 @@ from collections.abc import Collection
 from uuid import UUID
 
 from django.db.models import Max, QuerySet
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.language import in_site_language
 from taizhang.domain.duties.late_changes import (
     build_locked_refusal,
     find_later_seal,
@@ -60,7 +60,7 @@ def remove_session(*, session: Session, by: Actor) -> None:
             code="learning.session-needed",
         )
     if (row := _find_current_row(session)) is not None:
-        remove_log_row(row=row, because=gettext("The attendance was corrected."), by=by)
+        remove_log_row(row=row, because=in_site_language(N_("The attendance was corrected.")), by=by)
     if session.held_on >= by.on:
         notify_expected(course, Kind.COURSE_CHANGED, by)
     note(Note("courses.remove-session", course, by, details={"on": session.held_on}))
@@ -132,7 +132,9 @@ def _write_log_row(course: Course, session: Session, people: int, by: Actor) -> 
     if row is None:
         [row] = add_log_rows(entry=course.entry, log=LOG, rows=[row_input], by=by)
     elif str(row.values.get("people")) != str(people):
-        row = correct_log_row(row=row, given=row_input, because=gettext("The attendance was corrected."), by=by)
+        row = correct_log_row(
+            row=row, given=row_input, because=in_site_language(N_("The attendance was corrected.")), by=by
+        )
     if session.log_row is None:
         session.recorded_at = by.at
     session.log_row = row

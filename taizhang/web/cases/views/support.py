@@ -7,6 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.actions.cases import close_case, undo_answer
@@ -60,7 +61,7 @@ def help_request(request: PageRequest, key: UUID) -> HttpResponse:
 @page(RECORD_PERMISSION, methods=("POST",))
 def help_refusal(request: PageRequest, key: UUID) -> HttpResponse:
     """Say that no help is needed."""
-    case = close_case(case=_find_offer(request, key), because=gettext("No help is needed."), by=request.by)
+    case = close_case(case=_find_offer(request, key), because=in_site_language(N_("No help is needed.")), by=request.by)
     undo = reverse("support_taking_back", args=[key])
     show_message(
         request,

@@ -7,7 +7,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
-from taizhang.core.language import join_sentences
+from taizhang.core.language import in_site_language, join_sentences
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waivers import (
@@ -78,7 +78,7 @@ def waiver_withdrawals(request: PageRequest, number: int) -> HttpResponse:
             N_("Open the duty to see its current status."),
             code="duties.unknown",
         )
-    because = gettext("Withdrawn immediately by the person who gave the waiver.")
+    because = in_site_language(N_("Withdrawn immediately by the person who gave the waiver."))
     result = withdraw_waivers(at=at, duty_ids=keys, because=because, by=request.by)
     n = len(result.possible)
     words_ = ngettext("%(n)s waiver has been withdrawn.", "%(n)s waivers have been withdrawn.", n) % {"n": n}

@@ -10,6 +10,7 @@ from django.http import FileResponse, HttpResponse, HttpResponseRedirect
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.inspections.models import Conclusion, Inspector, Picture, Plan, RoundKind, Visit
 from taizhang.domain.inspections.offices import office_names
 from taizhang.domain.inspections.texts import MAX_LENGTHS
@@ -228,7 +229,11 @@ def cancellation(request: PageRequest, key: UUID) -> HttpResponse:
     """Cancel a visit, with a reason; undoing it right after planning needs none."""
     found = find_own_visit(request, key)
     taken_back = UNDO_REASON in request.GET
-    because = gettext("Withdrawn by the person who scheduled it.") if taken_back else request.POST.get("because", "")
+    because = (
+        in_site_language(N_("Withdrawn by the person who scheduled it."))
+        if taken_back
+        else request.POST.get("because", "")
+    )
     cancel_visit(visit=found, because=because, by=request.by)
     show_message(
         request, gettext("The visit has been cancelled."), undo=reverse("inspections:restoration", args=[found.pk])

@@ -10,6 +10,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.views.decorators.debug import sensitive_post_parameters
 
+from taizhang.core.language import in_site_language
 from taizhang.core.retention import MINIMUM_AUDIT_DAYS, RETENTION_RULES, SHORTEST
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -18,6 +19,7 @@ from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.texts import PERSON_ITEMS
 from taizhang.domain.orgs.actions.people import reveal_protected_field, update_person
 from taizhang.domain.orgs.models import Membership
+from taizhang.kernel.errors import N_
 from taizhang.web.me.cards import list_module_sheets
 from taizhang.web.me.forms import CorrectionForm, PhoneForm
 from taizhang.web.me.personal_data import (
@@ -52,7 +54,7 @@ def disclosure(request: PageRequest) -> HttpResponse:
     """Show one masked item of the reader's own; record the disclosure like any other."""
     what: Any = request.POST.get("what", "")
     value = reveal_protected_field(
-        person=request.account.person, what=what, because=gettext("by the member"), by=request.by
+        person=request.account.person, what=what, because=in_site_language(N_("by the member")), by=request.by
     )
     response = render_page(request, "me/data.html", {**_context(request), "opened": what, "value": value or "—"})
     response.headers["Cache-Control"] = "no-store"

@@ -7,12 +7,13 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.orgs.actions.merges import can_undo_merge, merge_people, undo_merge, withdraw_person
 from taizhang.domain.orgs.actions.people import tell_people_apart, update_person
 from taizhang.domain.orgs.merges.likeness import find_namesakes
 from taizhang.domain.orgs.merges.merge import Outcome
 from taizhang.domain.orgs.models import Person, PersonMerge
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 from taizhang.web.orgs.merges.forms import ConfirmationForm, OtherRecordForm
 from taizhang.web.orgs.merges.lookups import (
     EDIT,
@@ -108,7 +109,7 @@ def distinction(request: PageRequest, key: UUID, other: UUID) -> HttpResponse:
 def number_removal(request: PageRequest, key: UUID, other: UUID) -> HttpResponse:
     """Remove a mistyped identity number, so that the record can be merged with the one that has the right number."""
     person, holder = find_record(request, key), find_record(request, other)
-    because = gettext("The identity number was mistyped.")
+    because = in_site_language(N_("The identity number was mistyped."))
     update_person(person=person, changes={"id_number": ""}, because=because, by=request.by)
     return see_other(reverse("person_merge", args=[person.pk, holder.pk]))
 

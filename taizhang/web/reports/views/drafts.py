@@ -8,13 +8,14 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.duties.programmes import find_programme
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import children, placement
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.domain.reports.models import KeyItem, Report
 from taizhang.domain.reports.wording import parse_wording
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.reports.editor import build_texts, find_report_tables
@@ -68,7 +69,7 @@ def report_edit(request: PageRequest, key: UUID) -> HttpResponse:
 @page(WRITE, methods=("POST",))
 def report_refresh(request: PageRequest, key: UUID) -> HttpResponse:
     """Recalculate the numbers of a report that is not signed; a checked one must then be checked again."""
-    because = gettext("The numbers had changed and were counted again.")
+    because = in_site_language(N_("The numbers had changed and were counted again."))
     actions.recount_report(report=find_own_report(request, key), because=because, by=request.by)
     show_message(request, gettext("The numbers have been recalculated from the current records."))
     return see_other(_redirect_to("report", key))

@@ -8,6 +8,7 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.cases.actions.support import offer_help
@@ -321,6 +322,8 @@ def new_recheck(request: PageRequest, key: UUID) -> HttpResponse:
 def recheck_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Take a re-check back, and the finding that came of it."""
     finding = find_office_finding(request, key)
-    undo_recheck(finding=finding, because=gettext("Withdrawn immediately by the person who did it."), by=request.by)
+    undo_recheck(
+        finding=finding, because=in_site_language(N_("Withdrawn immediately by the person who did it.")), by=request.by
+    )
     show_message(request, gettext("The re-check has been withdrawn."))
     return see_other(reverse("findings:finding", args=[key]))

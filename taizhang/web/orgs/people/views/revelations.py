@@ -7,6 +7,7 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.people import (
@@ -63,7 +64,7 @@ def call(request: PageRequest, key: UUID) -> HttpResponse:
     if not person.phone:
         rule, remedy = N_("No telephone number of {name} is stored."), N_("Enter it on the member's page.")
         raise Refused(rule, remedy, code="people.no-phone", name=person.name)
-    because = gettext("Call from the branch secretary")
+    because = in_site_language(N_("Call from the branch secretary"))
     phone = reveal_protected_field(person=person, what="phone", because=because, by=request.by)
     context = {
         "person": person,
