@@ -160,8 +160,7 @@ def _moves_founding(changes: Changes, seal: Seal) -> bool:
         {row["id"] for row in rows if row["founded_on"] >= seal.first_on}
         for rows in _load_versions([Organization], changes)
     )
-    places = Placement.objects.between(seal.first_on, seal.last_on).filter(organization__in=before ^ after)
-    return places.filter(path__contains=f"/{seal.organization.label}/").exists()
+    return seal.select_places().filter(organization__in=before ^ after).exists()
 
 
 def _read_places(rows: Sequence[Columns], seal: Seal) -> Iterator[tuple[object, ...]]:

@@ -20,11 +20,10 @@ from taizhang.core.actor import Actor
 from taizhang.core.yaml_cursor import Cursor, read_file
 from taizhang.core.yaml_syntax import FileRefused
 from taizhang.domain.access.models import Account, Key
-from taizhang.domain.assessments.lock_days import find_known_day
 from taizhang.domain.duties.corrections import describe_corrected_view, describe_correction, is_after_lock
 from taizhang.domain.duties.packfile.definitions import Wording as Words
 from taizhang.domain.duties.packfile.sections import read_wording as words_of
-from taizhang.domain.duties.seals import find_seal
+from taizhang.domain.duties.seals import find_known_day, find_seal
 from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.inspections.models import Letter
 from taizhang.domain.notices.circulars import check_demands
