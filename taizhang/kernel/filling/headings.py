@@ -18,6 +18,7 @@ from taizhang.kernel.tables.units import find_scale, find_unit, is_unit
 from taizhang.kernel.tables.vocabulary import BRACKETS, plain_word, row_words, says_nothing
 
 OF_LINE = re.compile(r"[(（][盖公]章|__")
+MOST_LINES_BELOW_TITLE = 5  # rows between a title and the headings
 
 
 def find_heading_rows(grid: FormGrid, row: int) -> range | None:
@@ -28,7 +29,7 @@ def find_heading_rows(grid: FormGrid, row: int) -> range | None:
     rows = range(row, row + 1)
     while rows.stop in grid.rows and _continues(grid, rows):
         rows = range(row, rows.stop + 1)
-    return rows if given or not _is_line_above(grid, rows) else None
+    return rows if given or not (_is_line_above(grid, rows) or _is_title_with_notes(grid, rows)) else None
 
 
 def heads_indicators(text: str) -> bool:
@@ -104,9 +105,35 @@ def _is_line_above(grid: FormGrid, rows: range) -> bool:
         return True
     if grid.given_roles.get(rows.stop) or not _has_headings(grid, rows.stop):
         return False
-    own, below = (sum(is_label(field.text) for field in grid.list_written(row)) for row in (rows.start, rows.stop))
     is_wider = len(grid.list_written(rows.stop)) > len(grid.list_written(rows.start))
-    return len(rows) == 1 and is_wider and below > own
+    return len(rows) == 1 and is_wider and _count_labels(grid, rows.stop) > _count_labels(grid, rows.start)
+
+
+def _is_title_with_notes(grid: FormGrid, rows: range) -> bool:
+    """Return whether some texts are a title with notes beside it, a few rows above the real headings."""
+    row = rows.start
+    fields = grid.list_written(row)
+    notes = [field.text for field in fields if not _names_form(field.text)]
+    labels = sum(map(is_label, notes))
+    has_title = len(fields) - len(notes) == 1
+    if 2 * labels > len(fields) or any(map(is_number_heading, notes)):
+        return False
+    following = range(max(field.bottom for field in fields) + 1, row + MOST_LINES_BELOW_TITLE + 2)
+    candidates = (other for other in following if _count_labels(grid, other) > labels + 1)
+    head = next((other for other in candidates if _has_headings(grid, other)), None)
+    if head is None or any(map(grid.is_boxed, range(following.start, head))):
+        return False
+    if grid.is_boxed(row):
+        return has_title and head not in rows
+    return has_title or (not labels and grid.is_boxed(head))
+
+
+def _names_form(text: str) -> bool:
+    return is_title(text.removesuffix("》")) and not text.endswith("代表")
+
+
+def _count_labels(grid: FormGrid, row: int) -> int:
+    return sum(is_label(field.text) for field in grid.list_written(row))
 
 
 def _continues(grid: FormGrid, rows: range) -> bool:

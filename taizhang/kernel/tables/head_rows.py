@@ -123,7 +123,7 @@ def _is_title_with_hint(grid: Grid, row: int, counts: Mapping[int, int]) -> bool
     count = len(set(filter(None, grid.own[below])))
     if count <= len(texts) or any(area.top == row and area.bottom >= below for area in grid.merged):
         return False
-    if is_title(texts[0]) and len(texts) <= 3:
+    if is_title(texts[0]) and (len(texts) <= 3 or not any(map(ends_like_heading, texts[1:]))):
         return True
     is_few = 2 * len(texts) <= count and not ends_like_heading(texts[0])
     return is_few and below not in _grow(grid, range(row, row + 1))

@@ -215,3 +215,24 @@ def test_a_form_is_recognised_by_its_headings_alone():
 def test_placeholders_are_dots():
     assert all(map(is_placeholder, ["……", " … ", "......", "。。。"]))
     assert not any(map(is_placeholder, ["", None, 1.0, "等等……", "—"]))
+
+
+@pytest.mark.parametrize("between", ["", " // ", "填报单位： // "])
+@pytest.mark.parametrize(
+    ("line", "title", "boxed"),
+    [
+        ("女党员名册|<|<|内部资料|请勿外传", "女党员名册", True),
+        ("女党员名册|<|<|内部资料|请勿外传", "女党员名册", False),
+        ("附件3|《女党员名册》|内部资料|请勿外传|加盖公章", "《女党员名册》", False),
+        ("预备党员|<|<|内部资料|请勿外传", "预备党员", True),
+    ],
+)
+def test_a_title_with_several_notes_beside_it_is_no_table(line, title, boxed, between):
+    sheet = outline(f"{line} // {between}|序号|姓名|性别|民族|学历| // ||||||", boxed=boxed)
+    assert sheet.title == title
+    assert [table.columns[1].parts for table in sheet.tables] == [("姓名",)]
+
+
+def test_a_heading_that_ends_like_a_title_still_heads_its_table():
+    sheet = outline("|参会名单|缺席原因| // ||| //  // |序号|姓名|性别|民族|学历| // ||||||")
+    assert [len(table.columns) for table in sheet.tables] == [2, 5]

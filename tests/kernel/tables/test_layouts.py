@@ -256,6 +256,12 @@ def test_a_hint_beside_the_title_does_not_make_it_the_headings(title):
     assert (list(table.head.titles), len(table.entries)) == (headings, 2)
 
 
+def test_several_notes_beside_the_title_do_not_make_it_the_headings():
+    headings = ["物资名称", "规格", "数量", "存放地点", "备注"]
+    table = outline(["物资清单", "本月数填入本列", "内部资料", "请勿外传"], headings, ["铁锹", "大", 3, "仓库", "新"])
+    assert (list(table.head.titles), len(table.entries)) == (headings, 1)
+
+
 @pytest.mark.parametrize(("count", "doubtful"), [(60, [2]), (61, [])])
 def test_a_first_row_with_sums_and_ratios_is_asked_about(count, doubtful):
     rows = [["甲厂", 10, 0.5], ["乙厂", 20, 0.8], ["丙厂", 30, 0.3]]
