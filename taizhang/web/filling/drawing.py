@@ -9,6 +9,7 @@ from uuid import UUID
 
 from django.urls import reverse
 from django.utils.translation import gettext
+from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.parts import TYPED, Cell, Column, Line, Part
@@ -25,11 +26,13 @@ from taizhang.kernel.tables.corrections import IMPORT, Role, make_key, name_colu
 from taizhang.web.filling.chips import SourceChips, build_sheet_chip, list_table_chips
 from taizhang.web.orgs.imports.chips import Chip, build_row_chip
 from taizhang.web.orgs.imports.drawing import MOST_CELLS, DrawingState, DrawnCell, DrawnSheet, DrawnTable, TableDrawing
+from taizhang.web.orgs.imports.labels import VALUE_LABELS
 
 WIDE = 8  # columns from which a table needs more than a screen; the chips are wider than those of an import
 CELLS_PER_CHIP = 10  # The chip of a row takes as much markup as so many cells.
 NUMERIC = (Kind.NUMBER, Kind.MONEY, Kind.RATE)
 COLUMN_SUM = re.compile(r"=SUM\(\$?([A-Z]+)\$?\d+:\$?\1\$?\d+\)", re.IGNORECASE)
+ROW_LABELS = {**VALUE_LABELS["row"], Role.LEFT_OUT: _("Left as it is")}
 
 
 def draw_form(
@@ -170,7 +173,9 @@ class FormDrawing(TableDrawing):
     def build_chip(self, number: int, role: str) -> Chip | None:
         """Return the chip of a row of the blank form; an inserted row has none."""
         origin = self._filled.origins[number - 1]
-        return build_row_chip(make_key("row", self._sheet, origin), number, role, self._answers) if origin else None
+        if origin is None:
+            return None
+        return build_row_chip(make_key("row", self._sheet, origin), number, role, self._answers, ROW_LABELS)
 
     def draw_cell(self, place: Place, source: Place) -> DrawnCell:
         """Return a cell with what is filled into it."""

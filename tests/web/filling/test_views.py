@@ -35,6 +35,13 @@ def test_each_number_and_the_total_open_their_members(town):
         assert len(set(re.findall(r'href="/people/([0-9a-f-]{36})/"', office.get(url).text))) == number
 
 
+def test_the_labels_of_rows_speak_of_filling_and_not_of_importing(town):
+    secretary = browser_of(town.secretary)
+    page = secretary.get(send(secretary, blank_form(["姓名", "性别"])).url).text
+    assert "不填写" in page
+    assert "不导入" not in page
+
+
 def test_an_upload_is_its_senders_alone_and_is_no_import(town):
     secretary, district = browser_of(town.secretary), browser_of(town.district_officer)
     url = send(secretary, blank_form(["姓名", "身份证号"], [["王师傅", id_number(2)]])).url

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
 from django.utils.translation import gettext, pgettext
+from django_stubs_ext import StrPromise
 
 from taizhang.core.import_questions import Answers, file_key
 from taizhang.domain.orgs.imports.recording import Record
@@ -52,11 +53,13 @@ class Change:
     is_remembered: bool
 
 
-def build_row_chip(key: str, number: int, role: str, answers: Answers) -> Chip:
-    """Return the chip of a row."""
-    options = list_options(key, role, VALUE_LABELS["row"].items(), answers)
+def build_row_chip(
+    key: str, number: int, role: str, answers: Answers, labels: Mapping[str, StrPromise] = VALUE_LABELS["row"]
+) -> Chip:
+    """Return the chip of a row; `labels` names the roles."""
+    options = list_options(key, role, labels.items(), answers)
     name = gettext("Row %(number)s") % {"number": number}
-    return Chip(name, str(VALUE_LABELS["row"][role]), [("", options)], corrected=bool(answers.get(key)))
+    return Chip(name, str(labels[role]), [("", options)], corrected=bool(answers.get(key)))
 
 
 def build_column_chip(column: Record, answers: Answers) -> Chip:
