@@ -46,7 +46,7 @@ def _pair(surveys: Iterable[PlacedSurvey]) -> Iterator[tuple[PlacedSurvey, Place
 
 def _describe(survey: PlacedSurvey, previous: PlacedSurvey | None) -> FieldValues:
     return {
-        "unit": str(survey.org_short),
+        "unit": str(survey.org_name),
         "kind": str(Audience(survey.audience).label),
         "answers": CountedNumber(f"{survey.ballot.valid:,}", f"{survey}有效答卷", NOUN, (survey.pk,)),
         "rate": _cite_share(survey),

@@ -62,3 +62,10 @@ def test_a_finding_accepted_after_a_day_was_still_open_on_it():
     finding = inspections.closed()
     month = str(Period.containing(finding.raised_at.date(), Period.parse("2018-M05").kind))
     assert told("rectification-list", month, date(2018, 7, 2))[1]["findings.closed"] == "1"
+
+
+@pytest.mark.parametrize("kind", ["supervision-circular", "rectification-list"])
+def test_a_finding_names_its_branch_in_full_because_many_share_a_short_name(kind):
+    finding = inspections.finding(inspections.visited(orgs.branch(name="青禾社区第一支部", short_name="第一支部")))
+    document, _numbers = told(kind, f"{finding.raised_at:%Y-M%m}", date(2018, 7, 2))
+    assert "青禾社区第一支部" in "".join(list_texts(document))

@@ -220,7 +220,7 @@ def _finding_line(row: Any, scope: Scope) -> FieldValues:
     rectification = row.rectification
     return {
         "number": row.number,
-        "unit": row.org_short,
+        "unit": row.org_name,
         "words": row.words,
         "measures": rectification.measures,
         "responsible": rectification.responsible.name if rectification.responsible else "",
