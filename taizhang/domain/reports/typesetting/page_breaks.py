@@ -15,9 +15,9 @@ def is_signed(document: Document) -> bool:
     return bool(document.signed_by) and document.form in (Form.OFFICIAL, Form.LETTER)
 
 
-def signs_below_text(document: Document) -> bool:
-    """Check whether the signature follows the text itself, and not the list of annexes."""
-    return is_signed(document) and not document.annexes
+def has_closing(document: Document) -> bool:
+    """Check whether a signature or a list of annexes follows the text; neither may stand alone on a page."""
+    return is_signed(document) or bool(document.annexes)
 
 
 def is_short(table: Table) -> bool:
@@ -30,7 +30,7 @@ def has_short_rolls(document: Document) -> bool:
     return sum(len(roll.names) for roll in document.rolls) <= SHORT_ROLLS
 
 
-def list_kept(blocks: Sequence[Block], *, before_signature: bool) -> list[bool]:
+def list_kept(blocks: Sequence[Block], *, before_closing: bool) -> list[bool]:
     """Tell for each block whether it stays with what follows: nobody signs a page without text (GB/T 9704, 7.3.5.5)."""
     is_to_sign = [isinstance(block, Paragraph) and bool(LINE_TO_SIGN.search(block.text)) for block in blocks]
-    return [*is_to_sign, before_signature][1:]
+    return [*is_to_sign, before_closing][1:]

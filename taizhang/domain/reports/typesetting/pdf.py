@@ -29,11 +29,11 @@ from taizhang.domain.reports.typesetting.document import (
 )
 from taizhang.domain.reports.typesetting.page import HEITI, allow_breaks, break_title
 from taizhang.domain.reports.typesetting.page_breaks import (
+    has_closing,
     has_short_rolls,
     is_short,
     is_signed,
     list_kept,
-    signs_below_text,
 )
 from taizhang.kernel.names import without_private
 
@@ -174,7 +174,7 @@ def _template_data(document: Document) -> dict[str, Any]:
             for roll in document.rolls
         ],
         "short_rolls": has_short_rolls(document),
-        "blocks": _blocks(document.blocks, before_signature=signs_below_text(document)),
+        "blocks": _blocks(document.blocks, before_closing=has_closing(document)),
         "annexes": [_annex(annex) for annex in document.annexes],
         "signed": is_signed(document),
         "signed_by": document.signed_by,
@@ -202,8 +202,8 @@ def _title(title: str) -> list[str]:
     return [allow_breaks(line, page.TEXT_WIDTH / page.POINT / page.TITLE) for line in break_title(title)]
 
 
-def _blocks(blocks: tuple[Block, ...], *, before_signature: bool = False) -> list[dict[str, Any]]:
-    parts = zip(number_headings(blocks), list_kept(blocks, before_signature=before_signature), strict=True)
+def _blocks(blocks: tuple[Block, ...], *, before_closing: bool = False) -> list[dict[str, Any]]:
+    parts = zip(number_headings(blocks), list_kept(blocks, before_closing=before_closing), strict=True)
     return [_block(block, label) | {"kept": is_kept} for (block, label), is_kept in parts]
 
 

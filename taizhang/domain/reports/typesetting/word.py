@@ -29,11 +29,11 @@ from taizhang.domain.reports.typesetting.document import (
 )
 from taizhang.domain.reports.typesetting.page import break_title, title_width
 from taizhang.domain.reports.typesetting.page_breaks import (
+    has_closing,
     has_short_rolls,
     is_short,
     is_signed,
     list_kept,
-    signs_below_text,
 )
 from taizhang.domain.reports.typesetting.word_styles import (
     FOOTER_DISTANCE,
@@ -71,7 +71,7 @@ def to_docx(document: Document) -> bytes:
     _title(word, document.title)
     if document.addressees:
         _line(word, f"{document.addressees}：", indent=False)
-    _blocks(word, document.blocks, before_signature=signs_below_text(document))
+    _blocks(word, document.blocks, before_closing=has_closing(document))
     _annex_list(word, document)
     _rolls(word, document)
     _signature(word, document)
@@ -211,8 +211,8 @@ def _blank(word: Word, lines: int) -> None:
         _line(word, "", indent=False)
 
 
-def _blocks(word: Word, blocks: tuple[Block, ...], *, before_signature: bool = False) -> None:
-    kept = list_kept(blocks, before_signature=before_signature)
+def _blocks(word: Word, blocks: tuple[Block, ...], *, before_closing: bool = False) -> None:
+    kept = list_kept(blocks, before_closing=before_closing)
     for (block, label), is_kept in zip(number_headings(blocks), kept, strict=True):
         if isinstance(block, Paragraph):
             line = word.add_paragraph(label)
@@ -263,7 +263,7 @@ def _table(word: Word, table: Table, *, is_kept: bool) -> None:
 
 def _annex_list(word: Word, document: Document) -> None:
     if document.annexes:
-        _blank(word, 1)
+        _line(word, "", indent=False).paragraph_format.keep_with_next = True
     many = len(document.annexes) > 1
     for place, annex in enumerate(document.annexes, 1):
         _line(word, ("附件：" if place == 1 else "　　　") + (f"{place}. " if many else "") + annex.title)

@@ -45,3 +45,10 @@ def test_word_is_told_to_keep_the_same_together():
     kept = {line.text for line in word.paragraphs if line.paragraph_format.keep_with_next}
     assert {line.text for line in SIGNING} <= kept
     assert "会议情况。" not in kept
+
+
+def test_the_list_of_annexes_does_not_stand_alone_on_a_page():
+    for lines in range(10, 18):
+        document = paper(Form.BULLETIN, blocks=(Paragraph(("会议情况。",)),) * lines, imprint=None)
+        pages = [leaf.get_textpage().get_text_range() for leaf in pdfium.PdfDocument(to_pdf(document))]
+        assert any("会议情况" in page and "附件：" in page for page in pages), lines
