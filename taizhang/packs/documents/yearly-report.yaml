@@ -40,7 +40,7 @@ text: |
   三、主要做法和成效
   （选填：本年度的主要做法和取得的成效。）
   四、存在的问题
-  （如有）{{duties.organizations_behind}}个党组织共有{{duties.overdue}}项任务逾期未登记，主要涉及以下制度。
+  （如有）本级及所属党组织中，{{duties.organizations_behind}}个党组织共有{{duties.overdue}}项任务逾期未登记，主要涉及以下制度。
   {{gaps.name}}：应完成{{gaps.owed}}项，逾期{{gaps.overdue}}项。
   （如有）有{{duties.waiting}}项任务已经登记，上级党组织尚未审核。
   （如有）有{{findings.overdue}}个问题超过整改期限，尚未销号。
