@@ -9,7 +9,7 @@ mark: 党员积分台账
 title: "{{member.name}}{{period.name}}{{member.points_name}}台账"
 text: |
   所在组织：{{office.name}}。入党日期：{{member.joined}}。
-  截至{{period.known}}，本年{{member.points_name}}{{member.points}}分。{{member.points_note}}
+  截至{{period.known}}，本年{{member.points_name}}{{member.points}}分。{{member.calculation}}{{member.points_note}}
   【表：积分明细】
 tables:
   - name: 积分明细

@@ -4,10 +4,10 @@ name: {zh: 会议纪要, en: Minutes}
 about: {zh: 根据已登记的会议记录生成。, en: "Drawn up from the record of a gathering."}
 of: gathering
 form: minutes
-mark: "{office}会议纪要"
+mark: "{name}会议纪要"
 title: "{{meeting.title}}"
 text: |
-  {{meeting.day}}{{meeting.time}}，{{meeting.chair}}在{{meeting.place}}主持召开会议。{{meeting.people}}
+  {{meeting.day}}{{meeting.time}}，{{meeting.opening}}。{{meeting.people}}
   一、会议议题
   {{topics.text}}
   二、会议内容

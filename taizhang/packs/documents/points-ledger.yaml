@@ -8,7 +8,7 @@ form: bulletin
 mark: 党组织积分台账
 title: "{{office.short}}{{period.name}}积分台账"
 text: |
-  截至{{period.known}}，本年积分{{account.points}}分。
+  截至{{period.known}}，本年积分{{account.points}}分。{{account.calculation}}
   【表：积分明细】
 tables:
   - name: 积分明细

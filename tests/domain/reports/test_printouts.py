@@ -1,11 +1,17 @@
 """Printouts: minutes, sheet, points, roster, dues and the whole year come from records; nobody writes them."""
 
+import re
+from uuid import uuid4
+
 import pytest
 
 from taizhang.domain.orgs.actions.memberships import exempt_person
 from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Ground
+from taizhang.domain.orgs.names import placement
+from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.entry import Absence
+from taizhang.domain.records.models import Activity
 from taizhang.domain.reports.documents import compose_printout, find_kinds, list_kinds
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.domain.reports.typesetting.document import Table
@@ -26,13 +32,13 @@ def branch():
     return found
 
 
-def printed(branch, code: str):
+def printed(branch, code: str, on=records.DAY):
     kind = list_kinds()[code]
     about = {
         Subject.GATHERING: branch.record.pk,
         Subject.MEMBER: Membership.objects.filter(organization=branch.organization).values_list("person", flat=True)[0],
     }.get(kind.of)
-    return compose_printout(kind, branch.organization, YEAR, records.DAY, about)
+    return compose_printout(kind, branch.organization, YEAR, on, about)
 
 
 @pytest.mark.parametrize("code", [code for code, kind in list_kinds().items() if kind.of is not Subject.OFFICE])
@@ -50,6 +56,23 @@ def test_minutes_say_what_was_recorded_and_no_heading_stands_over_nothing(branch
     assert "表决情况" not in said and "会议议定事项" not in said  # none was taken
     assert [roll.label for roll in document.rolls][:1] == ["出席"]
     assert document.signed_by == ""
+
+
+@pytest.mark.parametrize(("place", "words"), [("", "召开会议。"), ("活动室", "在活动室召开会议。")])
+def test_minutes_without_a_chair_name_the_branch_instead(branch, place, words):
+    Activity.objects.filter(pk=branch.record.pk).update(chair=None, place=place)
+    assert placement(branch.organization, records.DAY).name + words in printed(branch, "minutes").blocks[0].text
+
+
+@pytest.mark.parametrize("code", ["member-points", "points-ledger", "year-book"])
+def test_a_total_of_points_is_explained_if_the_entries_do_not_add_up_to_it(branch, code):
+    assert "明细合计" not in "".join(list_texts(printed(branch, code, YEAR.last)))
+    for entry in PointEntry.objects.all():
+        entry.pk = None
+        entry.source_id = uuid4()
+        entry.amount = 500
+        PointEntry.objects.bulk_create([entry])
+    assert re.search("本年明细合计502分.*累计502分，按上限计", "".join(list_texts(printed(branch, code, YEAR.last))))
 
 
 def test_whoever_need_not_come_is_on_no_leave_in_minutes_and_sheet(branch):

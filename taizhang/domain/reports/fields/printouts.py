@@ -20,6 +20,7 @@ from taizhang.domain.records.attendance import NAME_LIST_LABELS, RecordRequireme
 from taizhang.domain.records.models import Activity, Attendance, Presence
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE, FieldGroup, FieldValues, Scope, Subject
 from taizhang.domain.reports.typesetting.document import Roll, format_day
+from taizhang.kernel.points import Balance, Kind
 
 SEPARATOR = "、"
 PRESENCE_LABELS = {Presence.PRESENT: "出席", Presence.LEAVE: "请假", Presence.ABSENT: "缺席"}
@@ -70,13 +71,16 @@ def read_meeting(scope: Scope) -> FieldValues:
     names = {rule.code: rule.name.zh for rule in scope.pack.institutions} if scope.pack else {}
     person_names = _roll_names(scope)
     hours = [f"{at:%H:%M}" for at in (activity.starts_at, activity.ends_at) if at]
+    chair = person_names.get(activity.chair.pk, activity.chair.name) if activity.chair else ""
+    where = f"在{activity.place}" if activity.place else ""
     return {
         "title": activity.title,
         "kinds": SEPARATOR.join(names.get(code, code) for code in activity.institutions),
         "day": format_day(activity.held_on),
         "time": "—".join(hours),
         "place": activity.place or "未填写",
-        "chair": person_names.get(activity.chair.pk, activity.chair.name) if activity.chair else "未填写",
+        "chair": chair or "未填写",
+        "opening": f"{chair}{where}主持召开会议" if chair else f"{scope.place.name}{where}召开会议",
         "recorder": activity.recorded_by_name,
         "expected": str(activity.expected),
         "present": str(activity.present),
@@ -205,7 +209,17 @@ def read_held_activities(scope: Scope) -> Sequence[FieldValues]:
 
 def read_account(scope: Scope) -> FieldValues:
     """Read the points of the organisation."""
-    return {"points": str(organization_balance(scope.place.organization_id, scope.period.last.year, scope.on).total)}
+    balance = organization_balance(scope.place.organization_id, scope.period.last.year, scope.on)
+    return {"points": str(balance.total), "calculation": _explain_total(balance)}
+
+
+def _explain_total(balance: Balance) -> str:
+    """Say how a total arises if base points or limits make it differ from the sum of the printed entries."""
+    base = sum(part.item.amount for part in balance.parts if part.kind is Kind.BASE)
+    posted = sum(part.raw for part in balance.parts) - base
+    if posted == balance.total:
+        return ""
+    return f"本年明细合计{posted}分，按积分规则计算后{balance.words(DOCUMENT_LANGUAGE)}。"
 
 
 def read_point_entries(scope: Scope) -> Sequence[FieldValues]:
@@ -237,6 +251,7 @@ def read_member(scope: Scope) -> FieldValues:
         "name": person.name,
         "joined": format_day(person.joined) if person.joined else "未填写",
         "points": f"{balance.total}",
+        "calculation": _explain_total(balance),
         "points_name": unit,
         "points_note": note,
     }
