@@ -117,8 +117,9 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
     units, calculated = result.units if result else score.units, found.graded
     grade = result.grade if result else calculated.grade if calculated else ""
     is_open = has_links and (result is None or result.assessment.stage not in (Stage.PUBLISHED, Stage.LOCKED))
+    day = found.on if found.live else request.on
     return {
-        "unreviewed": describe_unreviewed(place, found.period, found.scheme, request.on) if is_open else None,
+        "unreviewed": describe_unreviewed(place, found.period, found.scheme, day) if is_open else None,
         "teller": teller,
         "row": teller.row(score),
         "sentence": explain_missing_mark(place, found) if units is None else summarize(score, active_language()),
@@ -303,22 +304,21 @@ def subtree_scores(request: PageRequest) -> HttpResponseBase:
     request.period_end = period.last
     place = find_chosen_or_past(request, VIEW, until=tree_day(request))
     version = find_scheme_version(period, chosen.scheme)
-    with recent_counts(request):
-        summary = summarize_scores(place.path, period, find_shown_day(request, place, period), chosen.scheme)
     scheme = load_scheme(version) if version else None
+    with recent_counts(request):
+        day = find_shown_day(request, place, period)
+        summary = summarize_scores(place.path, period, day, chosen.scheme)
+        is_open = summary is not None and not summary.is_closed
+        unreviewed = describe_unreviewed(place, period, scheme, day) if scheme and is_open else None
     listing = Listing(_("Scores of organisations below"), _table(summary, scheme), "assessments/scores/below.html")
     rows = _find_children(request, place)
     context: dict[str, Any] = {"place": place, "period": period, "found": summary, "words": labels, "asked": chosen}
     context["schemes"] = scheme_tabs(request, find_judging_schemes(period))
     context["head"] = build_head(request, BELOW, place, period)
+    context["unreviewed"] = unreviewed
     if summary is not None and scheme is not None:
         context |= {"spread": grade_distribution(scheme, summary.grades), "chart": trend_chart(summary.trend)}
         context["shared"] = any(band.share for band in scheme.bands)
-        if not summary.is_closed:
-            with recent_counts(request):
-                context["unreviewed"] = describe_unreviewed(
-                    place, period, scheme, find_shown_day(request, place, period)
-                )
     return render_list(request, listing, chosen, rows, options=_options(chosen, place, request.on), context=context)
 
 
