@@ -1,4 +1,4 @@
-"""In Chromium 102, a secretary records an unexcused absence, an officer imports a roster, and a member votes."""
+"""In Chromium 102, a secretary records an absence, an officer imports a roster and edits a report, and a member votes."""
 
 from collections.abc import Iterator
 
@@ -9,12 +9,15 @@ from taizhang.domain.ballots.actions.holding import issue_codes, open_ballot
 from taizhang.domain.ballots.models import Count
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.kernel.ballots import Marks
+from taizhang.kernel.periods import Period
 from tests.browser.chromium_102 import open_chromium_102
 from tests.domain.orgs.imports.offering import BORN, member, workbook
 from tests.factories import ballots
 from tests.factories.orgs import SEED
 from tests.people import PASSWORD
+from tests.web.district import actor
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 DESK, PHONE = {"width": 1280, "height": 800}, {"width": 390, "height": 844}
@@ -95,6 +98,32 @@ def test_a_workbook_is_imported_and_a_row_is_left_out_in_its_chip(district, live
     page.get_by_role("button", name="确认导入1项").click()
     page.get_by_text("有部分内容未导入").wait_for()
     assert Person.objects.filter(born_on=BORN).count() == 2
+
+
+def test_a_number_is_inserted_into_a_report_once_and_survives_joining_two_lines(district, live, old_page):
+    page = old_page
+    author = district.street_officer
+    april = Period.parse("2018-M04")
+    report = draft_report(kind="monthly-report", office=district.street, period=april, by=actor(author))
+    sign_in(page, live, author.username)
+    page.goto(f"{live}/reports/{report.pk}/")
+    page.locator("[contenteditable=true] [data-hint]").last.click()
+    page.keyboard.insert_text("逾期")
+    page.locator(".tz-inserts summary", has_text="制度事项").click()
+    page.get_by_role("button", name="逾期未完成").click()
+    page.keyboard.insert_text("项。")
+    inserted = page.locator("[name=text]").input_value().splitlines()
+
+    line = page.locator("[contenteditable=true] p", has_text="一、总体情况").locator("+ p")
+    assert line.evaluate("line => line.firstChild.matches('[data-field]')")
+    line.evaluate("line => getSelection().collapse(line, 0)")
+    page.keyboard.press("Backspace")
+    joined = page.locator("[name=text]").input_value().splitlines()
+    page.locator("[data-discard]").click()
+
+    assert "逾期〖制度事项·逾期未完成〗项。" in inserted
+    assert len(joined) == len(inserted) - 1
+    assert "".join(joined) == "".join(inserted)
 
 
 def test_a_member_votes_on_a_phone(district, live, old_page):

@@ -1,9 +1,10 @@
 // Typing in the sheet of a report. The browser does the editing, so that input methods and undo work as everywhere;
 // this only copies the result into the form's two fields, in which numbers stand by their names.
+import { NO_WIDTH, elementOf, placeInline, protectChips } from "./report-chips.js";
+
 const NAME = /(〖[^〖〗]+〗)/;
 const TABLE_LINE = new RegExp(`^${document.querySelector("[data-table-line]").dataset.tableLine}$`);
 const BLOCKS = "p, div, li, h1, h2, h3, h4";
-const NO_WIDTH = "\u200b"; // text for the caret to stand in; never saved
 const OWN_TYPE = "application/x-taizhang-report"; // on the clipboard: what was copied here keeps its numbers
 
 const forAll = (selector, change) => document.querySelectorAll(selector).forEach(change);
@@ -41,7 +42,7 @@ export function enhance(form) {
 
   for (const area of areas) {
     makeEditable(area, area === body);
-    area.addEventListener("compositionstart", () => closeLines(area));
+    protectChips(area);
     area.addEventListener("input", () => changed(area));
     area.addEventListener("beforeinput", (event) => refuseFormats(event, area === body));
     area.addEventListener("copy", copy);
@@ -83,8 +84,6 @@ export function enhance(form) {
   if ("unsaved" in form.dataset) markUnsaved();
 }
 
-const elementOf = (node) => (node.nodeType === Node.ELEMENT_NODE ? node : node.parentElement);
-
 // The button that passes a draft on sends what was typed, with the person who is to get it.
 function saveAndPass(event, form) {
   if (!event.submitter?.matches("[data-saves]")) return;
@@ -117,13 +116,6 @@ function decorate(body, headings) {
     if (line.dataset.hint && line.dataset.hint === line.previousElementSibling?.dataset.hint) delete line.dataset.hint;
   }
   for (const button of body.querySelectorAll("[data-remove][hidden]")) button.hidden = false;
-}
-
-// Behind a chip that ends its line, Chrome would leave the first letter of an input method standing.
-function closeLines(area) {
-  for (const chip of area.querySelectorAll("[data-field]")) {
-    if (!chip.nextSibling?.textContent) chip.after(NO_WIDTH);
-  }
 }
 
 function refuseFormats(event, isBody) {
@@ -167,16 +159,6 @@ function insert(node, caret, body) {
   else placeInline(lineOf(node));
   elementOf(getSelection().anchorNode).scrollIntoView({ block: "nearest" });
   return area;
-}
-
-// As a command, so that it can be undone. Without text on both sides, Chrome would put a chip outside its line.
-function placeInline(line) {
-  document.execCommand("insertText", false, NO_WIDTH.repeat(2));
-  const { anchorNode, anchorOffset } = getSelection();
-  getSelection().collapse(anchorNode, anchorOffset - 1);
-  document.execCommand("insertHTML", false, line.innerHTML);
-  const chip = elementOf(getSelection().anchorNode).closest("[data-field]");
-  if (chip) getSelection().collapse(chip.nextSibling, 0);
 }
 
 function placeFigure(figure, body) {
