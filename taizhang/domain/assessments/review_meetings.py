@@ -21,11 +21,14 @@ from taizhang.domain.duties.completion import Completion
 from taizhang.domain.duties.measures import find_counted_duties, grouped
 from taizhang.domain.duties.models import Duty, waived
 from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.duties.seals import find_known_day
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.records.queries import find_gatherings
+from taizhang.domain.reviews.models import has_state
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period, Span
+from taizhang.kernel.workflow import State
 
 VOTE_GRADES = (ReviewGrade.GOOD, ReviewGrade.FAIRLY, ReviewGrade.FAIR, ReviewGrade.POOR)
 FEWEST_VOTES = 3  # with fewer votes, the counts would reveal who voted for what; they are then unknown
@@ -167,9 +170,10 @@ def draw_self_report(organization: Organization, year: int, on: date) -> SelfRep
     place = Placement.objects.filter(organization=organization, starts_on__lte=on).order_by("-starts_on").first()
     if place is None:
         return empty
-    sentences = [*_duties(place.path, days, on), *_gatherings(place.path, days, on)]
+    known_on = find_known_day(place.path, days, on)
+    sentences = [*_duties(place.path, days, known_on), *_gatherings(place.path, days, known_on)]
     if sentences and find_pack(empty.until):  # without rules nothing gives points
-        sentences.append(_points(organization, year, on))
+        sentences.append(_points(organization, year, known_on))
     order = list(SENTENCE_TEXTS)
     return SelfReport(year, on, tuple(sorted(sentences, key=lambda sentence: order.index(sentence.code))))
 
@@ -212,7 +216,8 @@ def _left(code: str, completion: Completion, on: date) -> ReportSentence:
 
 
 def _gatherings(path: str, days: Span, on: date) -> Iterator[ReportSentence]:
-    activities = find_gatherings(days, on).approved().placed(F("held_on")).under(path)
+    approved = find_gatherings(days, on).filter(has_state("submission", [State.APPROVED], on))
+    activities = approved.placed(F("held_on")).under(path)
     if number := activities.count():
         yield ReportSentence("gatherings", {"gatherings": number})
     attendance = activities.order_by().aggregate(expected=Sum("expected"), present=Sum("present"))

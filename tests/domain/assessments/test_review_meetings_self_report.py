@@ -1,12 +1,12 @@
 """The self-report: what the ledger says of a year, as known on a day, each sentence the number of its list."""
 
-from datetime import date
+from datetime import UTC, date, datetime
 
 import pytest
 
 from taizhang.domain.assessments.review_meetings import ReportSentence, draw_self_report, read_self_report
 from taizhang.domain.duties.actions.waivers import waive_duty
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.models import Duty, Seal
 from taizhang.domain.duties.packs import pack_in_force
 from taizhang.domain.orgs.actions.placements import merge_organizations
 from taizhang.domain.orgs.models import Organization
@@ -71,6 +71,25 @@ def test_a_committee_keeps_the_gatherings_and_waivers_of_a_branch_that_was_merge
     merge_organizations(organization=town.first, into=town.second, on=date(2018, 6, 1), because="党员人数不足", by=by)
     values = said(town.community, on=date(2018, 6, 2))
     assert (values["gatherings"], values["waived"]) == ({"gatherings": 1}, {"waived": 1})
+
+
+def test_a_report_about_a_locked_year_leaves_out_what_was_approved_after_the_lock(town):
+    record = gathering(town)
+    later = date(2019, 1, 20)
+    before = said(town.first, on=later)
+    approve_records(
+        submission_ids=[record.submission_id], by=actor(town.street_officer, datetime(2019, 1, 9, tzinfo=UTC))
+    )
+    assert said(town.first, on=later)["gatherings"] == {"gatherings": 1}
+    Seal.objects.create(
+        organization=town.district,
+        first_on=date(2018, 1, 1),
+        last_on=date(2018, 12, 31),
+        categories="ABCD",
+        source_id=town.district.pk,
+        at=datetime(2019, 1, 5, tzinfo=UTC),
+    )
+    assert said(town.first, on=later) == before
 
 
 def test_a_committee_reports_on_all_below_it(town):
