@@ -18,6 +18,7 @@ from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver, met_until_revoked, waived_until_revoked
 from taizhang.domain.records.facts import find_source
 from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import find_gatherings
 from taizhang.kernel.language import localize
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Score, measures
@@ -106,7 +107,7 @@ class ScoreEvidence:
 
     @cached_property
     def _gatherings(self) -> list[EvidenceRow]:
-        activities = Activity.objects.standing_on(self.on).in_period(self.period)
+        activities = find_gatherings(self.period, self.on)
         rows = activities.filter(organization=self.organization_id).order_by("held_on", "pk")
         return [
             EvidenceRow("record", row.pk, row.held_on, f"{row.present}/{row.expected}", title=row.title) for row in rows

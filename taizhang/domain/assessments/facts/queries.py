@@ -57,7 +57,7 @@ from taizhang.domain.inspections.visits.recounts import CONFIRMED_PEOPLE
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
-from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import find_gatherings
 from taizhang.domain.reviews.models import LATE_AFTER, Step
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
@@ -276,7 +276,7 @@ def _counts_of_totals(kind: Kind, totals: IntArray) -> PeriodCounts:
 
 def count_attendance(asked: FactQuery, counts: CountBuilder) -> FoundCounts:
     """Count people present and expected at each month's valid gatherings."""
-    activities = Activity.objects.standing_on(asked.on).in_period(Period.of_year(asked.year))
+    activities = find_gatherings(Period.of_year(asked.year), asked.on)
     grouped = asked.within(activities).order_by().values_list("organization_id", ExtractMonth("held_on"))
     rows = grouped.annotate(came=Sum("present"), awaited=Sum("expected"))
     return {"attendance": (counts.of(Kind.MONTH, rows, known=True),)}

@@ -20,6 +20,7 @@ from taizhang.domain.indicators.places import Area
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.balances import calculate_balances
+from taizhang.domain.records.models import Activity
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
@@ -31,8 +32,9 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)
 MAY, Q2 = Period.parse("2018-M05"), Period.parse("2018-Q2")
 END_OF_MAY, MIDDLE_OF_JUNE = date(2018, 5, 31), date(2018, 6, 15)
-# Heads, attendance, packs and their rules for points, points, marks with visits, votes, recounts, duties, reviews.
-QUERIES = 10
+# Heads, packs for attendance, attendance, packs and their rules for points, points, marks with visits, votes, recounts,
+# duties, reviews. Outside a transaction the packs are cached.
+QUERIES = 11
 
 
 @pytest.fixture
@@ -152,6 +154,13 @@ def test_roll_ups_are_the_means_at_and_below(tree):
         assert sums.marked[place] == len(marked) and sums.units[place] == sum(marked)
         assert sums.mean[place] == (divided(sum(marked), len(marked)) if marked else -1)
     assert sums.marked[0] == 3 and scores.units[0] == -1
+
+
+def test_the_people_whom_paperwork_names_do_not_count_as_attendance():
+    records.branch().approved("L05")
+    Activity.objects.update(institutions=["L13"])
+    fact_table = facts.load("/", 2018, END_OF_MAY)
+    assert fact_table.facts(fact_table.codes.index("B1")).read("attendance", MAY) == Measure(0, 0)
 
 
 def test_attendance_and_points_of_a_gathering():
