@@ -31,6 +31,7 @@ from taizhang.kernel.tables.units import is_unit
 from taizhang.kernel.tables.vocabulary import row_words
 
 WHOLE = re.compile("全(?:[国省市州区县旗镇乡村校局街年]|街道|社区|系统)")
+STATISTIC = re.compile(".{0,4}平均[值数]?|均值|最[高低大小]值?")
 COLUMN_SUM = re.compile(r"=(?:SUM\(|SUBTOTAL\(\d+,)([A-Z]+)\d+:\1\d+\)", re.IGNORECASE)
 
 
@@ -102,6 +103,14 @@ def _leave_room(above: Role, below: Role) -> bool:
     return above is Role.SECTION and below is Role.SECTION
 
 
+def _is_derived(grid: FormGrid, label: Field) -> bool:
+    """Return whether a row is calculated from the others without being their sum: 平均, or 占比 with a formula."""
+    word = bare_word(label.text)
+    if STATISTIC.fullmatch(word):
+        return True
+    return word in row_words("derived") and any(grid.format(label.row, at).formula for at in range(grid.width))
+
+
 class BodyReader:
     """Reads the rows below the headings of a block, and notes their roles in it."""
 
@@ -112,6 +121,7 @@ class BodyReader:
         self._has_rows = False
         self._has_boxes = False
         self._is_closed = False  # by a note or a signature
+        self._derived: list[int] = []  # rows that end a list as a total does, but must get no sums
 
     def read(self) -> int:
         """Read the rows, and return the one in which the next table begins."""
@@ -131,6 +141,7 @@ class BodyReader:
         self._settle_sections(is_last=row not in grid.rows)
         if not self._has_boxes:
             _add_plain_rows(grid, self._block, row)
+        roles.update({derived: Role.LEFT_OUT for derived in self._derived if derived not in grid.given_roles})
         return row
 
     def _settle_sections(self, *, is_last: bool) -> None:
@@ -190,6 +201,9 @@ class BodyReader:
 
     def _guess_by_words(self, row: int, fields: Sequence[Field], words: Sequence[Field]) -> Role:
         first = words[0].text
+        if len(words) == 1 and not self._has_indicators and _is_derived(self._grid, words[0]):
+            self._derived.append(row)
+            return Role.TOTAL
         is_group = find_level(first) is not None or is_numeral(fields[0].text) or names_group(first)
         is_figure = (self._has_indicators and is_quantity(first)) or AMONG.match(
             self._grid.text(row + 1, words[0].column)

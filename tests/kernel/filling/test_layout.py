@@ -236,3 +236,10 @@ def test_a_title_with_several_notes_beside_it_is_no_table(line, title, boxed, be
 def test_a_heading_that_ends_like_a_title_still_heads_its_table():
     sheet = outline("|参会名单|缺席原因| // ||| //  // |序号|姓名|性别|民族|学历| // ||||||")
     assert [len(table.columns) for table in sheet.tables] == [2, 5]
+
+
+@with_and_without_borders
+@pytest.mark.parametrize("last", ["平均||=SUM(C2:C3)/2", "全区平均||", "最高||=MAX(C2:C3)", "占比||=C2/C3"])
+def test_a_row_that_is_derived_from_the_list_gets_neither_a_record_nor_a_sum(last, boxed):
+    sheet = outline(f"|序号|支部名称|党员总数| // |||| // |||| // |{last}|", boxed=boxed)
+    assert spell_roles(sheet) == "HDDx"
