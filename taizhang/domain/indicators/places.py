@@ -24,6 +24,7 @@ LISTED_COLUMNS = (
     "name",
     "short_name",
     "kind",
+    "category",
     "starts_on",
     "ends_on",
     "organization__code",

@@ -23,6 +23,7 @@ from taizhang.domain.indicators.query import (
 )
 from taizhang.domain.indicators.terms import AMONG, Term, build_misfit_refusal
 from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Span
@@ -237,9 +238,16 @@ def _fill(rows: list[TableRow], calculation: Calculation, comparison: str) -> No
 def _is_optional(row: TableRow, query: Query, viewer: Viewer) -> bool:
     """Check whether a row is shown only if something was counted in it."""
     if row.place:
-        return not row.place.holds(min(query.days.last, viewer.on))
+        is_excluded = all(_excludes_branch(term, row.place) for term in query.terms)
+        return is_excluded or not row.place.holds(min(query.days.last, viewer.on))
     dimension = query.terms[0].subject.find_dimension(query.by)
     return row.key in (OWN, REST) or bool(dimension and dimension.missing and dimension.missing.code == row.key)
+
+
+def _excludes_branch(term: Term, place: Placement) -> bool:
+    """Check whether a place is a branch, and a term is only about other categories of organisations."""
+    chosen = (part.condition.code.split(EITHER) for part in term.filters if part.dimension.code == "category")
+    return place.kind in BRANCHES and any(f"org_{place.category.lower()}" not in codes for codes in chosen)
 
 
 def _attribute(note: Note, name: str) -> Note:

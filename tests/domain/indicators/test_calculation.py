@@ -13,7 +13,7 @@ from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.indicators.query import Query, find_earlier, format_days, parse_days
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.placements import move_organization
-from taizhang.domain.orgs.models import Person
+from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.errors import Refused
 from tests.web.district import actor, district, gathering
@@ -77,6 +77,15 @@ def test_a_year_says_that_its_records_begin_later_and_that_it_is_running(town):
         "记录自2018年4月1日开始，此前的数据不完整。",
         "本期尚未结束，数据截至2018年5月31日。",
     ]
+
+
+def test_a_table_about_one_category_lists_only_its_branches(town):
+    Placement.objects.filter(kind="branch").update(category="A")
+    town.second.placements.update(category="B")
+    rural = build(town.community, "gatherings.attendance+org_b", by="branches")
+    mixed = build(town.community, "gatherings.attendance+org_b gatherings.held", by="branches")
+    assert [row.key for row in rural.rows] == [town.second.code]
+    assert {town.first.code, town.second.code} <= {row.key for row in mixed.rows}
 
 
 def test_a_rate_says_what_awaits_review(town):
