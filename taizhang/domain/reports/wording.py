@@ -47,7 +47,7 @@ SILENT_AT_ZERO = re.compile(  # of these, “，免办0项” tells nothing
     r"\.waived$|^(movements|organizations)\.\w+$|^findings\.(closed|open|overdue)$"
     r"|^visits\.(organizations|random|unannounced)$|^membership\.probationary$"
 )
-NONE_OF_THEM = re.compile(r"（其中[^，。；：（）]*$"), re.compile(r"[项次个名]）")  # nor does “（其中逾期0项）”
+NONE_OF_THEM = re.compile(r"（其中[^，。；：（）]*$"), re.compile(r"[项次个名]）")  # nor does “（其中…0项）”
 UNIT_WORD = re.compile(r"^(人次|学时|[项次个名人场元分岁])(?=[，。；、]|$)")
 LINE_NUMBER = re.compile(r"\[\d+\]")
 LONGEST_KEY = 80  # of a citation

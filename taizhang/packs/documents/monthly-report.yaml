@@ -14,7 +14,7 @@ title: "{{office.short}}{{period.name}}基层党建工作情况"
 text: |
   统计范围：{{start.text}}
   一、总体情况
-  {{period.name}}，{{office.short}}各级党组织应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}；按期完成{{duties.on_time}}项，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
+  {{period.name}}，{{office.short}}各级党组织应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期且未说明原因的{{duties.overdue}}项），完成率{{duties.rate}}；按期完成{{duties.on_time}}项，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
   本月开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次，到会率{{gatherings.attendance}}。
   {{charts.completion}}
   二、各项制度完成情况
@@ -27,7 +27,7 @@ text: |
   五、近期活动
   （选填：点击“挑选事例”从记录中选用，也可自行撰写。）
   六、存在问题
-  （如有）有{{duties.overdue}}项任务已过期限，仍未登记，主要涉及以下制度。
+  （如有）有{{duties.overdue}}项任务已过期限，仍未登记，也未说明原因，主要涉及以下制度。
   {{gaps.name}}：应完成{{gaps.owed}}项，逾期{{gaps.overdue}}项。
   （如有）有{{duties.waiting}}项任务已经登记，上级党组织尚未审核。
   （选填：本月工作中的不足和原因。）

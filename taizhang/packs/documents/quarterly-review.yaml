@@ -11,7 +11,7 @@ title: "{{office.short}}{{period.name}}基层党建集中点评"
 text: |
   统计范围：{{start.text}}
   一、总体情况
-  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
+  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期且未说明原因的{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
   {{charts.completion}}
   二、各项制度
   【表：按制度统计】
@@ -22,7 +22,7 @@ text: |
   【表：观摩点评】
   【表：观摩发现的问题】
   五、存在问题
-  （如有）有{{duties.overdue}}项任务已过期限，仍未登记，主要涉及以下制度。
+  （如有）有{{duties.overdue}}项任务已过期限，仍未登记，也未说明原因，主要涉及以下制度。
   {{gaps.name}}：应完成{{gaps.owed}}项，逾期{{gaps.overdue}}项。
   （如有）有{{duties.waiting}}项任务已经登记，上级党组织尚未审核。
 tables:

@@ -11,7 +11,7 @@ longest: 1500
 title: "{{office.short}}{{period.name}}党建工作例会点评单"
 text: |
   一、上月情况
-  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。
+  {{period.name}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期且未说明原因的{{duties.overdue}}项），完成率{{duties.rate}}。
   二、各单位情况
   以下按隶属次序排列，不作排名。
   【表：各单位情况】

@@ -11,7 +11,7 @@ title: "{{office.short}}{{period.name}}基层党建工作动态"
 text: |
   一、本周进展
   本周开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次。
-  （如有）本周应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项）。
+  （如有）本周应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期且未说明原因的{{duties.overdue}}项）。
   【表：本周到期事项】
   二、近期活动
   {{latest.day}}，{{latest.organization}}：{{latest.title}}。

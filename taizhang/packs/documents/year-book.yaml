@@ -10,7 +10,7 @@ title: "{{office.short}}{{period.name}}组织生活台账"
 text: |
   统计范围：{{start.text}}
   一、基本情况
-  截至{{period.known}}，共有党员{{membership.all}}名。{{counted.days}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}。本年积分{{account.points}}分。{{account.calculation}}
+  截至{{period.known}}，共有党员{{membership.all}}名。{{counted.days}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期且未说明原因的{{duties.overdue}}项），完成率{{duties.rate}}。本年积分{{account.points}}分。{{account.calculation}}
   二、各项制度任务
   【表：按制度统计】
   三、组织生活记录

@@ -21,7 +21,7 @@ text: |
   （如有）另有{{movements.entered}}名原有党员于本年录入系统，不计为转入。
   二、主要工作情况
   （一）制度落实和组织生活
-  （如有）各级党组织{{counted.days}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
+  （如有）各级党组织{{counted.days}}应完成任务{{duties.owed}}项，已完成{{duties.met}}项，待审核{{duties.waiting}}项，未登记{{duties.unrecorded}}项（其中逾期且未说明原因的{{duties.overdue}}项），完成率{{duties.rate}}，按期率{{duties.on_time_rate}}，免办{{duties.waived}}项。
   （如有）{{counted.days}}开展各类活动{{gatherings.held}}场，到会{{gatherings.present}}人次，到会率{{gatherings.attendance}}。
   【表：各项制度完成情况】
   （二）党员教育培训
@@ -40,7 +40,7 @@ text: |
   三、主要做法和成效
   （选填：本年度的主要做法和取得的成效。）
   四、存在的问题
-  （如有）本级及所属党组织中，{{duties.organizations_behind}}个党组织共有{{duties.overdue}}项任务逾期未登记，主要涉及以下制度。
+  （如有）本级及所属党组织中，{{duties.organizations_behind}}个党组织共有{{duties.overdue}}项任务逾期未登记，也未说明原因，主要涉及以下制度。
   {{gaps.name}}：应完成{{gaps.owed}}项，逾期{{gaps.overdue}}项。
   （如有）有{{duties.waiting}}项任务已经登记，上级党组织尚未审核。
   （如有）有{{findings.overdue}}个问题超过整改期限，尚未销号。
