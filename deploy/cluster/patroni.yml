@@ -48,7 +48,7 @@ bootstrap:
 postgresql:
   listen: 192.0.2.21:5432
   connect_address: 192.0.2.21:5432
-  bin_dir: /usr/lib/postgresql/15/bin
+  bin_dir: /usr/lib/postgresql/17/bin
   data_dir: /var/lib/postgresql/taizhang
   pgpass: /var/lib/postgresql/taizhang.pgpass
   use_unix_socket: true

@@ -40,6 +40,12 @@ def test_both_guides_to_several_machines_have_the_same_commands():
     assert re.findall(r"(?m)^    .+", english) == re.findall(r"(?m)^    .+", chinese)
 
 
+def test_the_guide_installs_and_restores_with_the_postgresql_that_patroni_starts():
+    [version] = re.findall(r"bin_dir: /usr/lib/postgresql/(\d+)/bin", (CLUSTER / "patroni.yml").read_text())
+    named = re.findall(r"(?:postgresql[-/]|pg_dropcluster --stop )(\d+)", read_page("several-machines.md"))
+    assert set(named) == {version}
+
+
 @pytest.mark.parametrize("page", ["sizing.md", "sizing.zh-CN.md"])
 def test_the_database_admits_the_connections_of_a_city(page):
     needed = DISTRICTS * MACHINES_OF_A_DISTRICT * (9 * int(read_setting("TAIZHANG_WORKERS")) + 10)

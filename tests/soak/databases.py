@@ -10,7 +10,6 @@ import yaml
 from tests.soak.load import open_session
 from tests.soak.machines import PATIENCE, PORTS, Machine, wait_for
 
-PROGRAMS = Path("/usr/lib/postgresql/15/bin")
 PGBACKREST = ("pgbackrest", "--stanza=taizhang")
 
 
@@ -27,6 +26,8 @@ class DatabaseMachine(Machine):
         for section in (patroni["restapi"], patroni["postgresql"]):
             section |= {name: self._readdress(section[name]) for name in ("listen", "connect_address")}
         patroni["postgresql"]["parameters"]["shared_buffers"] = "64MB"
+        self.programs = find_programs(Path(patroni["postgresql"]["bin_dir"]))
+        patroni["postgresql"]["bin_dir"] = str(self.programs)
         (self.folder / "patroni.yml").write_text(yaml.safe_dump(patroni))
         (self.folder / "pgbackrest.conf").write_text(self.read_shipped("cluster/pgbackrest.conf"))
         etcd = self.read_variables("cluster/etcd.env")
@@ -46,7 +47,7 @@ class DatabaseMachine(Machine):
 
     def query(self, statements: str, database: str = "taizhang") -> list[str]:
         """Run SQL as the superuser, and return one line for each row."""
-        command = (PROGRAMS / "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", self.folder, "-p", str(PORTS[5432]))
+        command = (self.programs / "psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", self.folder, "-p", str(PORTS[5432]))
         return self.run(*command, database, typed=f"SET search_path = erqi; {statements}").splitlines()
 
     def list_processes(self) -> list[psutil.Process]:
@@ -77,6 +78,7 @@ class Cluster:
             machine.install()
             machine.start("etcd", "etcd")
         self._start_patroni()
+        print(f"  They run the PostgreSQL in {self.leader.programs}.")
         self.leader.run(*PGBACKREST, "stanza-create")
         self.leader.query(self.leader.read_shipped("cluster/database.sql"), "postgres")
 
@@ -103,7 +105,7 @@ class Cluster:
         for machine in self.machines:
             shutil.rmtree(machine.data)
         first.run(*PGBACKREST, "--type=time", f"--target={moment}", "--target-action=promote", "restore")
-        pg_ctl = (PROGRAMS / "pg_ctl", "-D", first.data, "-t", str(PATIENCE))
+        pg_ctl = (first.programs / "pg_ctl", "-D", first.data, "-t", str(PATIENCE))
         first.run(*pg_ctl, "-l", "recovery.log", "-o", "-c listen_addresses=", "start")
         wait_for("the end of the recovery", lambda: first.query("SELECT pg_is_in_recovery()") == ["f"])
         first.query("ALTER SYSTEM RESET ALL")
@@ -117,3 +119,9 @@ class Cluster:
         for machine in others:
             machine.start_patroni()
         self.wait_for_replicas()
+
+
+def find_programs(shipped: Path) -> Path:
+    """Return the folder of the guide's PostgreSQL or, on another release of Debian, that of the newest one."""
+    installed = [initdb.parent for initdb in shipped.parents[1].glob("*/bin/initdb")]
+    return shipped if shipped in installed else max(installed, key=lambda folder: float(folder.parent.name))
