@@ -294,7 +294,6 @@
   - test_vectors.py
   - test_the_talk_is_due_a_month_after_the_application
 'Not applicable: 100 − 8 − 4 = 88, all else full is 100.00':
-  - test_a_branch_without_committee_and_groups_still_reaches_a_hundred
   - test_a_branch_without_committee_and_groups_is_not_punished_for_them
 'Lights: 0–2, 3–6, 7 and more':
   - test_lights_of_qimen
