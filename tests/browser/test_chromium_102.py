@@ -1,4 +1,4 @@
-"""In Chromium 102, a secretary records an absence, an officer imports a roster and edits a report, and a member votes."""
+"""In Chromium 102, users record an absence, import a roster, edit a report and vote."""
 
 from collections.abc import Iterator
 
