@@ -5,8 +5,8 @@
   posts: [secretary, recorder, office, district_office, leader, member, system_admin, security_admin, audit_admin]
   question: {zh: "如何使用首页？", en: "How do I use the home page?"}
   answer:
-    zh: 首页按岗位显示当前应办理的工作。兼任多个岗位的，可在页面上方切换。
-    en: "The home page shows the current work of your post. If you have several posts, switch between them at the top."
+    zh: 首页按岗位显示当前应办理的工作。兼任多个岗位的，可在页面上方切换。没有岗位的党员，首页即本人页面。
+    en: "The home page shows the current work of your post. If you have several posts, switch between them at the top. A member without a post starts on their own page."
   steps:
     - {zh: "“{page name|To-do list}”列出已逾期、办理中和两周内到期的事项，其余折叠在下方。", en: "“{page name|To-do list}” lists what is overdue, begun or due within two weeks. The rest is folded below it."}
     - {zh: "顶栏数字为待办事项数。告知类消息不计入，可在“{Notices}”中查看。", en: "The number in the top bar counts that list. Messages that only inform you are not counted; read them under “{Notices}”."}
@@ -89,8 +89,8 @@
   posts: [member, secretary]
   question: {zh: "如何查看我的积分、出席情况和信息被查看记录？", en: "Where do I find my points, my attendance and who can see my data?"}
   answer:
-    zh: "在[/me/]及其“{me|Other matters}”栏中，可查看积分明细、本年出席情况、系统保存的本人信息，以及完整号码的查看人和理由。"
-    en: "It is all in [/me/] or under “{me|Other matters}” there: where your points came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why."
+    zh: "在[/me/]及其“{me|Other matters}”栏中，可查看积分明细、本年出席情况、系统保存的本人信息，以及完整号码的查看人和理由。该页可从右上角的个人菜单进入。"
+    en: "It is all in [/me/] or under “{me|Other matters}” there: where your points came from, how many gatherings you attended this year, what the system stores about you, and who viewed your hidden numbers and why. Your own menu at the top right leads there."
   steps:
     - {zh: "电话变更的，点击“{Change my number}”，保存后立即生效。", en: "If you have a new number, press “{Change my number}”. It applies as soon as you save."}
     - {zh: "信息有误的，点击“{Correct my data}”提出申请，或联系支部书记更正。", en: "If something is wrong, press “{Correct my data}”, or ask your branch secretary to correct it."}

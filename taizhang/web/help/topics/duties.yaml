@@ -26,7 +26,7 @@
     zh: 灯色按当前未完成事项数确定，默认两项以内为绿灯，三至六项为黄灯，七项及以上为红灯。灯色仅作提醒，不是考核结果；上级比支部晚一天看到。
     en: "They show how many items are unfinished at the moment. By default, up to two is green, three to six is yellow, and more is red. The colour is a reminder and an offer of help, not an assessment result. The branch sees it first; the office above sees it a day later."
   steps:
-    - {zh: "点击“{How it is calculated}”可查看计入的事项。已送审或已说明原因的不计入支部；审核超时的计入上级。", en: "“{How it is calculated}” lists the items that the light counts. Items that you have submitted, or have said can no longer be done, do not count against the branch. If they wait too long, they count against the office above."}
+    - {zh: "点击“{How it is calculated}”可查看计入的事项。已送审或已说明原因的不计入支部；审核超时的计入上级。距到期超过两周的任务暂不计入。", en: "“{How it is calculated}” lists the items that the light counts. Items that you have submitted, or have said can no longer be done, do not count against the branch. If they wait too long, they count against the office above. Duties that are due in more than two weeks do not count yet."}
     - {zh: "连续两天红灯且有任务超过期限的，自动列为上级的帮扶事项，不扣分。", en: "Two red days in a row with a missed due day lead to a support task for the office above. It costs no points."}
 
 - code: points
@@ -57,12 +57,12 @@
   posts: [secretary, office, district_office, leader]
   question: {zh: "如何查询、导出、打印台账？", en: "How do I search, export and print the ledger?"}
   answer:
-    zh: "在[/ledger/]按党组织、时间、制度和状态筛选，合计、明细和导出的表格口径一致。"
-    en: "In [/ledger/], choose the organisation, period, institution and status. Totals, rows and exports show the same data."
+    zh: "在[/ledger/]按党组织、时间、制度和状态筛选，合计、明细和导出的表格口径一致。“{Progress table}”按月列出完成情况。"
+    en: "In [/ledger/], filters apply to totals, rows and exports alike. “{Progress table}” shows each month."
   steps:
-    - {zh: "结果可“{Export}”或“{Print}”，较长的列表在“…”菜单中操作；分享网址时，筛选条件一并保留。", en: "Press “{Export}” or “{Print}”; a long list has them in its “…” menu. A shared address keeps the filters."}
-    - {zh: "点击“{Weekly and monthly reports}”查看统计表；在“{More}”中可下载“{Summary with points or lights}”。", en: "“{Weekly and monthly reports}” opens a table of statistics. Under “{More}”, you can download the “{Summary with points or lights}”."}
-    - {zh: "查看历史情况时，先在党组织的页面选择“{As of}”日期并点击“{Show}”，再点击该页的“{Ledger}”。", en: "To see a past day, set “{As of}” on the organisation's page and press “{Show}”. Then open its tab “{Ledger}”."}
+    - {zh: "结果可“{Export}”或“{Print}”，较长的列表在“…”菜单中操作；分享网址时，筛选条件一并保留。", en: "Press “{Export}” or “{Print}” (under “…” in a long list). A shared address keeps the filters."}
+    - {zh: "点击“{Weekly and monthly reports}”可查看相应的统计表。", en: "“{Weekly and monthly reports}” opens a table of statistics."}
+    - {zh: "查看历史情况时，先在党组织的页面选择“{As of}”日期并点击“{Show}”，再点击该页的“{Ledger}”。", en: "For a past day, set “{As of}” on the organisation's page, and press “{Show}” and “{Ledger}”."}
 
 - code: indicators
   pages: [/indicators/, /summary/]
@@ -92,8 +92,8 @@
   posts: [secretary, office, district_office, leader]
   question: {zh: "考核得分如何计算？能否提出异议？", en: "How is a score calculated, and can we object to it?"}
   answer:
-    zh: "在[/scores/]选择考核期，点击“{How the score was calculated}”可逐层查看任务、记录、免办和评分理由。尚无数据的不按零分计，不适用的不参与计分；汇总前均为暂计得分。"
-    en: "Choose the period in [/scores/]. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
+    zh: "在[/scores/]选择考核期（查看下级的，先打开该党组织），在“{How the score was calculated}”中可逐层查看任务、记录、免办和评分理由。尚无数据的不按零分计，不适用的不参与计分；汇总前均为暂计得分。"
+    en: "Choose the period in [/scores/], or open an organisation below yours there. “{How the score was calculated}” opens it level by level, down to the duty, record, waiver or mark with a written reason. Missing data does not count as zero, and anything that does not apply is not counted in the total. All scores are provisional until the period is closed."
   steps:
     - {zh: "“{What would change the grade}”列出完成后可提升等次的事项及其分值。", en: "“{What would change the grade}” lists what you can still do to reach a higher grade, and how many points each item would bring."}
     - {zh: "公示期内可点击“{Object}”，写明异议事项和理由，由未参与相关评分的人员书面答复。", en: "During the preview, press “{Object}” and say which part is wrong and why. Someone who gave none of these marks will answer in writing."}

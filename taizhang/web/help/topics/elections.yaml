@@ -7,7 +7,7 @@
     zh: 届满前6个月，首页予以提醒。到会人数不少于应到会人数的五分之四方可选举，得票超过应到会人数的半数方可当选；票数相等或当选人数不足时，系统列出下一轮候选人。报送结果时自动生成会议记录，无需另行登记。新旧职务于上级确认当天交接。
     en: "Your home page reminds you six months ahead. Four fifths of those entitled must be present, and a candidate needs the votes of more than half of all entitled. After a tie, or if too few are elected, the next round is set up for you. The meeting is entered once: submitting the result records it. The elected members take over the posts on the day the office above confirms."
   steps:
-    - {zh: "在[/elections/]点击“{Prepare the election}”，核对应到会人员，勾选候选人，打印选票。", en: "In [/elections/], press “{Prepare the election}”, check who counts, tick the candidates and print the papers."}
+    - {zh: "换届的党组织在[/elections/]点击“{Prepare the election}”，核对应到会人员，勾选候选人，打印选票。", en: "In the organisation that elects, open [/elections/], press “{Prepare the election}”, check who counts, tick the candidates and print the papers."}
     - {zh: "当天先“{Call the roll}”，再“{Enter the count}”，也可以整轮改用手机投票。监票人和计票人必须到会。计票后可“{Show the result in the room}”。", en: "On the day, press “{Call the roll}” and then “{Enter the count}”, or hold the whole round on phones. Scrutineers and tellers must be present. After the count, press “{Show the result in the room}”."}
     - {zh: "用手机投票时，一人打印投票码，由不是候选人的另一人（记录员、监票人或上级）点击“{Open the voting on phones}”并结束投票。没有第二人时，请用纸质选票。", en: "On phones, one person prints the codes. Another who is no candidate (a recorder, a scrutineer or the office above) presses “{Open the voting on phones}” and ends the voting. Without a second person, vote on paper."}
     - {zh: "填写委员分工，点击“{Submit the result}”。", en: "Enter the posts and press “{Submit the result}”."}

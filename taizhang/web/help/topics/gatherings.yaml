@@ -17,5 +17,5 @@
     zh: 每次会议只登记一次，按类别和年度自动编号。议定事项明确责任单位和期限后，即列为该单位的任务；未办结的自动列入同类会议的下次议程。议程和纪要可下载为Word或PDF文件。
     en: "A meeting is entered once, and numbered within its series and year. A decision names who carries it out and by when, and becomes a duty that this organisation closes. What is still open goes onto the next agenda of the series. Agenda and minutes can be downloaded for Word or as PDF."
   steps:
-    - {zh: "在[/committees/]点击“{Plan a meeting}”。", en: "In [/committees/], press “{Plan a meeting}”."}
+    - {zh: "在[/committees/]点击“{Plan a meeting}”。菜单中没有该页的，从页脚的“{All pages}”进入。", en: "In [/committees/], press “{Plan a meeting}”. If your menu does not show that page, find it under “{All pages}” at the bottom."}
     - {zh: "会后点击“{It was held}”，填写会议内容，逐条登记议定事项。", en: "Afterwards press “{It was held}”, write the minutes and enter each decision."}

@@ -4,8 +4,8 @@
   posts: [office, district_office]
   question: {zh: "如何审核记录？能否批量审核？", en: "How do I review records, and can I review several at once?"}
   answer:
-    zh: "[/reviews/]按送审先后排列。记录旁列出对应任务和佐证材料，修改之处均有标记。不能审核本人送审的记录。"
-    en: "[/reviews/] lists the oldest records first. Beside each are its duties and evidence, and changes are marked. You cannot review what you submitted yourself."
+    zh: "[/reviews/]按送审先后排列。打开记录可查看对应任务和佐证材料，修改之处均有标记。不能审核本人送审的记录。"
+    en: "[/reviews/] lists the oldest records first. Open one to see its duties, evidence and changes. You cannot review what you submitted yourself."
   steps:
     - {zh: "逐条审核：点击“{Approve the record}”，或“{Send back}”并写明原因；选择“{Part in question}”后，支部可直接定位到该栏。", en: "One at a time: press “{Approve the record}”, or press “{Send back}” and say what needs to be added. If you choose the “{Part in question}”, the branch's form opens there."}
     - {zh: "批量审核：勾选后点击“{Approve selected …}”，核对任务和积分后确认，事后可撤销。疑似同一活动的记录须逐条核对。", en: "Several at once: tick them, press “{Approve selected …}”, check the duties and points, and confirm. You can undo this. Records that may be of the same gathering must be compared first."}
@@ -17,7 +17,7 @@
   question: {zh: "如何确定需重点指导的支部？", en: "How do I know which branch needs help?"}
   answer:
     zh: "首页的“{Organisations that need help}”列出未完成事项较多的党组织，可打开了解原因。连续两天红灯且有任务超过期限的，自动列为限期办理的帮扶事项。"
-    en: "“{Organisations that need help}” on the home page lists those with the most unfinished items. Open one to see why. Two red days in a row with a missed due day lead to a support task with a deadline."
+    en: "“{Organisations that need help}” on the home page lists those with the most unfinished items. Open one to see why. Two red days with a missed due day start a support task."
   steps:
     - {zh: "确实无需办理的，在任务页点击“{Waive}”，理由对支部可见。", en: "If a duty really should not be done, press “{Waive}” on its page. The branch can see the reason."}
     - {zh: "督查须先列入年度计划，对同一党组织的两次督查须满足间隔要求。", en: "Visits must be in the yearly plan, with enough time between two to the same organisation."}
@@ -30,8 +30,8 @@
     zh: 均按生效日期办理，以往台账仍按当时的隶属关系统计。合并、拆分可先预览再确认。
     en: "Every change takes effect on a set date, and earlier ledgers stay where they were. You can preview a merger or a split."
   steps:
-    - {zh: "在[/organizations/]点击“{Set up an organisation}”，选择上级组织。更名、合并和隶属调整，在该党组织页面的“{Changes}”中办理。", en: "In [/organizations/], press “{Set up an organisation}” and choose the organisation above. To rename, merge or move one, open “{Changes}” on its page."}
-    - {zh: "在党组织的“{Committee and contact}”页点击“{Change the secretary}”，职务、账号和权限一并交接；需管理员办理的事项显示在其首页。", en: "Under “{Committee and contact}” on the organisation's page, press “{Change the secretary}”. Post, account and rights change together. What is left for the administrators appears on their home pages."}
+    - {zh: "在[/organizations/]点击“{Set up an organisation}”，选择上级组织。更名、合并和隶属调整，在该党组织页面的“{Changes}”中办理。", en: "In [/organizations/], press “{Set up an organisation}”, or open one and press “{Changes}”."}
+    - {zh: "在党组织的“{Committee and contact}”页点击“{Change the secretary}”，职务、账号和权限一并交接；需管理员办理的事项显示在其首页。", en: "Under its “{Committee and contact}”, press “{Change the secretary}”. Post, account and rights change together. Administrators see the rest on their home pages."}
 
 - code: people
   pages: [/people/]
@@ -41,7 +41,7 @@
     zh: "[/people/]中每人只登记一次，按身份证号或姓名识别。电话和身份证号默认仅显示部分，查看完整号码须填写理由，本人可查询查看记录。"
     en: "In [/people/], each person is registered only once and is identified by identity number or name. Phone and identity card numbers are hidden. To see them, you must give a reason, and the person can see who has viewed them."
   steps:
-    - {zh: "在党员的页面点击“{Transfer}”办理转接；支部登记介绍信的，经接收支部确认后转入。批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” to move a membership. If a branch enters a letter of introduction, the member moves when the receiving branch confirms it. Press “{Exempt from attending}” for someone who does not have to attend."}
+    - {zh: "在党员的页面点击“{Transfer}”办理转接；支部登记介绍信的，经接收支部确认后转入。批准不参加活动的，点击“{Exempt from attending}”。", en: "On the person's page, press “{Transfer}” or “{Exempt from attending}”. A branch's letter of introduction takes effect when the receiving branch confirms it."}
 
 - code: branch-members
   pages: []

@@ -16,7 +16,7 @@
   posts: [member]
   question: {zh: "无法参加活动时如何请假？", en: "How do I ask for leave from a gathering?"}
   answer:
-    zh: 下一次活动的时间和地点见[/me/]。请假情况将在支部登记该活动时显示。
+    zh: 下一次活动的时间和地点见“[/me/]”页面。请假情况将在支部登记该活动时显示。
     en: "[/me/] shows the time and place of the next gathering. The branch sees your leave when it records that gathering."
   steps:
     - {zh: "点击“{Ask for leave}”，再选择原因。", en: "Press “{Ask for leave}”, and then a reason."}
