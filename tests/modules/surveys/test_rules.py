@@ -207,9 +207,9 @@ def test_a_report_has_only_the_results_of_its_organisation_and_period(assessed):
     cast, _survey = assessed
     make.closed(cast.second, by=days_later(1))
     for organization, period, units in (
-        (cast.street, "2018-M05", ["汇金一支部"]),
-        (cast.street, "2018-M06", ["汇金二支部"]),
-        (cast.second, "2018-Q2", ["汇金二支部"]),
+        (cast.street, "2018-M05", ["汇金社区第一支部"]),
+        (cast.street, "2018-M06", ["汇金社区第二支部"]),
+        (cast.second, "2018-Q2", ["汇金社区第二支部"]),
     ):
         scope = Scope(Placement.objects.get(organization=organization), Period.parse(period), date(2018, 6, 30))
         assert [line["unit"] for line in list_results(scope)] == units
