@@ -79,7 +79,7 @@ def _check_moved_member(district: District) -> Problems:
         secretary = district.secretary(stay.branch)
         values = {"key": member.pk, "office": stay.branch, "day": stay.last, "query": f"139{member.person.job[2:]}"}
         for pattern in district.random.sample(OF_AN_EARLIER_DAY, ADDRESSES_AT_ONCE):
-            mark = member.person.name if "query" in pattern else member.person.job
+            mark = f"/people/{member.pk}/" if "query" in pattern else member.person.job
             if mark in _read(secretary, pattern, **values):
                 yield f"later details in {pattern}", f"The secretary of {stay.branch} reads {mark}."
 
