@@ -89,14 +89,14 @@ def test_a_district_closes_its_year_and_begins_the_next(county, live: str, scree
     _do_the_work(county)
 
     wake_on(date(2019, 1, 2))
-    assert _find_red(county, date(2019, 1, 2)) == {county.second.pk}
+    assert _find_warned(county, date(2019, 1, 2)) == {county.second.pk}
     _review_and_assess(screen, live, photograph)
 
     wake_on(date(2019, 1, 14))
     assert _count_old_duties(county, date(2019, 1, 14))
     _lock(screen, live)
     assert not _count_old_duties(county, date(2019, 1, 14))
-    assert county.second.pk not in _find_red(county, date(2019, 1, 14))
+    assert county.second.pk not in _find_warned(county, date(2019, 1, 14))
     _report(screen, live, county)
 
     wake_on(date(2019, 1, 31))
@@ -150,9 +150,9 @@ def _do_the_work(county: Cast) -> None:
     fulfil(claims=[duties.claimed(duty, at=at_noon(LAST_DAY)) for duty in owed], by=duties.actor(at=at_noon(LAST_DAY)))
 
 
-def _find_red(county: Cast, on: date) -> set:
+def _find_warned(county: Cast, on: date) -> set:
     lights = calculate_lights([Placement.objects.get(organization=county.district).path], on)
-    return {organization for organization, status in lights.items() if status.light == "red"}
+    return {organization for organization, status in lights.items() if status.light != "green"}
 
 
 def _count_old_duties(county: Cast, on: date) -> int:
