@@ -30,10 +30,20 @@ def name_round(number: int, contest: str) -> str:
 
 
 def describe_members(proceedings: Proceedings) -> str:
-    """Say how many members there are, and how many of them have a vote."""
+    """Say how many members there are, and how many of them have a vote.
+
+    The first round fixes who has a vote. Later entries in the register still raise the total, so they are mentioned.
+    """
     voters = len(proceedings.entitled) + len(proceedings.not_counted)
     members = max(voters, sum(not member.has_left for member in proceedings.members.values()))
-    return gettext("Of {members} members, {voters} have a vote.").format(members=members, voters=voters)
+    numbers = gettext("Of {members} members, {voters} have a vote.").format(members=members, voters=voters)
+    added = set(proceedings.voters).difference(proceedings.entitled, proceedings.exclusions)
+    if not added:
+        return numbers
+    remark = gettext(
+        "Full members who were entered or corrected after the voting began, and are in the total only: {count}."
+    )
+    return join_sentences(numbers, remark.format(count=len(added)))
 
 
 def describe_entitled(proceedings: Proceedings) -> str:

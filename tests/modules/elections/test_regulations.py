@@ -16,7 +16,7 @@ from taizhang.modules.elections.lookups import VIEW, find_proceedings
 from taizhang.modules.elections.progress import find_progress, list_omissions
 from tests.domain.refusals import refused
 from tests.factories.elections import DAY
-from tests.factories.orgs import SEED
+from tests.factories.orgs import SEED, person
 from tests.modules.attempts import request_of
 from tests.modules.elections import stages
 from tests.modules.elections.stages import Scene
@@ -33,6 +33,15 @@ def scene() -> Scene:
 
 def die(person_id, on: date = DAY) -> None:
     end_membership(person=Person.objects.get(pk=person_id), on=on, ground=Ending.DIED, by=SEED)
+
+
+def test_the_papers_mention_a_member_who_was_entered_after_the_vote():
+    scene = stages.counted()
+    assert wording.describe_members(scene.held.now) == "共有党员10人，其中有选举权的10人。"
+    person(scene.town.first)
+    assert wording.describe_members(scene.held.now) == (
+        "共有党员11人，其中有选举权的10人。1名正式党员的信息系投票开始后补录或更正，计入党员总数，未计入有选举权的人数。"
+    )
 
 
 def test_the_minutes_keep_members_without_a_vote_apart_from_those_not_counted(scene):
