@@ -136,7 +136,8 @@ def _select_exams(frame: Frame) -> Any:
 
 
 def _select_sittings(frame: Frame) -> QuerySet[Any]:
-    sittings = Sitting.objects.finished(_find_moment(frame)).filter(exam__in=_select_standing(frame))
+    finished = Sitting.objects.finished_by(frame.on, frame.call_once(clock.now))
+    sittings = finished.filter(exam__in=_select_standing(frame))
     return sittings.filter(held_on__range=(frame.days.first, frame.day)).placed(F("held_on")).under(frame.path)
 
 

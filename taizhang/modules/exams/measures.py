@@ -9,6 +9,7 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.kernel.trees import ROOT
 from taizhang.modules.exams.models import Purpose, Sitting
 from taizhang.modules.exams.models.sittings import SittingQuerySet
+from taizhang.web.ui import clock
 
 
 def find_checked_members(on: date, path: str = ROOT) -> SittingQuerySet:
@@ -30,5 +31,6 @@ def build_checked_members_url(on: date) -> str:
 
 def _find_checkups(on: date, path: str) -> SittingQuerySet:
     stands = Q(exam__withdrawn_at=None) | Q(exam__withdrawn_at__gte=end_of_day(on))
-    sittings = Sitting.objects.finished_by(on).filter(stands, exam__purpose=Purpose.CHECKUP, held_on__year=on.year)
+    finished = Sitting.objects.finished_by(on, clock.now())
+    sittings = finished.filter(stands, exam__purpose=Purpose.CHECKUP, held_on__year=on.year)
     return sittings.placed(F("held_on")).under(path).filter(Q(org_category=Category.OFFICE))

@@ -117,7 +117,7 @@ def test_a_member_is_a_candidate_until_the_own_time_ends_or_the_exam_closes(held
 def test_a_sitting_that_ends_at_midnight_counts_from_the_day_that_begins(held, is_handed_in):
     sit(held.exam, held.people[0], {1: ["A"]})
     Sitting.objects.update(ends_at=MIDNIGHT, is_handed_in=is_handed_in)
-    assert [Sitting.objects.finished_by(date(2018, 5, day)).count() for day in (17, 18)] == [0, 1]
+    assert [Sitting.objects.finished_by(date(2018, 5, day), MIDNIGHT).count() for day in (17, 18)] == [0, 1]
 
 
 def test_a_check_up_counts_until_the_day_before_its_withdrawal(held):

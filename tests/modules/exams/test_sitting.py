@@ -115,9 +115,8 @@ def test_handed_in_a_minute_late_counts_what_was_saved_in_time(exam, code):
     result = phone.post(at(), follow=True).text
     assert sentence in result and "<b>20</b> of 100" in result
     assert Sitting.objects.get().responses == {"1": ["B"]}
-    today = ended.date()
-    assert Sitting.objects.finished(clock.now()).exists() and not Sitting.objects.finished_by(today).exists()
-    assert Sitting.objects.finished_by(today + timedelta(days=1)).exists()
+    assert Sitting.objects.finished_by(ended.date(), clock.now()).exists()
+    assert not Sitting.objects.finished_by(ended.date(), ended - timedelta(seconds=1)).exists()
 
 
 def test_a_member_whose_time_ran_out_before_any_answer_begins_again(code):

@@ -1,6 +1,6 @@
 """Exams, corrections of their keys, the slips by which members get in, and their sittings."""
 
-from datetime import date, datetime, time, timedelta
+from datetime import date, datetime, time
 from typing import Self
 
 from django.contrib.postgres.fields import ArrayField
@@ -134,10 +134,9 @@ class SittingQuerySet(PlacedQuerySet["Sitting"]):
         """Filter those with answers that were handed in, or whose time is over."""
         return self.filter(is_answered=True, ends_at__lte=now)
 
-    def finished_by(self, on: date) -> Self:
-        """Filter those that were handed in by the end of a day, or whose time was over before that day."""
-        handed_in = Q(is_handed_in=True, ends_at__lt=end_of_day(on))
-        return self.filter(handed_in | Q(ends_at__lte=end_of_day(on - timedelta(days=1))), is_answered=True)
+    def finished_by(self, on: date, now: datetime) -> Self:
+        """Filter those that were finished by the end of a day. Today, those that are still running do not count."""
+        return self.finished(now).filter(ends_at__lt=end_of_day(on))
 
 
 class Sitting(BaseModel):
