@@ -51,7 +51,7 @@ Its own rows are not locked; it reaches duties, points, records and members only
     undo_import withdraw_exam
   experts: diagnose plan_conference remove_expert withdraw_consultation withdraw_diagnosis
   inspections: accept_rectification amend_coverage amend_group cancel_visit change_round create_coverage create_group
-    create_plan discard_coverage dissolve_group end_charges end_exclusion extend_deadline issue_letter move_visit
+    create_plan discard_coverage dissolve_group end_charges end_exclusion extend_deadline issue_letter
     open_round plan_visit raise_reported_finding raise_visit_findings recall_letter reinstate_group remove_inspector
     reopen_visit restore_visit return_rectification store_recheck undo_charges undo_decision undo_recheck
     undo_scope_extension withdraw_coverage withdraw_finding withdraw_group withdraw_picture withdraw_plan

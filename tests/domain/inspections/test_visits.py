@@ -4,12 +4,10 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.core.models import AuditEntry
 from taizhang.domain.inspections.models import Cancellation, Visit
 from taizhang.domain.inspections.visits.actions.visits import (
     VisitEntry,
     cancel_visit,
-    move_visit,
     plan_visit,
     restore_visit,
 )
@@ -157,7 +155,6 @@ def test_what_was_cancelled_does_not_come_back_once_its_day_is_past():
     one = visit()
     cancel_visit(visit=one, because="下雨", by=SEED)
     refused_later("inspections.over", restore_visit, visit=one)
-    refused_later("inspections.over", move_visit, visit=visit(), visits_on=date(2018, 7, 3))
 
 
 def test_a_visit_that_was_not_made_needs_a_reason_which_can_be_taken_back():
@@ -171,24 +168,13 @@ def test_a_visit_that_was_not_made_needs_a_reason_which_can_be_taken_back():
 
 def test_a_visit_that_was_made_is_not_changed():
     one = conclusion(visit()).visit
-    for act, values in ((cancel_visit, {"because": "没去"}), (move_visit, {"visits_on": date(2018, 6, 13)})):
-        refused("inspections.concluded", act, visit=one, **values)
-
-
-def test_a_visit_is_moved_to_a_day_that_is_free_and_twice_is_once(pack):
-    of = branch()
-    one = visit(of)
-    visit(of, date(2018, 10, 9))
-    refused("inspections.too-close", move_visit, visit=one, visits_on=date(2018, 7, 10))
-    assert move_visit(visit=one, visits_on=date(2018, 7, 9), by=SEED).visits_on == date(2018, 7, 9)
-    move_visit(visit=one, visits_on=date(2018, 7, 9), by=SEED)
-    assert AuditEntry.objects.filter(verb="visits.move").count() == 1
+    refused("inspections.concluded", cancel_visit, visit=one, because="没去")
 
 
 def test_a_visit_of_a_round_stays_within_it():
     june = round()
-    one = visit(round=june)
-    refused("inspections.outside-round", move_visit, visit=one, visits_on=date(2018, 7, 1))
+    late = VisitEntry(branch(), date(2018, 7, 1), "二人", "查看", round=june)
+    refused("inspections.outside-round", plan_visit, plan=june.plan, entry=late)
     bad = VisitEntry(branch(), JUNE, "二人", "查看", round=june)
     refused("inspections.other-plan", plan_visit, plan=plan(street()), entry=bad)
 

@@ -293,13 +293,6 @@ def check_scheme(path: Path | str, *, rules: PackLookup = default_pack_rules) ->
     return log.sorted()
 
 
-def find_problems(content: Mapping[str, Any], *, rules: PackLookup = default_pack_rules) -> list[Problem]:
-    """All problems of a scheme that is being edited, by their paths."""
-    log = ProblemLog(str(content.get("scheme", "")), kind=FILE_KIND)
-    _read_scheme(YamlItem.of(content), log, rules)
-    return log.sorted()
-
-
 def from_content(content: Mapping[str, Any], *, rules: PackLookup = default_pack_rules) -> SchemeFile:
     """Rebuild a scheme from what was stored of it; institutions that it holds itself come before those of a pack."""
     log = ProblemLog(str(content.get("scheme", "")), kind=FILE_KIND)

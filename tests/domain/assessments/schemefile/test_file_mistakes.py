@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 from django.utils.translation import gettext, override
 
-from taizhang.domain.assessments.schemefile.file import SchemeRefused, check_scheme, find_problems, load_scheme
+from taizhang.domain.assessments.schemefile.file import SchemeRefused, check_scheme, from_content, load_scheme
 
 pytestmark = pytest.mark.slow
 FILE = Path(__file__).with_name("small.yaml")
@@ -214,6 +214,14 @@ def test_a_refused_scheme_names_every_problem_and_gives_nothing(tmp_path):
         load_scheme(path)
     assert (len(refusal.value.problems), refusal.value.code) == (2, "scheme.problems")
     assert str(refusal.value).count("\n") == 2
+
+
+def find_problems(content):
+    try:
+        from_content(content)
+    except SchemeRefused as refusal:
+        return refusal.problems
+    return []
 
 
 def test_what_is_being_edited_is_checked_by_the_same_paths():

@@ -73,21 +73,6 @@ def plan_visit(*, plan: Plan, entry: VisitEntry, by: Actor) -> Visit:
 
 
 @action
-def move_visit(*, visit: Visit, visits_on: date, by: Actor) -> Visit:
-    """Let a visit that is to come take place on another day, where that is free; the same day changes nothing."""
-    visit = lock_visit(visit)
-    if visit.visits_on == visits_on:
-        return visit
-    require_upcoming(visit, by)
-    require_day(visit.plan, visit.round, visits_on, by)
-    require_distance(visit.plan, visit.organization_id, visits_on, by, leaving=visit.pk)
-    visit.visits_on = visits_on
-    visit.save(update_fields=["visits_on"])
-    note(build_visit_note("visits.move", visit, by, on=visits_on))
-    return visit
-
-
-@action
 def cancel_visit(*, visit: Visit, because: str, by: Actor) -> Cancellation:
     """Say that a visit does not take place, or was not made, and why; twice is once."""
     because = require_reason(because)
