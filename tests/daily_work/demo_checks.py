@@ -10,7 +10,6 @@ from django.db.models import Exists, F, OuterRef
 from django.utils.timezone import localdate
 
 from taizhang.domain.access.staffing import Task, find_waiting
-from taizhang.domain.duties.measures import completions
 from taizhang.domain.duties.waiting import find_places_without_recorder
 from taizhang.domain.orgs.models import Membership, Person, Placement
 from taizhang.domain.records.models import Activity, Attendance
@@ -22,6 +21,7 @@ from taizhang.domain.reviews.models import Step
 from taizhang.kernel.periods import Period
 from taizhang.seeds import TODAY
 from taizhang.seeds.gatherings import ZONE
+from tests.domain.duties.counting import completions
 
 TABLES = {"institutions": "institution", "categories": "category", "units": "child"}  # with the ledger's grouping
 COUNTS = itemgetter("owed", "met", "waiting", "unrecorded")

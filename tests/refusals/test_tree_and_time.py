@@ -5,7 +5,6 @@ from uuid import uuid4
 
 import pytest
 
-from taizhang.domain.duties import measures
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.duties.actions.packs import publish_pack
 from taizhang.domain.duties.models import Duty
@@ -27,6 +26,7 @@ from taizhang.domain.reports.figures import SOURCES
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
+from tests.domain.duties.counting import completion
 from tests.factories import orgs
 from tests.factories.duties import MAY, actor, claimed, fulfil, pack, pack_file, waiver
 
@@ -63,11 +63,11 @@ class Tree:
         """Every number of May and of the year's first months, by street, institution, branch and month."""
         answers: dict[str, object] = {}
         for name, path in zip(("east", "west"), self.paths(), strict=True):
-            answers[f"{name} May"] = measures.completion(path, MAY, on=on, by="institution")
-            answers[f"{name} of whom"] = measures.completion(path, MAY, on=on, by="organization")
+            answers[f"{name} May"] = completion(path, MAY, on=on, by="institution")
+            answers[f"{name} of whom"] = completion(path, MAY, on=on, by="organization")
             answers[f"{name} by month"] = {
                 month: number
-                for month, number in measures.completion(path, YEAR, on=on, by="month").items()
+                for month, number in completion(path, YEAR, on=on, by="month").items()
                 if month in ("2018-M04", "2018-M05")
             }
         return answers
@@ -120,23 +120,23 @@ def test_no_reorganisation_changes_the_numbers_of_what_is_over(tree, change):
 def test_the_months_of_a_year_add_up_to_it_after_a_reorganisation(tree, change):
     change(tree)
     for path in tree.paths():
-        whole = measures.completion(path, YEAR, on=JULY)[""]
-        months = measures.completion(path, YEAR, on=JULY, by="month")
+        whole = completion(path, YEAR, on=JULY)[""]
+        months = completion(path, YEAR, on=JULY, by="month")
         assert sum(months.values(), Measure(0, 0)) == whole
         for month, number in months.items():
-            assert measures.completion(path, Period.parse(month), on=JULY)[""] == number
+            assert completion(path, Period.parse(month), on=JULY)[""] == number
 
 
 def test_what_is_due_after_a_move_counts_where_the_branch_went(tree):
     june, july = Period.parse("2018-M06"), Period.parse("2018-M07")
     east, west = tree.paths()
-    before = measures.completion(west, july, on=JULY)[""].denominator
+    before = completion(west, july, on=JULY)[""].denominator
     moved(tree)
     own = Duty.objects.filter(organization=tree.first).in_period(july).count()
     assert own > 0
-    assert measures.completion(west, july, on=JULY)[""].denominator == before + own
-    assert str(tree.first.pk) not in measures.completion(east, july, on=JULY, by="organization")
-    assert str(tree.first.pk) in measures.completion(west, june, on=JULY, by="organization")  # due from the 11th on
+    assert completion(west, july, on=JULY)[""].denominator == before + own
+    assert str(tree.first.pk) not in completion(east, july, on=JULY, by="organization")
+    assert str(tree.first.pk) in completion(west, june, on=JULY, by="organization")  # due from the 11th on
 
 
 def test_lists_of_an_earlier_day_show_names_and_places_of_that_day(tree):
@@ -181,8 +181,8 @@ def test_what_we_learn_in_june_of_a_day_in_may_was_not_known_in_may(tree):
     fulfil(claims=[claimed(duty, held_on=date(2018, 5, 16), at=learnt)], by=actor())
     east, _west = tree.paths()
     by = {"by": "institution"}
-    assert measures.completion(east, MAY, on=date(2018, 6, 19), **by)["L05"] == Measure(1, 2)
-    assert measures.completion(east, MAY, on=date(2018, 6, 20), **by)["L05"] == Measure(2, 2)
+    assert completion(east, MAY, on=date(2018, 6, 19), **by)["L05"] == Measure(1, 2)
+    assert completion(east, MAY, on=date(2018, 6, 20), **by)["L05"] == Measure(2, 2)
 
 
 def test_a_waiver_of_june_leaves_the_numbers_of_may_as_they_were_then(tree):
@@ -192,7 +192,7 @@ def test_a_waiver_of_june_leaves_the_numbers_of_may_as_they_were_then(tree):
     type(given).objects.filter(pk=given.pk).update(at=datetime(2018, 6, 2, 2, tzinfo=UTC))
     assert tree.numbers(date(2018, 5, 31)) == end_of_may
     east, _west = tree.paths()
-    assert measures.completion(east, MAY, on=JULY, by="institution")["L05"] == Measure(1, 1)
+    assert completion(east, MAY, on=JULY, by="institution")["L05"] == Measure(1, 1)
 
 
 def test_a_branch_sees_its_light_a_day_before_those_above(tree):

@@ -7,7 +7,7 @@ from typing import Any
 from django.db.models import Count, F, Func, QuerySet, TextField, Value
 from django.db.models.functions import Concat, Least
 
-from taizhang.core.cache import SUBTREE, cached, per_request
+from taizhang.core.cache import per_request
 from taizhang.core.statements import Statement, as_statement
 from taizhang.domain.duties.completion import Completion
 from taizhang.domain.duties.explanations import handed_in
@@ -69,25 +69,12 @@ def find_duties_to_date(path: str, period: Period | Span, *, on: date) -> DutyQu
     return duties if last == period.last else duties.filter(due_or_met(on, last))
 
 
-def completion(
-    path: str, period: Period | Span, *, on: date, by: str = "", due_so_far: bool = False
-) -> dict[str, Measure]:
-    """Count duties met of those owed, in total (key "") or grouped; one query.
+def grouped(duties: DutyQuerySet | Statement, on: date, by: str = "", path: str = "/") -> Counts:
+    """Count the duties met of those owed, in total (key "") or grouped, in one query.
 
     `by` is "institution", "child", "category", "month" or "organization". A child's key is its path (the path itself
     for the organisation's own duties), a month's "2018-M05".
     """
-    return {key: each.met for key, each in completions(path, period, on=on, by=by, due_so_far=due_so_far).items()}
-
-
-@cached(SUBTREE)
-def completions(path: str, period: Period | Span, *, on: date, by: str = "", due_so_far: bool = False) -> Counts:
-    """Count as `completion` does, also showing how much was held by the end of the days of grace."""
-    return grouped(find_counted_duties(path, period, on=on, due_so_far=due_so_far), on, by, path)
-
-
-def grouped(duties: DutyQuerySet | Statement, on: date, by: str = "", path: str = "/") -> Counts:
-    """Count any rows made by `rows`, further filtered as one likes, in one query."""
     rows = as_statement(duties)
     if not by:
         return {"": _completion(rows.build().order_by().aggregate(**_counts(on)))}

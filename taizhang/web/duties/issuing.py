@@ -8,7 +8,7 @@ from django.utils.translation import gettext
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.issue import IssueResult
 from taizhang.domain.duties.begun_periods import Treatment
-from taizhang.domain.duties.measures import completion
+from taizhang.domain.duties.measures import find_duties_to_date, grouped
 from taizhang.domain.duties.months import find_first_month, find_unissued_months
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.records.actions.issuing import issue_due_months, issue_period, settle_begun_periods
@@ -40,7 +40,7 @@ def issuances(request: PageRequest) -> HttpResponse:
         with catch_refusal(form, "period"):
             issued = issue_period(period=chosen, on=request.today, by=request.by)
     form.fields["period"].initial = str(chosen)
-    owed = completion("/", chosen, on=chosen.last, by="institution") if issued else {}
+    owed = grouped(find_duties_to_date("/", chosen, on=request.today), request.today, "institution") if issued else {}
     rules, unissued = find_pack(chosen.first), find_unissued_months(request.today)
     context = {"issued": issued, "period": chosen, "owed": owed, "rules": rules, "unissued": unissued}
     return render_form(

@@ -12,6 +12,7 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
+from tests.domain.duties.counting import completion, completions
 from tests.factories.duties import MAY, actor, claimed, decision_duty, fulfil, pack, people, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -45,16 +46,16 @@ def meet(place, held_on: date, institution: str, occurrence: str) -> None:
 
 
 def test_the_whole_of_a_month(tree):
-    assert measures.completion("/d/", MAY, on=END_OF_MAY) == {"": Measure(2, 6)}
-    assert measures.completion("/d/", MAY, on=date(2018, 6, 11)) == {"": Measure(3, 6)}
+    assert completion("/d/", MAY, on=END_OF_MAY) == {"": Measure(2, 6)}
+    assert completion("/d/", MAY, on=date(2018, 6, 11)) == {"": Measure(3, 6)}
 
 
 def test_nothing_owed_is_not_nought(tree):
-    assert measures.completion("/x/", MAY, on=END_OF_MAY)[""].rate is None
+    assert completion("/x/", MAY, on=END_OF_MAY)[""].rate is None
 
 
 def test_by_institution(tree):
-    assert measures.completion("/d/", MAY, on=END_OF_MAY, by="institution") == {
+    assert completion("/d/", MAY, on=END_OF_MAY, by="institution") == {
         "L05": Measure(1, 3),
         "L14": Measure(1, 3),
     }
@@ -62,7 +63,7 @@ def test_by_institution(tree):
 
 def test_by_child_goes_down_one_step_at_a_time(tree):
     def below(path: str) -> dict[str, Measure]:
-        return measures.completion(path, MAY, on=END_OF_MAY, by="child")
+        return completion(path, MAY, on=END_OF_MAY, by="child")
 
     assert below("/d/") == {"/d/s/": Measure(2, 6)}
     assert below("/d/s/") == {"/d/s/b3/": Measure(0, 2), "/d/s/c/": Measure(2, 4)}
@@ -71,13 +72,13 @@ def test_by_child_goes_down_one_step_at_a_time(tree):
 
 
 def test_by_category_and_organisation(tree):
-    assert measures.completion("/d/", MAY, on=END_OF_MAY, by="category") == {"A": Measure(2, 4), "C": Measure(0, 2)}
-    by_organization = measures.completion("/d/", MAY, on=END_OF_MAY, by="organization")
+    assert completion("/d/", MAY, on=END_OF_MAY, by="category") == {"A": Measure(2, 4), "C": Measure(0, 2)}
+    by_organization = completion("/d/", MAY, on=END_OF_MAY, by="organization")
     assert by_organization[str(tree["B1"].organization_id)] == Measure(2, 2)
 
 
 def test_by_month(tree):
-    by_month = measures.completion("/d/s/c/b1/", YEAR, on=END_OF_MAY, by="month", due_so_far=True)
+    by_month = completion("/d/s/c/b1/", YEAR, on=END_OF_MAY, by="month", due_so_far=True)
     assert by_month["2018-M05"] == Measure(2, 2)
     assert by_month["2018-M03"] == Measure(0, 5)  # the quarter's three beside the month's two
 
@@ -85,23 +86,23 @@ def test_by_month(tree):
 def test_the_running_month_counts_whole_from_its_first_day(tree):
     on = date(2018, 5, 1)
     to_date = measures.grouped(measures.find_duties_to_date("/d/", YEAR, on=on), on, "month")
-    assert to_date[str(MAY)].met == measures.completion("/d/", MAY, on=on)[""]
+    assert to_date[str(MAY)].met == completion("/d/", MAY, on=on)[""]
     assert max(to_date) == str(MAY)
 
 
 def test_groups_add_up_to_the_whole(tree):
-    whole = measures.completion("/d/", YEAR, on=END_OF_MAY)[""]
+    whole = completion("/d/", YEAR, on=END_OF_MAY)[""]
     for by in ("institution", "child", "category", "organization", "month"):
-        assert sum(measures.completion("/d/", YEAR, on=END_OF_MAY, by=by).values(), Measure(0, 0)) == whole
+        assert sum(completion("/d/", YEAR, on=END_OF_MAY, by=by).values(), Measure(0, 0)) == whole
 
 
 def test_a_running_period_is_judged_by_what_is_due(tree):
-    assert measures.completion("/d/", MAY, on=date(2018, 5, 16), due_so_far=True) == {"": Measure(1, 3)}
-    assert measures.completion("/d/", MAY, on=date(2018, 5, 30), due_so_far=True) == {"": Measure(2, 4)}
+    assert completion("/d/", MAY, on=date(2018, 5, 16), due_so_far=True) == {"": Measure(1, 3)}
+    assert completion("/d/", MAY, on=date(2018, 5, 30), due_so_far=True) == {"": Measure(2, 4)}
 
 
 def test_in_time_is_within_the_days_of_grace(tree):
-    found = measures.completions("/d/", MAY, on=date(2018, 6, 30), by="institution")
+    found = completions("/d/", MAY, on=date(2018, 6, 30), by="institution")
     assert (found["L14"].met, found["L14"].on_time) == (Measure(2, 3), Measure(1, 3))  # held a day after the grace
     assert found["L14"].missing == 1
 
@@ -109,17 +110,17 @@ def test_in_time_is_within_the_days_of_grace(tree):
 def test_a_waived_duty_leaves_the_denominator(tree):
     duty = Duty.objects.get(organization=tree["B3"].organization, institution="L05", occurrence="2018-M05")
     waive_duty(duty=duty, because="抢险", by=actor())
-    assert measures.completion("/d/", MAY, on=END_OF_MAY) == {"": Measure(2, 5)}
+    assert completion("/d/", MAY, on=END_OF_MAY) == {"": Measure(2, 5)}
 
 
 def test_a_decision_is_no_institution(tree):
     decision_duty(tree["B1"], due_on=date(2018, 5, 25))
-    assert measures.completion("/d/", MAY, on=END_OF_MAY) == {"": Measure(2, 6)}
+    assert completion("/d/", MAY, on=END_OF_MAY) == {"": Measure(2, 6)}
 
 
 def test_every_number_opens_its_rows(tree):
     for by in ("institution", "organization"):
-        for key, measure in measures.completion("/d/", MAY, on=END_OF_MAY, by=by).items():
+        for key, measure in completion("/d/", MAY, on=END_OF_MAY, by=by).items():
             opened = measures.find_counted_duties("/d/", MAY, on=END_OF_MAY).filter(**{by: key})
             assert Measure(opened.met(END_OF_MAY).count(), opened.count()) == measure
 
@@ -127,7 +128,7 @@ def test_every_number_opens_its_rows(tree):
 def test_each_measure_is_one_query(tree, django_assert_num_queries):
     for by in ("", "institution", "child", "category", "organization", "month"):
         with django_assert_num_queries(1):
-            measures.completions("/d/", YEAR, on=END_OF_MAY, by=by)
+            completions("/d/", YEAR, on=END_OF_MAY, by=by)
 
 
 def test_the_figures_of_the_default_pack(db):

@@ -4,13 +4,13 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.duties import measures
 from taizhang.domain.duties.explanations import parse_last_submission
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_light, calculate_lights, calculate_lights_of, find_current_duties
 from taizhang.domain.records.actions.reviews import send_back_record
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
+from tests.domain.duties.counting import completion
 from tests.factories.duties import people, stand
 from tests.factories.records import DAY, branch
 
@@ -36,7 +36,7 @@ def test_a_record_that_waits_is_done_for_the_branch_and_counts_in_no_rate(place)
     assert after == calculate_light(find_current_duties(place.id, DAY), DAY)
     assert parse_last_submission(duty.last).record_id == record.pk
     assert parse_last_submission(duty.last).office == place.street.short_name
-    theme_day = measures.completion(place.place.path, MAY, on=DAY, by="institution")["L05"]
+    theme_day = completion(place.place.path, MAY, on=DAY, by="institution")["L05"]
     assert theme_day == Measure(0, 1)
 
 

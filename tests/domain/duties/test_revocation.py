@@ -5,12 +5,13 @@ from datetime import UTC, date, datetime
 import pytest
 from django.db import IntegrityError, transaction
 
-from taizhang.domain.duties import measures, queries
+from taizhang.domain.duties import queries
 from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.queries import find_standing_rows
 from taizhang.kernel.measures import Measure
+from tests.domain.duties.counting import completions
 from tests.factories.duties import MAY, actor, claimed, duty, fulfil, fulfilment, people, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -40,7 +41,7 @@ def test_a_duty_was_met_on_the_days_from_learning_to_undoing(undone, on, done):
     assert [each.done for each in queries.find_current_duties(undone.organization_id, on)].count(True) == done
     assert duties.known(on).get().stood == ("done" if done else "")
     assert (find_standing_rows(duties.known(on).get(), on).fulfilment is not None) is done
-    found = measures.completions("/b/", MAY, on=on, by="institution")["L05"]
+    found = completions("/b/", MAY, on=on, by="institution")["L05"]
     assert (found.met, found.on_time) == (Measure(int(done), 1), Measure(int(done), 1))
 
 
@@ -56,7 +57,7 @@ def test_what_was_met_late_then_is_not_counted_in_time():
     owed = duty(place)
     made = fulfilment(owed, held_on=date(2018, 6, 20), at=at(date(2018, 6, 20)))
     unfulfil(source_ids=[made.source_id], by=actor(at=at(date(2018, 6, 25))))
-    found = measures.completions("/b/", MAY, on=date(2018, 6, 24), by="institution")["L05"]
+    found = completions("/b/", MAY, on=date(2018, 6, 24), by="institution")["L05"]
     assert (found.met.numerator, found.on_time.numerator) == (1, 0)
 
 

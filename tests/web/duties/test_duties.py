@@ -8,11 +8,11 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.access.roles import Reach, Role
-from taizhang.domain.duties import measures
 from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
+from tests.domain.duties.counting import completion
 from tests.factories.access import grant
 from tests.factories.duties import decision_duty
 from tests.web.district import actor, gathering
@@ -90,7 +90,7 @@ def test_a_duty_beyond_reach_is_not_there(signed_in, theme):
 def test_the_rows_are_those_that_the_number_counts(signed_in, cast):
     approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
     path = Placement.objects.get(organization=cast.street).path
-    total = measures.completion(path, MAY, on=DAY, due_so_far=True)[""]
+    total = completion(path, MAY, on=DAY, due_so_far=True)[""]
     client = signed_in("street_officer")
     everything = read(client, "/duties/?period=2018-M05")
     done = read(client, "/duties/?period=2018-M05&state=done")
@@ -146,6 +146,16 @@ def test_the_district_issues_a_month_and_twice_does_no_harm(signed_in):
     assert Duty.objects.count() == count
     assert "原已下达" in second
     assert Duty.objects.filter(occurrence="2018-M06").exists()
+
+
+def test_the_numbers_of_a_month_that_is_issued_ahead_open_to_its_duties(signed_in):
+    client = signed_in("district_officer")
+    page = client.post("/duties/issuances/", {"period": "2018-M06"}).text
+    address = unescape(re.findall(r'href="(/duties/\?institution=L05[^"]*)"', page)[0])
+    listed = client.get(address).text
+    duties = Duty.objects.filter(occurrence="2018-M06", institution="L05")
+    assert duties
+    assert all(str(duty.pk) in listed for duty in duties)
 
 
 def test_a_closed_or_unknown_month_is_not_offered(signed_in):

@@ -4,7 +4,6 @@ from datetime import date, timedelta
 
 import pytest
 
-from taizhang.domain.duties import measures
 from taizhang.domain.duties.actions.waivers import (
     answer_explanations,
     explain_duties,
@@ -18,6 +17,7 @@ from taizhang.domain.notices.models import Notice
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
+from tests.domain.duties.counting import completion
 from tests.web.district import actor
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -96,7 +96,7 @@ def test_what_the_office_takes_note_of_stays_undone_and_lights_nothing(cast, owe
     path, may = cast.first.placements.get().path, Period.parse("2018-M05")
 
     def rate() -> Measure:
-        return measures.completion(path, may, on=DAY, by="institution")["L05"]
+        return completion(path, may, on=DAY, by="institution")["L05"]
 
     branch, before = calculate_lights(["/"], DAY)[cast.first.pk].unfinished, rate()
     explain_duties(duty=owed, words=WORDS, by=actor(cast.secretary))

@@ -6,7 +6,6 @@ from html import unescape
 
 import pytest
 
-from taizhang.domain.duties.measures import completions
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.indicators.frames import Viewer
 from taizhang.domain.indicators.progress import count_months, count_parts
@@ -17,6 +16,7 @@ from taizhang.kernel.periods import Period
 from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.home.months import Cell, lay_out
 from taizhang.web.orgs.acts import build_phone_url
+from tests.domain.duties.counting import completions
 from tests.factories import inspections
 from tests.web.district import actor, gathering
 
