@@ -1,5 +1,6 @@
 """Show the wall screen."""
 
+from django.conf import settings
 from django.db.models import Case, QuerySet, When
 from django.db.models.functions import Length
 from django.http import HttpResponse
@@ -37,6 +38,7 @@ def wall(request: PageRequest) -> HttpResponse:
         "subjects": subjects,
         "chosen": next(iter(named or subjects), None),
         "choices": [(place.organization.code, place.short_name), *((part.code, part.name) for part in parts.own)],
+        "time_zone": settings.TIME_ZONE,
     }
     return render_page(request, "wall/wall.html", context, block="screen")
 
@@ -47,7 +49,7 @@ def _show_table(request: PageRequest) -> HttpResponse:
     saved = find_saved_filters(request, TABLE_PATH).current
     with recent_counts(request):
         grid = inquiry.calculate_grid(saved.name if saved else "")
-    context = {"place": inquiry.place, "grid": grid, "subjects": [], "choices": []}
+    context = {"place": inquiry.place, "grid": grid, "subjects": [], "choices": [], "time_zone": settings.TIME_ZONE}
     return render_page(request, "wall/wall.html", context, block="screen")
 
 

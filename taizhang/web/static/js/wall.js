@@ -4,7 +4,8 @@ const IDLE = 4000;
 export function enhance(wall) {
   const clock = wall.querySelector("[data-wall-clock]");
   const stale = wall.querySelector("[data-wall-stale]");
-  const hour = new Intl.DateTimeFormat(document.documentElement.lang, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+  const format = { hour: "2-digit", minute: "2-digit", hourCycle: "h23", timeZone: clock?.dataset.timeZone };
+  const hour = new Intl.DateTimeFormat(document.documentElement.lang, format);
   let shown = "";
 
   const counted = (said) => {
