@@ -115,15 +115,18 @@ def _read_dated_headings(grid: Grid, row: int) -> list[str]:
 
 
 def _is_title_with_hint(grid: Grid, row: int, counts: Mapping[int, int]) -> bool:
-    """Return whether a row has a few texts above far more headings, and does not merely group these."""
+    """Return whether a row is a title with notes, or a few texts above many headings that they do not group."""
     below = next((other for other in range(row + 1, row + 4) if counts.get(other)), None)
     if below is None or not any(map(ends_like_heading, grid.own[below])):
         return False
     texts = [text for text in grid.own[row] if text]
     count = len(set(filter(None, grid.own[below])))
-    if count <= len(texts) or any(area.top == row and area.bottom >= below for area in grid.merged):
+    if not texts or any(area.top == row and area.bottom >= below for area in grid.merged):
         return False
-    if is_title(texts[0]) and (len(texts) <= 3 or not any(map(ends_like_heading, texts[1:]))):
+    has_only_notes = is_title(texts[0]) and not any(map(ends_like_heading, texts[1:]))
+    if count <= len(texts):
+        return has_only_notes and not row_words("headings").isdisjoint(grid.own[below])
+    if has_only_notes or (is_title(texts[0]) and len(texts) <= 3):
         return True
     is_few = 2 * len(texts) <= count and not ends_like_heading(texts[0])
     return is_few and below not in _grow(grid, range(row, row + 1))

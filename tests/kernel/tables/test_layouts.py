@@ -256,10 +256,18 @@ def test_a_hint_beside_the_title_does_not_make_it_the_headings(title):
     assert (list(table.head.titles), len(table.entries)) == (headings, 2)
 
 
-def test_several_notes_beside_the_title_do_not_make_it_the_headings():
-    headings = ["物资名称", "规格", "数量", "存放地点", "备注"]
-    table = outline(["物资清单", "本月数填入本列", "内部资料", "请勿外传"], headings, ["铁锹", "大", 3, "仓库", "新"])
-    assert (list(table.head.titles), len(table.entries)) == (headings, 1)
+@pytest.mark.parametrize("width", [3, 4, 5])
+def test_several_notes_beside_the_title_do_not_make_it_the_headings(width):
+    headings = ["物资名称", "规格", "数量", "存放地点", "备注"][:width]
+    entry = ["铁锹", "大", 3, "仓库", "新"][:width]
+    table = outline(["物资清单", "本月数填入本列", "内部资料", "请勿外传"], headings, entry)
+    assert (list(filter(None, table.head.titles)), len(table.entries)) == (headings, 1)
+
+
+def test_a_first_heading_that_ends_like_a_title_stays_a_heading():
+    headings = ["问题清单", "整改时限", "责任科室"]
+    table = outline(headings, ["未公示党费情况", "立行立改", "组织科"], ["记录不全", "长期坚持", "办公室"])
+    assert (list(table.head.titles), len(table.entries)) == (headings, 2)
 
 
 @pytest.mark.parametrize(("count", "doubtful"), [(60, [2]), (61, [])])
