@@ -32,7 +32,9 @@ def test_a_page_fetches_all_sheets_as_one(client) -> None:
 
 def test_every_script_module_belongs_to_something_on_a_page() -> None:
     found = {f"js/{path.name}" for path in (WEB / "static/js").glob("*.js")}
-    assert found == set(SCRIPT_MODULES.values()) | EARLY
+    sources = "".join((WEB / "static" / name).read_text("utf-8") for name in SCRIPT_MODULES.values())
+    imported = {f"js/{name}" for name in re.findall(r' from "\./([\w-]+\.js)"', sources)}
+    assert found == set(SCRIPT_MODULES.values()) | EARLY | imported
 
 
 @pytest.mark.parametrize("selector", SCRIPT_MODULES)
