@@ -267,7 +267,7 @@ def test_the_trail_is_taken_along_as_shown(auditor, trail):
 
 def test_a_whole_chain_verifies(auditor, trail):
     page = auditor.post(reverse("access_audit_verification")).content.decode()
-    assert f" {AuditEntry.objects.count()} " in page
+    assert f"共读取{AuditEntry.objects.count()}条" in page
     assert "tz-alert-good" in page
 
 
@@ -281,7 +281,7 @@ def test_a_row_that_does_not_follow_is_named(auditor, trail):
     AuditEntry.add(**{**_values(last), "number": last.number + 1, "previous_hash": "0" * 64})
     page = auditor.post(reverse("access_audit_verification")).content.decode()
     assert "tz-alert-wrong" in page
-    assert f" {last.number + 1} " in page
+    assert f"第{last.number + 1}条日志校验未通过" in page
 
 
 def _values(entry: AuditEntry) -> dict:
