@@ -212,12 +212,14 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
         "Some pages, such as the staffing and the ledger of dues, do work for each organisation."
     ),
     "Pages that run more SQL queries in the large district than in the demo district": (
-        "These are a new table of a report, and two pages that merge or withdraw a person."
+        "These are a new table of a report, the page of an organisation, and two that merge or withdraw a person."
     ),
     "Slowest response with empty caches in the demo district": (
         "The wall and the home pages count the whole year, and a first request also compiles templates."
     ),
-    "Slowest response with empty caches in a district 10 times as large": (NO_TOTALS),
+    "Slowest response with empty caches in a district 10 times as large": (
+        f"{NO_TOTALS} The page of study hours takes as long."
+    ),
     "Total processor time of 30 common pages, each at its best of nine requests, without the database": SLOW_PHASE,
     "Time to recalculate the totals of 100,000 entries after a change": SLOW_PHASE,
     "Speed-up of the slowest response with empty caches in a district 10 times as large over commit 7e724e97": (
@@ -234,9 +236,13 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     ),
     "Pages that could not be opened in both districts": NEW_TABLE,
     "Unchanged pages that are sent again instead of 304 Not Modified": NEW_TABLE,
-    "Response time with 100,000 entries: list filtered by a field, p95": SLOW_PHASE,
+    "Response time with 100,000 entries: list filtered by a field, p95": (
+        "The miss repeats from run to run. It has not been profiled."
+    ),
     "Processor time for 20,000 people, relative to 2,000 people": SLOW_PHASE,
     "Time to import 20,000 entries": SLOW_PHASE,
+    "Response time with 100,000 entries: list with totals, p95": SLOW_PHASE,
+    "Speed-up over openpyxl for 100,000 rows": SLOW_PHASE,
 }
 NATION = "Nation:"  # begins the labels of the results that need the option --nation
 WIDTH = 120
