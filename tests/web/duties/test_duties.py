@@ -148,10 +148,11 @@ def test_the_district_issues_a_month_and_twice_does_no_harm(signed_in):
     assert Duty.objects.filter(occurrence="2018-M06").exists()
 
 
-def test_the_numbers_of_a_month_that_is_issued_ahead_open_to_its_duties(signed_in):
+@pytest.mark.parametrize("query", ["institution=L05", "period=2018-M06"])
+def test_the_numbers_of_a_month_that_is_issued_ahead_open_to_its_duties(signed_in, query):
     client = signed_in("district_officer")
     page = client.post("/duties/issuances/", {"period": "2018-M06"}).text
-    address = unescape(re.findall(r'href="(/duties/\?institution=L05[^"]*)"', page)[0])
+    address = unescape(re.findall(rf'href="(/duties/\?{query}[^"]*)"', page)[0])
     listed = client.get(address).text
     duties = Duty.objects.filter(occurrence="2018-M06", institution="L05")
     assert duties
