@@ -38,6 +38,7 @@ class LockedPeriod:
     assessment: Any  # None for a year that was locked without one
     locked_on: date
     printed: dict[str, str] = field(default_factory=dict)
+    reprinted_on: tuple[date, ...] = ()
     is_corrected: bool = False  # Somebody has changed its members, as the rule allows.
 
 

@@ -5,9 +5,10 @@ from datetime import date, datetime
 import pytest
 
 from taizhang.core.actor import Actor
-from taizhang.domain.duties.seals import Seal
+from taizhang.domain.duties.seals import Seal, find_known_day
 from taizhang.domain.orgs.actions.placements import rename_organization
 from taizhang.domain.years.actions import lock_year, unlock_year
+from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 
 pytestmark = pytest.mark.django_db
@@ -37,3 +38,12 @@ def test_a_year_that_is_locked_without_an_assessment_keeps_its_tree_until_it_is_
         rename_organization(**renaming, on=date(2018, 12, 31))
     unlock_year(office=cast.district, year=2018, by=by)
     rename_organization(**renaming, on=date(2018, 12, 31))
+
+
+def test_a_period_follows_the_first_of_its_locks_that_still_stands(cast):
+    quarter = (cast.first.placements.get().path, Period.parse("2018-Q2"), date(2019, 3, 1))
+    lock_year(office=cast.street, year=2018, by=officer_at("2019-01-05T10:00"))
+    lock_year(office=cast.district, year=2018, by=officer_at("2019-01-20T10:00"))
+    assert find_known_day(*quarter).isoformat() == "2019-01-05"
+    unlock_year(office=cast.street, year=2018, by=officer_at("2019-02-01T10:00"))
+    assert find_known_day(*quarter).isoformat() == "2019-01-20"

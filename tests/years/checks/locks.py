@@ -29,6 +29,17 @@ def note_lock(district: District, period: Period, assessment: Assessment | None)
     lock.printed = _print(district, [address for address in addresses if not any(code in address for code in ended)])
 
 
+def note_unlocking(district: District, period: Period) -> None:
+    """Forget a lock. A quarter that was locked after its year now follows its own lock, but its results must stay."""
+    periods = list(district.locks)
+    del district.locks[period]
+    for later in periods[periods.index(period) + 1 :]:
+        if period.first <= later.first and later.last <= period.last:
+            lock = district.locks[later]
+            lock.printed |= _print(district, [address for address in lock.printed if "/scores/" not in address])
+            lock.reprinted_on = (district.today,)
+
+
 def check_some_printouts(district: District) -> Problems:
     """Compare a few printouts of the last lock, since a later event may undo a change before the simulation ends."""
     for lock in list(district.locks.values())[-1:]:
@@ -56,7 +67,7 @@ def check_lock_is_named(district: District) -> Problems:
 
 
 def _compare(district: District, lock: LockedPeriod, addresses: list[str]) -> Problems:
-    days = (lock.locked_on, district.today)
+    days = (lock.locked_on, *lock.reprinted_on, district.today)
     for address, text in _print(district, addresses).items():
         may_change = lock.is_corrected and CORRECTED in text and not WITHOUT_MEMBERS.search(address)
         before = _remove_days(lock.printed[address], days)

@@ -14,7 +14,7 @@ from taizhang.domain.years import actions as years
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, add_months
 from tests.factories import duties
-from tests.years.checks.locks import note_lock
+from tests.years.checks.locks import note_lock, note_unlocking
 from tests.years.district import TOP, District, NoSubject, load_organization
 from tests.years.events import event
 from tests.years.users import BECAUSE, must_succeed
@@ -121,7 +121,7 @@ def confirm_unlocking(district):
     override = district.choose(Override.objects.waiting())
     with must_succeed():
         overrides.confirm_override(override=override, by=district.office(colleague=1).by)
-    del district.locks[Period.parse(override.assessment.period)]
+    note_unlocking(district, Period.parse(override.assessment.period))
 
 
 @event(0)
@@ -137,7 +137,7 @@ def unlock_year(district):
     if period not in district.locks or district.locks[period].assessment:
         raise NoSubject
     years.unlock_year(office=load_organization(TOP), year=period.first.year, by=district.office().by)
-    del district.locks[period]
+    note_unlocking(district, period)
 
 
 @event(0)
