@@ -1,5 +1,6 @@
 """Decide who may see the numbers of a subject, and who may list the rows behind them."""
 
+from datetime import date
 from functools import cache
 
 from django.db.models import Exists, OuterRef, Q
@@ -81,22 +82,35 @@ class Access:
         annotated = self._viewer.find_visibility(Permission.PEOPLE_VIEW).annotate_reach(people, "pk")
         return Q(Exists(annotated.filter(is_reached=True)))
 
+    def find_ending(self, frame: Frame) -> date | None:
+        """Return the organisation's last day, if it was merged or closed before the day of a frame."""
+        if (self._place.ends_on or date.max) >= frame.day:
+            return None
+        last_day = self._present.ends_on
+        return last_day if last_day and last_day < frame.day else None
+
+    def has_moved_away(self, subject: Subject, frame: Frame) -> bool:
+        """Check whether the organisation had left the viewer's scope before all the days that are counted."""
+        first_day = frame.day if subject.is_stock else frame.days.first
+        if (self._place.ends_on or date.max) >= first_day:
+            return False
+        limit = self.find_limit(subject)
+        return limit is not None and not limit.covers(self._present.path)
+
     @cached_property
-    def _present_path(self) -> str:
+    def _present(self) -> Placement:
         today = self._viewer.today
-        return (
-            self._place if self._place.holds(today) else find_nearest_place(self._place.organization_id, today)
-        ).path
+        return self._place if self._place.holds(today) else find_nearest_place(self._place.organization_id, today)
 
     def _compare(self, scope: Scope) -> Scope | None:
         if not scope:
             return scope
         if scope == WHOLE_TREE or any(
-            part.reach is not Reach.OWN and part.covers(self._present_path) for part in scope.paths
+            part.reach is not Reach.OWN and part.covers(self._present.path) for part in scope.paths
         ):
             return None
         places = Placement.objects.filter(path__contains=trees.last_step(self._place.path))
-        if scope.covers(self._present_path) and not places.on(self._viewer.today).exclude(scope.condition()).exists():
+        if scope.covers(self._present.path) and not places.on(self._viewer.today).exclude(scope.condition()).exists():
             return None
         return scope if places.filter(covered_condition(scope, "path")).exists() else Scope()
 

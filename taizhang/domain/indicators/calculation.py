@@ -90,7 +90,15 @@ class Calculation:
         selections = {PART: undecided} if term.is_unknown else dict(_list_selections(term, part, undecided))
         if term.divisor:
             selections[WHOLE] = self._select(term.divisor, days)
-        return Column(term, part.source, part.source.frame.call_once(term.subject.find_start), selections)
+        frame = part.source.frame
+        return Column(
+            term,
+            part.source,
+            frame.call_once(term.subject.find_start),
+            selections,
+            ended_on=self.access.find_ending(frame),
+            has_moved_away=self.access.has_moved_away(term.subject, frame),
+        )
 
     def _select(self, term: Term, days: Days) -> Selection:
         frame = self._build_frame(term.subject, days)

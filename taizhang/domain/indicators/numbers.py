@@ -33,6 +33,7 @@ BASIS = "basis"
 NO_DATA = _("No data")
 NOT_BEGUN = _("The period has not begun.")
 TOO_EARLY = _("The period lies before the first records.")
+MOVED_AWAY = _("By then the organisation was under another office.")
 NO_WHOLE = _("There are no records from which to calculate it.")
 NO_MEAN = _("Some organisations have recorded nothing, so a mean of all would be too low.")
 NO_DETAILS = _("The details that it needs have not been recorded.")
@@ -41,7 +42,7 @@ NO_DETAILS = _("The details that it needs have not been recorded.")
 class Note(NamedTuple):
     """A sentence about what a number covers. `term` counts the rows that it speaks of, if there are such."""
 
-    kind: str  # gap, since, derived, running, locked, partial, unknown, or the code of a remark's indicator
+    kind: str  # gap, since, ended, derived, running, locked, partial, unknown, or the code of a remark's indicator
     text: str
     term: Term | None = None
 
@@ -54,6 +55,8 @@ class Column:
     source: Source
     since: date  # the day since which the data are complete
     selections: Mapping[str, Selection]
+    ended_on: date | None = None  # the last day of its organisation, if that lies before the frame's day
+    has_moved_away: bool = False
     sums: dict[str, Sums] = field(default_factory=dict)
     _rows: dict[str, Mapping[str, list[Row]]] = field(default_factory=dict)
 
@@ -84,8 +87,8 @@ class Column:
     def _find_gap(self, area: Area, part: Amount, whole: Amount | None) -> StrOrPromise | None:
         if not self.has_begun:
             return NOT_BEGUN
-        if not part and not whole and self.source.frame.day < self.since:
-            return TOO_EARLY
+        if not part and not whole and (self.has_moved_away or self.source.frame.day < self.since):
+            return MOVED_AWAY if self.has_moved_away else TOO_EARLY
         if (basis := self.term.indicator.basis) and BASIS in self.sums and not self.sums[BASIS].get(area):
             return basis.reason
         if (
@@ -177,6 +180,9 @@ class Number(NamedTuple):
 
     def _describe_days(self) -> Iterator[Note]:
         frame = self.frame
+        if self.column.ended_on:
+            text = gettext("Merged or closed; its last day was {day}.")
+            yield Note("ended", text.format(day=date_format(self.column.ended_on)))
         if self.term.subject.is_stock:
             if self.term.subject.code == "members" and self.gap is None and frame.day < self.column.since:
                 text = gettext("It is derived from the roster of {day}, which lacks those who had left by then.")

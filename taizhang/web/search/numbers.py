@@ -24,6 +24,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.web.indicators.addresses import build_table_url
 from taizhang.web.search.answers import NOT_RESPONSIBLE, Answer, mention_ranking
 from taizhang.web.search.counts import calculate_count
+from taizhang.web.search.places import Gazetteer
 from taizhang.web.search.replies import Reply, Result
 from taizhang.web.search.understanding import Part, describe_days_asked, describe_places
 from taizhang.web.ui.formats import format_refusal
@@ -38,7 +39,18 @@ COUNTING = (Role.GROUPING, Role.DETAIL, Role.COMPARISON, Role.LIMIT, Role.RANKIN
 class NumberAnswer(Answer):
     """The answer to a text that names indicators."""
 
-    understanding: Understanding
+    reader: Reader
+    present: Gazetteer
+
+    @cached_property
+    def gazetteer(self) -> Gazetteer:
+        """The organisations that the user can name. Unlike lists, numbers also exist for those that have ended."""
+        return self.present.include_former()
+
+    @cached_property
+    def understanding(self) -> Understanding:
+        """The indicators that it can mean."""
+        return self.reader.read_question(self.text, self.gazetteer.names)
 
     @cached_property
     def question(self) -> Question:
@@ -102,7 +114,7 @@ def find_answer(request: PageRequest, text: str) -> Answer:
     if _is_settled(listed):
         return listed
     reader = Reader(Catalogue(request.on), _load_labels(request.on))
-    counted = NumberAnswer(request, text, reader.read_question(text, listed.gazetteer.names))
+    counted = NumberAnswer(request, text, reader, listed.gazetteer)
     return counted if counted.question.tokens and _prefers_numbers(listed, counted) else listed
 
 

@@ -1,7 +1,7 @@
 """The organisations that a user's question can name."""
 
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date
 from typing import NamedTuple
 from uuid import UUID
@@ -19,7 +19,7 @@ from taizhang.web.ui.pages import PageRequest
 
 
 class Place(NamedTuple):
-    """An organisation on the day of the question."""
+    """An organisation on the day of the question, or on its last day in the user's scope."""
 
     id: UUID
     code: str
@@ -31,10 +31,17 @@ class Place(NamedTuple):
 
 @dataclass(frozen=True)
 class Gazetteer:
-    """The organisations in a user's scope by path, in the order of the tree, and all the names that they go by."""
+    """The organisations in a user's scope by path, the present ones in the order of the tree, and all their names."""
 
     places: Mapping[str, Place]
     names: Mapping[str, Meaning]
+    former: "Gazetteer | None" = None  # earlier names, and the organisations that have ended or left the scope
+
+    def include_former(self) -> "Gazetteer":
+        """Return one that also has the former places and names. Today's names keep their meaning."""
+        if self.former is None:
+            return self
+        return Gazetteer({**self.places, **self.former.places}, {**self.former.names, **self.names})
 
     def choose(self, question: Question, posts: Iterable[UUID]) -> list[Place]:
         """List the places that a question can mean; without a name, the highest. A later name narrows an earlier."""
@@ -64,14 +71,26 @@ def load_gazetteer(request: PageRequest) -> Gazetteer:
 
 @cached(*TREE_TABLES)
 def _load(scope: policy.Scope, on: date) -> Gazetteer:
-    rows = Placement.objects.on(on).filter(scope.condition()).order_by("path")
-    columns = ("search", "organization_id", "organization__code", "name", "short_name", "path", "kind")
-    spelled = {Place(*row): search for search, *row in rows.values_list(*columns)}
-    names = {
-        place.path: {place.code, *search.split(), *list_spoken_names((place.name, place.short_name))}
-        for place, search in spelled.items()
-    }
-    return Gazetteer({place.path: place for place in spelled}, index_names(Role.PLACE, names))
+    rows = Placement.objects.filter(scope.condition(), starts_on__lte=on).order_by("starts_on")
+    columns = ("ends_on", "search", "organization_id", "organization__code", "name", "short_name", "path", "kind")
+    present: list[tuple[Place, str]] = []
+    past: list[tuple[Place, str]] = []
+    for ends_on, search, *row in rows.values_list(*columns):
+        spelled = past if ends_on and ends_on < on else present
+        spelled.append((Place(*row), search))
+    present.sort(key=lambda pair: pair[0].path)
+    changed = {place.id for place, _search in past}
+    past += [(place, search) for place, search in present if place.id in changed]
+    return replace(_index(present), former=_index(past) if past else None)
+
+
+def _index(spelled: Sequence[tuple[Place, str]]) -> Gazetteer:
+    """Let all names and search texts of an organisation lead to the last of its places."""
+    last = {place.id: place for place, _search in spelled}
+    names = {place.path: {place.code} for place in last.values()}
+    for place, search in spelled:
+        names[last[place.id].path].update(search.split(), list_spoken_names((place.name, place.short_name)))
+    return Gazetteer({place.path: place for place in last.values()}, index_names(Role.PLACE, names))
 
 
 def _keep_highest(paths: Sequence[str]) -> list[str]:
