@@ -12,7 +12,7 @@ from taizhang.kernel.tables.cells import Sheet, is_blank, readable_text
 from taizhang.kernel.tables.corrections import Role, list_roles
 from taizhang.kernel.tables.lines import is_title, numbers_columns
 from taizhang.kernel.tables.units import is_unit
-from taizhang.kernel.tables.vocabulary import plain_heading, row_words, says_nothing
+from taizhang.kernel.tables.vocabulary import plain_heading, row_words, says_nothing, strip_heading
 
 SOUGHT_ROWS = 30  # titles and notes may be above the headings
 MOST_HEAD_ROWS = 8  # that are guessed; the user may name more
@@ -89,7 +89,9 @@ def count_headings(row: Sequence[str]) -> int:
 def ends_like_heading(text: str) -> bool:
     """Return whether a text ends as headings do: 项目名称, 金额（元）."""
     word = plain_heading(text)
-    return word.endswith(tuple(row_words("headings"))) or word in row_words("places")
+    endings = tuple(row_words("headings"))
+    # The plain form turns 名称 into 名, with which many cells end too.
+    return word.endswith(endings) or strip_heading(text).endswith(endings) or word in row_words("places")
 
 
 def is_long(text: str) -> bool:

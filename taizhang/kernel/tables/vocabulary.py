@@ -77,10 +77,16 @@ def write_month_in_digits(heading: str) -> str:
 
 
 @cache
-def plain_heading(text: str) -> str:
-    """Return a heading for comparing: also without numbering, stars, brackets and units, its ending in one form."""
+def strip_heading(text: str) -> str:
+    """Return a heading in half width and lower case, without spaces, numbering, stars and brackets."""
     text = BRACKETS.sub("", "".join(unicodedata.normalize("NFKC", strip_hidden_characters(text)).split()))
-    text = DECORATION.sub("", NUMBERED.sub("", write_month_in_digits(text))).lower()
+    return DECORATION.sub("", NUMBERED.sub("", write_month_in_digits(text))).lower()
+
+
+@cache
+def plain_heading(text: str) -> str:
+    """Return a heading for comparing: stripped, and with its ending in one form."""
+    text = strip_heading(text)
     for ending, variants in _vocabulary()["endings"].items():
         found = next((other for other in variants if text.endswith(other) and not text.endswith(ending)), None)
         if found:

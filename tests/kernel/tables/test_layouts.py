@@ -264,6 +264,13 @@ def test_several_notes_beside_the_title_do_not_make_it_the_headings(width):
     assert (list(filter(None, table.head.titles)), len(table.entries)) == (headings, 1)
 
 
+@pytest.mark.parametrize("first", ["物资名称", "车牌号码", "物资名称（全称）"])
+def test_a_heading_of_names_or_numbers_alone_marks_the_row_below_a_title_with_a_hint(first):
+    headings = [first, "规格", "存放点"]
+    table = outline(["物资清单", "", "内部资料"], headings, ["铁锹", "大", "仓库"], ["雨衣", "中", "值班室"])
+    assert (table.head.titles[1:], len(table.entries)) == (("规格", "存放点"), 2)
+
+
 def test_a_first_heading_that_ends_like_a_title_stays_a_heading():
     headings = ["问题清单", "整改时限", "责任科室"]
     table = outline(headings, ["未公示党费情况", "立行立改", "组织科"], ["记录不全", "长期坚持", "办公室"])
