@@ -76,9 +76,8 @@ def select_gathering_columns(person_id: UUID, on: date) -> dict[str, Any]:
     """Select with a membership what `list_next_gatherings` needs, so that it costs no query."""
     held = Activity.objects.standing().filter(organization=OuterRef("organization"), held_on__lte=on)
     last = held.filter(institutions__overlap=list_fixed_codes(find_pack(on))).order_by("-held_on", "-pk")
-    plans = find_member_plans(person_id, find_pack(on), on).filter(
-        day__gte=on.replace(day=1)
-    )  # one that is past may have been for the fixed day
+    # A plan earlier in the month may have been for the fixed day.
+    plans = find_member_plans(person_id, find_pack(on), on).filter(day__gte=on.replace(day=1)).without_record()
     leaves = Leave.objects.filter(person=person_id, day__gte=on)
     return {
         **{f"last_{name}": Subquery(last.values(name)[:1]) for name in ("held_on", "starts_at", "place")},

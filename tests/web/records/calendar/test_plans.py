@@ -13,7 +13,7 @@ from taizhang.domain.records.models import Activity, GatheringPlan
 from taizhang.kernel.ids import uuid7
 from tests.factories import duties, feeds
 from tests.factories.records import gathering_plan
-from tests.web.district import gathering
+from tests.web.district import MOMENT, gathering
 from tests.web.records.calendar.test_calendar import cell, read
 
 pytestmark = pytest.mark.slow
@@ -128,3 +128,15 @@ def test_a_record_entered_in_another_way_settles_the_plan_but_that_of_another_pl
     assert list(GatheringPlan.objects.unrecorded()) == [evening]
     record(title="晚上")
     assert not GatheringPlan.objects.unrecorded().exists()
+
+
+def test_a_planned_gathering_that_is_recorded_offers_no_leave(signed_in, cast, settings):
+    plan = gathering_plan(cast.first, day=date(2018, 5, 25))
+    member = signed_in("member")
+    settings.TODAY = plan.day
+    assert f"/me/leave/?plan={plan.pk}" in read(member, "/me/")
+    gathering(cast, held_on=plan.day, at=MOMENT.replace(day=25))
+    own = read(member, "/me/")
+    assert str(plan.pk) not in own and "6月16日" in own
+    member.post("/me/leave/", {"day": "2018-05-25", "reason": "1"})
+    assert not Leave.objects.exists()
