@@ -4,11 +4,13 @@ import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
+from datetime import date
 from enum import StrEnum
 from functools import cache
 from typing import Any
 
 from taizhang.kernel.dues.sheet_periods import (
+    AHEAD,
     YEAR,
     Months,
     TitleDates,
@@ -68,6 +70,7 @@ class Column:
 def read_columns(table: Table, title: TitleDates, year: int | None) -> list[Column]:
     """Return the columns that mean something, with the user's corrections; `year` counts where the sheet has none."""
     columns = [column for places in table.head.columns.values() if (column := _read_heading(table, places[0]))]
+    columns = [_doubt_january(table, column, columns, title.today) for column in columns]
     columns = [
         column
         for column in columns
@@ -94,6 +97,15 @@ def _read_heading(table: Table, place: int) -> Column | None:
         return Column(place, Meaning(meaning), months.in_year(years[0] if years else _find_year(words)), months.count)
     length = months.count if months else find_length("".join(words))
     return Column(place, Meaning(meaning), length=length, names_period=bool(named or _find_year(words)))
+
+
+def _doubt_january(table: Table, column: Column, columns: Sequence[Column], today: date) -> Column:
+    """Take the month from a payment headed 2018.1, unless a neighbour or today's date shows that it is not 2018.10."""
+    year = column.months.year if column.months and column.meaning is Meaning.PAID else None
+    if not year or f"{year}.1" not in table.head.parts[column.place] or date(year, 10, 1) > today + AHEAD:
+        return column
+    has_neighbour = any(other.months in (Months(12, 1, year - 1), Months(2, 1, year)) for other in columns)
+    return column if has_neighbour else replace(column, months=None, names_period=True)
 
 
 def _find_year(words: Sequence[str]) -> int | None:

@@ -27,6 +27,7 @@ LETTERS = re.compile(r"[A-Za-z\s]{1,4}")
 SPACE = re.compile(r"(?<![A-Za-z]) | (?![A-Za-z])")  # only words in Latin letters need one
 DAY = re.compile(r"\d{4}-\d\d-\d\d")
 MONTH = re.compile(r"(?:(\d{4})[年./-]|(?=\d+月))(\d{1,2})月?")
+DOTTED_MONTH = re.compile(r"20\d\d\.\d\d?")
 DATED = re.compile(r"(?:19|20)\d\d[年./-]\d")
 WORDS = re.compile(r"[一-鿿]")
 OF_MONTHS = re.compile(r"月份|每月|逐月|分月|月度|各月|\d{4}年(?!\d)|党费")
@@ -227,7 +228,20 @@ def _is_value(text: str) -> bool:
 
 def _read_texts(row: Sequence[Any], width: int) -> list[str]:
     has_months = all(cell.day == 1 for cell in row if isinstance(cell, date))  # what a spreadsheet makes of 2018年5月
-    return [*(_read_text(cell, has_months=has_months) for cell in row), *[""] * (width - len(row))]
+    texts = [*(_read_text(cell, has_months=has_months) for cell in row), *[""] * (width - len(row))]
+    _restore_october(texts)
+    return texts
+
+
+def _restore_october(row: list[str]) -> None:
+    """Write 2018.1 after September or before November as 2018.10, whose zero a spreadsheet has dropped."""
+    months = [column for column, text in enumerate(row) if DOTTED_MONTH.fullmatch(text)]
+    for left, right in pairwise(months):
+        year = row[left].partition(".")[0]
+        if row[left] in (f"{year}.9", f"{year}.09") and row[right] == f"{year}.1":
+            row[right] += "0"
+        elif row[left] == f"{year}.1" and row[right] == f"{year}.11":
+            row[left] += "0"
 
 
 def _read_text(cell: Any, *, has_months: bool) -> str:

@@ -271,3 +271,31 @@ def test_the_meaning_of_a_heading_comes_from_both_of_its_rows(lower, cells, due)
 def test_a_single_month_with_its_year_is_a_heading(month):
     reading = read(["姓名", "月缴党费", month], "周建华|88.2|88.2", "何新|10.2|10.2")
     assert payments(reading) == ["周建华 2018-06 88.20", "何新 2018-06 10.20"]
+
+
+@pytest.mark.parametrize("write", [float, str])
+@pytest.mark.parametrize(
+    ("headings", "months"),
+    [
+        ("2017.9 2017.1 2017.11", "2017-09 2017-10 2017-11"),
+        ("2017.1 2017.11 2017.12", "2017-10 2017-11 2017-12"),
+        ("2017.09 2017.1", "2017-09 2017-10"),
+        ("2017.1 2017.2", "2017-01 2017-02"),
+        ("2016.12 2017.1", "2016-12 2017-01"),
+        (
+            "2017.1 2017.2 2017.3 2017.4 2017.5 2017.6 2017.7 2017.8 2017.9 2017.1",
+            "2017-01 2017-02 2017-03 2017-04 2017-05 2017-06 2017-07 2017-08 2017-09 2017-10",
+        ),
+        ("2018.1", "2018-01"),  # October is far ahead.
+    ],
+)
+def test_a_heading_that_may_have_lost_the_zero_of_october_follows_its_neighbours(write, headings, months):
+    cells = list(map(write, headings.split()))
+    reading = read(["姓名", "月缴党费", *cells], ["周建华", 40, *[40] * len(cells)])
+    assert payments(reading) == [f"周建华 {month} 40.00" for month in months.split()]
+
+
+def test_a_single_heading_that_may_be_january_or_october_is_asked_about():
+    lines = (["姓名", "月缴党费", 2017.1], ["周建华", 40, 40])
+    assert read(*lines).tables[0].columns[-1].is_undecided
+    assert payments(read(*lines, answers={"type:C1": "2017-10+1"})) == ["周建华 2017-10 40.00"]
