@@ -128,7 +128,7 @@ def test_a_small_branch_elects_secretary_and_deputy_on_phones(town):
         held.do(preparation.cancel_election)
     held.do(voting.close_phone_round, number=1)
     minutes = "".join(wording.write_minutes(held.now))
-    assert ("马兰（另选）3票" in minutes, "×" in minutes) == (True, False)
+    assert ("马兰（另选）得3票" in minutes, "×" in minutes) == (True, False)
     (counted,) = held.now.counted
     assert (counted.votes, counted.unknown, held.now.next_round.candidates) == ({a: 1, b: 3}, {}, (c,))
     (code, *_others) = held.do(voting.print_codes, number=2)
