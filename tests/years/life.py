@@ -17,6 +17,7 @@ from django.test import override_settings
 from django.utils import timezone, translation
 
 from taizhang.core import cache, witness
+from taizhang.core.statements.writing import find_writer
 from taizhang.kernel import isolation
 from taizhang.kernel.errors import Refused
 from tests import databases
@@ -148,6 +149,7 @@ def new_installation() -> Iterator[None]:
             patch.setattr(isolation, "run_in_child", run_directly)
             for backend in caches.all():
                 backend.clear()
+            find_writer.cache_clear()  # Writing a statement draws random bytes, so every seed must write its own.
             yield
     finally:
         witness.witness_path().unlink(missing_ok=True)
