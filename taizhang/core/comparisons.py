@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from functools import partial
 
 from django.db import connection, transaction
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery
 from django.utils.module_loading import autodiscover_modules
 
 from taizhang.core.discrepancy import Discrepancy
@@ -71,9 +71,9 @@ def compare_parts(what: str, name: object, key: object, parts: Iterable[Part]) -
     return (tell(part, _plain(stored), _plain(told)) for part, stored, told in parts if _plain(stored) != _plain(told))
 
 
-def last_recorded_details(*verbs: str) -> Subquery:
-    """Return the details of the last entry with one of these verbs about a row."""
-    entries = AuditEntry.objects.filter(subject_id=OuterRef("pk"), verb__in=verbs).order_by("-number")
+def last_recorded_details(*verbs: str, where: Q | None = None) -> Subquery:
+    """Return the details of the last entry with one of these verbs about a row, if wanted under a condition."""
+    entries = AuditEntry.objects.filter(where or Q(), subject_id=OuterRef("pk"), verb__in=verbs).order_by("-number")
     return Subquery(entries.values("details")[:1])
 
 

@@ -2,7 +2,10 @@
 
 from collections.abc import Iterator
 
-from django.db.models import OuterRef, Subquery
+from django.db.models import OuterRef, Q, Subquery, TextField
+from django.db.models.fields.json import KT
+from django.db.models.functions import Cast, Coalesce
+from django.db.models.lookups import GreaterThan
 
 from taizhang.core.comparisons import compare_parts, last_recorded_details, register_comparison
 from taizhang.core.discrepancy import Discrepancy
@@ -17,11 +20,15 @@ def organizations() -> Iterator[Discrepancy]:
     """Compare each organisation with the name, kind and category last recorded for it."""
     last = Placement.objects.filter(organization=OuterRef("pk")).order_by("-starts_on")
     places = {f"its_{column}": Subquery(last.values(column)[:1]) for column in COLUMNS}
-    named, classed = (
-        last_recorded_details("orgs.found", "orgs.rename"),
-        last_recorded_details("orgs.found", "orgs.reclassify"),
+    # A change is dropped if the organisation is merged or closed on the same day.
+    is_too_late = GreaterThan(KT("details__on"), Cast(OuterRef("last_day"), TextField()))
+    took_effect = ~Q(Coalesce(is_too_late, False))
+    rows = Organization.objects.order_by("pk").annotate(
+        **places,
+        last_day=Subquery(last.values("ends_on")[:1]),
+        named=last_recorded_details("orgs.found", "orgs.rename", where=took_effect),
+        classed=last_recorded_details("orgs.found", "orgs.reclassify", where=took_effect),
     )
-    rows = Organization.objects.order_by("pk").annotate(**places, named=named, classed=classed)
     for key, code, name, kind, category, named_, classed_ in rows.values_list(
         "pk", "code", *places, "named", "classed"
     ).iterator():
