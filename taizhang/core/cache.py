@@ -148,18 +148,17 @@ def cached_as(key: tuple[object, ...], count: Callable[[], R], sources: Sources 
     return _cached(repr(key), count, sources, version)
 
 
-def begin_caching(key: tuple[object, ...], sources: Sources, version: str) -> Callable[[Any], None]:
-    """Read the present state, and return a function that stores with it a value which a page calculates anyway."""
-    states = _find_states(sources)
-    return lambda answer: caches["counts"].set(_name(repr(key)), _Entry(version, states, answer, timezone.now()))
-
-
-def find_cached(key: tuple[object, ...], sources: Sources, read_version: Callable[[], str]) -> Any:
-    """Return what `begin_caching` stored under a key if it is still valid, else None; it never counts."""
+def find_cached(key: tuple[object, ...], sources: Sources) -> Any:
+    """Return what `cached_as` has stored under a key if it is still valid, else None; it never counts."""
     _note_reading((ALL_FACTS,))
     entry = caches["counts"].get(_name(repr(key)))
-    is_valid = entry and is_caching() and entry.states == _find_states(sources) and entry.version == read_version()
+    is_valid = entry and is_caching() and entry.states == _find_states(sources) and not entry.version
     return entry.answer if is_valid else None
+
+
+def hash_states(key: tuple[object, ...], sources: Sources) -> str:
+    """Hash a key together with the present states of some sources, for a value that is stored elsewhere."""
+    return _name(repr((key, _find_states(sources))))
 
 
 def is_caching() -> bool:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from uuid import UUID
 
+from django.http import HttpResponse
 from django.utils.translation import pgettext
 
 from taizhang.core.cache import is_caching
@@ -12,7 +13,7 @@ from taizhang.web.additions import FACTS, Section, ToDo, home_page, read_lines
 from taizhang.web.home.administrator import describe_tasks
 from taizhang.web.home.duty_lines import add_duties
 from taizhang.web.home.sources.notices import list_messages
-from taizhang.web.ui.badge import begin_count
+from taizhang.web.ui.badge import read_list_state, remember_badge
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.pages import PageRequest
 
@@ -27,11 +28,18 @@ class Inbox:
     later: list[ToDo]
     news: list[ToDo]
     of_desks: dict[str, list[ToDo]]
+    state: str = ""  # in which it was read, if the badge may remember its length
 
     @property
     def context(self) -> dict[str, object]:
         """The three lists under the names that the templates use."""
         return {"to_do": self.lines, "later": self.later, "news": self.news}
+
+    def update_badge(self, response: HttpResponse) -> HttpResponse:
+        """Let the response tell the badge of later pages how long the list is."""
+        if self.state:
+            remember_badge(response, len(self.lines), self.state)
+        return response
 
     def select(self, desk: Desk, section: Section) -> list[ToDo]:
         """Return the lines of a desk for another place on its home."""
@@ -39,21 +47,19 @@ class Inbox:
 
 
 def read_inbox(request: PageRequest, desks: Sequence[Desk]) -> Inbox:
-    """Read all that waits for a person, and let the badge remember how much it is. Without a post, only messages."""
+    """Read all that waits for a person; without a post, only messages."""
     if not desks:
         return Inbox(sort_by_day(read_lines(list_messages(request)), request.on), [], [], {})
     # What waits for an administrator changes with accounts and with the hour, which no cached state follows.
     is_administrator = any(desk.view is View.ADMINISTRATOR for desk in desks)
     is_remembered = is_caching() and request.on == request.today and not is_administrator
-    remember = begin_count(request.account, request.by.at) if is_remembered else None
+    state = read_list_state(request.account, request.by.at) if is_remembered else ""
     of_desks = {desk.code: _read(request, desk) for desk in desks}
     lines = sort_by_day(map(_with_act, drop_repeated(_merge(desks, of_desks))), request.on)
     current = [line for line in lines if line.is_current(request.on)]
     news = [line for line in lines if line.section is Section.NEWS]
     later = [line for line in lines if line.section is not Section.NEWS and not line.is_current(request.on)]
-    if remember:
-        remember(len(current))
-    return Inbox(current, later, news, of_desks)
+    return Inbox(current, later, news, of_desks, state)
 
 
 def drop_repeated(lines: Iterable[ToDo]) -> Iterator[ToDo]:

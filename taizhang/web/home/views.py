@@ -53,9 +53,11 @@ def home(request: PageRequest) -> HttpResponse:
         "tour": get_offered_tour(request, current_desk.roles[0].value),
     }
     if all(post.roles == (Role.LEADER,) for post in desks):
-        return render_overview(request, current_desk.place, "home/leader.html", base_context)
-    template, build = SHOWN[current_desk.view]
-    return render_page(request, template, {**base_context, **_build_home(request, current_desk, build)})
+        response = render_overview(request, current_desk.place, "home/leader.html", base_context)
+    else:
+        template, build = SHOWN[current_desk.view]
+        response = render_page(request, template, {**base_context, **_build_home(request, current_desk, build)})
+    return waiting.update_badge(response)
 
 
 def _render_concerns(request: PageRequest, current_desk: Desk) -> HttpResponse:
@@ -83,10 +85,10 @@ def inbox(request: PageRequest) -> HttpResponseBase:
     """Show the whole to-do list beside the latest messages, or give the badge only the list's length."""
     waiting = read_inbox(request, desk.desks(request))
     if "badge" in request.GET:
-        return HttpResponse(str(len(waiting.lines)), content_type="text/plain")
+        return waiting.update_badge(HttpResponse(str(len(waiting.lines)), content_type="text/plain"))
     listed = {line.url for line in (*waiting.lines, *waiting.later, *waiting.news)}
     context = {"latest": list_latest_messages(request, listed), "unread": count_unread(request.account.person_id)}
-    return render_page(request, "home/inbox.html", waiting.context | context)
+    return waiting.update_badge(render_page(request, "home/inbox.html", waiting.context | context))
 
 
 @page(Permission.VISITS_VIEW)

@@ -1,14 +1,19 @@
 """Give every page the length of the reader's to-do list, without reading that list.
 
-Reading the list takes longer than most pages do, so a page shows the count only while the cache still holds it.
-Otherwise the browser fetches the badge after the page has loaded.
+Reading the list takes longer than most pages do. A page that has read it therefore stores its length in a cookie, which
+reaches every server process, with a hash of all that the list depends on. Other pages show the length while the hash
+still matches. Otherwise the browser fetches the badge after the page has loaded.
 """
 
-from collections.abc import Callable
-from datetime import date, datetime
+import re
+from datetime import datetime
+from importlib.metadata import version
 from uuid import UUID
 
-from taizhang.core.cache import begin_caching, find_cached
+from django.conf import settings
+from django.http import HttpRequest, HttpResponseBase
+
+from taizhang.core.cache import hash_states, is_caching
 from taizhang.core.statements import fetch_each, prepare_all
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account
@@ -18,35 +23,42 @@ from taizhang.domain.records.models import Draft
 from taizhang.web.ui import clock
 from taizhang.web.ui.readers import find_own_subtree
 
+COOKIE_NAME = "todo"
+COOKIE_VALUE = re.compile(r"(?P<count>[0-9]{1,6})-(?P<state>[0-9a-f]+)")
+STATE_LENGTH = 20  # hexadecimal digits
+PROGRAM = version("taizhang"), settings.INSTALLED_APPS  # The cookie outlasts an upgrade, and a change of the modules.
 
-def find_badge_count(account: Account) -> int | None:
+
+def find_badge_count(request: HttpRequest, account: Account) -> int | None:
     """Return the length of a user's list today, or None if the list must be read again; two small queries at most."""
     now = clock.now()
     if not policy.held(account, now.date()):
         has_unopened = find_unopened_notices(account.person_id, now).exists()
         return find_notices_to_act_on(account, now).count() if has_unopened else 0
-    key = _build_key(account, now.date())
-    sources = find_own_subtree(account, now.date())
-    count: int | None = find_cached(key, sources, lambda: _read_version(account.person_id, now))
-    return count
+    stored = COOKIE_VALUE.fullmatch(request.COOKIES.get(COOKIE_NAME, ""))
+    if stored and is_caching() and stored["state"] == read_list_state(account, now):
+        return int(stored["count"])
+    return None
 
 
-def begin_count(account: Account, now: datetime) -> Callable[[int], None]:
-    """Return the function that caches the length of a list; call this before the list is read."""
-    key = _build_key(account, now.date())
-    sources = find_own_subtree(account, now.date())
-    return begin_caching(key, sources, _read_version(account.person_id, now))
+def read_list_state(account: Account, now: datetime) -> str:
+    """Hash all that a user's list depends on. Call this before the list is read, so that no change is missed."""
+    today = now.date()
+    key = PROGRAM, account.pk, policy.held(account, today), today, _list_personal_rows(account.person_id, now)
+    return hash_states(key, find_own_subtree(account, today))[:STATE_LENGTH]
 
 
-def _read_version(person_id: UUID, now: datetime) -> str:
-    """Name the rows of a list that come and go without an action in the reader's subtree."""
+def remember_badge(response: HttpResponseBase, count: int, state: str) -> None:
+    """Let the browser keep the length of a list that was read in some state."""
+    secure = settings.SESSION_COOKIE_SECURE
+    response.set_cookie(COOKIE_NAME, f"{count}-{state}", httponly=True, samesite="Lax", secure=secure)
+
+
+def _list_personal_rows(person_id: UUID, now: datetime) -> list[list[tuple[UUID]]]:
+    """List the rows of a list that come and go without an action in the reader's subtree."""
     personal = (
         find_unopened_notices(person_id, now),  # their subjects change only with an action or with the day
         prepare_all(Draft).filter(person=person_id),
         prepare_all(Duty).filter(assignee=person_id).then(DutyQuerySet.unfinished),
     )
-    return repr([sorted(keys) for keys in fetch_each(rows.order_by().values_list("pk") for rows in personal)])
-
-
-def _build_key(account: Account, today: date) -> tuple[object, ...]:
-    return "to-do count", account.pk, policy.held(account, today), today
+    return [sorted(keys) for keys in fetch_each(rows.order_by().values_list("pk") for rows in personal)]

@@ -54,7 +54,7 @@ def find_own_subtree(account: Account, today: date) -> Sources:
 
 def find_cached_for_user(request: PageRequest, key: tuple[object, ...], sources: Sources) -> Any:
     """Return what `cached_for_user` has stored under a key if it is still valid, else None; it never counts."""
-    return find_cached((key, identify_reader(request)), sources, str)
+    return find_cached((key, identify_reader(request)), sources)
 
 
 def _find_reader(request: PageRequest, parameters: Parameters) -> Reader:

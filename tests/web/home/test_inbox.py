@@ -5,6 +5,7 @@ from datetime import date
 from html import unescape
 
 import pytest
+from django.core.cache import caches
 
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.burden.models import Answer
@@ -82,6 +83,17 @@ def test_the_badge_counts_the_list_and_never_shows_an_old_number(signed_in, cast
     assert fetch() == count
     gathering(cast, "L05")
     assert fetch() == count - 1
+
+
+def test_the_badge_is_known_to_every_process_but_not_to_the_next_user(signed_in):
+    secretary = signed_in("secretary")
+    count = len(read_lines(secretary))
+    caches["counts"].clear()
+    assert read_badge(secretary, "/ledger/") == count
+    colleague = signed_in("other_secretary")
+    for value in (secretary.cookies["todo"].value, "3", "<b>-"):
+        colleague.cookies["todo"] = value
+        assert read_badge(colleague, "/ledger/") is None
 
 
 def test_only_a_message_that_wants_an_act_is_listed_even_for_a_member(signed_in, cast):
