@@ -38,10 +38,17 @@ SELECT jsonb_object_agg(name, state) FROM (
 ) states (name, state)
 """  # noqa: S608  # constants
 # An organisation counts for every place that it has ever had, since its past stays with its former office.
+# The array makes PostgreSQL find the children by index. With a join, it would read all places of the district.
 _SUBTREE_STATE = f"""
 SELECT number || ' ' || hash FROM audit_auditentry
 WHERE mod(number, %s) = 0 OR {_CHANGES_FACTS} AND (
-    {_IS_GENERAL} OR organization_id IN (SELECT organization_id FROM orgs_placement WHERE strpos(path, %s) > 0)
+    {_IS_GENERAL} OR organization_id IN (
+        WITH RECURSIVE subtree (id) AS (
+            SELECT id FROM orgs_organization WHERE label = %s
+            UNION SELECT unnest(ARRAY(SELECT organization_id FROM orgs_placement WHERE parent_id = subtree.id))
+            FROM subtree
+        ) SELECT id FROM subtree
+    )
 )
 ORDER BY number DESC LIMIT 1
 """  # noqa: S608  # constants
@@ -91,7 +98,7 @@ def has_only_others_records_since(state: str, person_id: UUID) -> bool:
 
 
 def _list_subtree_values(path: str) -> tuple[object, ...]:
-    return SEARCHED_ENTRIES, list(LOOKS), list(LOCAL_VERBS), trees.last_step(path)
+    return SEARCHED_ENTRIES, list(LOOKS), list(LOCAL_VERBS), trees.label(path)
 
 
 def _read(query: str, *values: Any) -> Any:
