@@ -6,15 +6,19 @@ from functools import lru_cache
 from typing import Any
 from uuid import UUID
 
-from django.db.models import F
+from django.db import DEFAULT_DB_ALIAS
+from django.db.models import QuerySet
 
 from taizhang.core.cache import cached
+from taizhang.core.statements import prepare
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content
 from taizhang.domain.assessments.schemefile.leaves import MEMBERS
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
+
+WITHOUT_CONTENT = [field.attname for field in SchemeVersion._meta.concrete_fields if field.name != "content"]
 
 
 def load_scheme_file(version: SchemeVersion) -> SchemeFile:
@@ -93,8 +97,13 @@ def reweigh_scheme(scheme: SchemeFile, pack: PackFile) -> SchemeFile:
 @cached
 def _published() -> list[tuple[SchemeVersion, str | None]]:
     """Return all versions, each with whom it says it judges."""
-    versions: Any = SchemeVersion.objects.standing().defer("content").annotate(judges=F("content__judges"))
-    return [(version, version.judges) for version in versions.order_by("-valid_from", "-version")]
+    rows = prepare(_select_published).fetch_tuples()
+    return [(SchemeVersion.from_db(DEFAULT_DB_ALIAS, WITHOUT_CONTENT, values), judges) for *values, judges in rows]
+
+
+def _select_published() -> QuerySet[Any, Any]:
+    versions = SchemeVersion.objects.standing().order_by("-valid_from", "-version")
+    return versions.values_list(*WITHOUT_CONTENT, "content__judges")
 
 
 @lru_cache(maxsize=64)
