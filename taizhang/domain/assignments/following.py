@@ -9,12 +9,13 @@ from collections.abc import Collection, Sequence
 from datetime import date
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, Expression, F, OuterRef, Q, QuerySet
 
 from taizhang.core.actions import Follower, Note
 from taizhang.core.actor import Actor, system_actor
 from taizhang.core.audit_trail import Probe
 from taizhang.core.bulk import update_many, uuid_array
+from taizhang.core.statements import Keys, Statement, bind_keys, bind_moment, prepare
 from taizhang.core.tracking import Changes
 from taizhang.domain.assignments.models import WatchedRow
 from taizhang.domain.assignments.watches import WATCHES, find_open_rows
@@ -39,17 +40,10 @@ def build_follower() -> Follower:
     return Follower(_build_probe, _follow_action)
 
 
-def follow_rows(chosen: Q, by: Actor) -> list[Note]:
+def follow_rows(chosen: Statement, by: Actor) -> list[Note]:
     """Check some watched rows again, and return the notes about the requirements that have ended or come back."""
-    rows = WatchedRow.objects.filter(
-        chosen,
-        recipient__assignment__withdrawn_at=None,
-        recipient__duty__issued_at__lte=by.at,
-        recipient__duty__closes_on__gte=by.on,
-    )
-    places = Placement.objects.on(by.on).filter(organization=OuterRef("recipient__duty__organization"))
     by_watch = defaultdict(list)
-    for row in rows.annotate(watch=F("recipient__assignment__watch"), unit_path=places.values("path")[:1]):
+    for row in chosen.then(_select_current, bind_moment(by.at), by.on).fetch():
         by_watch[row.watch].append(row)
     changed = [row for code, its_rows in by_watch.items() for row in _update_rows(code, its_rows, by.on)]
     return settle_duties({row.recipient_id for row in changed}, by) if changed else []
@@ -69,6 +63,19 @@ def settle_duties(recipient_ids: Collection[UUID], by: Actor) -> list[Note]:
         *(Note("assignments.settle", duty, by) for duty in ended),
         *(Note("assignments.unsettle", duty, by) for duty in reopened),
     ]
+
+
+def _select_current(rows: QuerySet[WatchedRow], at: Expression, on: date) -> QuerySet[WatchedRow]:
+    """Keep the rows of requirements that are in force, each with its watch and the place of its recipient."""
+    current = rows.filter(
+        recipient__assignment__withdrawn_at=None, recipient__duty__issued_at__lte=at, recipient__duty__closes_on__gte=on
+    )
+    places = Placement.objects.on(on).filter(organization=OuterRef("recipient__duty__organization"))
+    return current.annotate(watch=F("recipient__assignment__watch"), unit_path=places.values("path")[:1])
+
+
+def _select_touched(organization_ids: Keys, codes: tuple[str, ...]) -> QuerySet[WatchedRow]:
+    return WatchedRow.objects.filter(Q(organization__in=organization_ids) | Q(recipient__assignment__watch__in=codes))
 
 
 def _update_rows(code: str, rows: Sequence[WatchedRow], on: date) -> list[WatchedRow]:
@@ -111,4 +118,4 @@ def _build_probe(notes: Sequence[Note], changes: Changes) -> Probe | None:
 
 def _follow_action(notes: Sequence[Note], changes: Changes) -> list[Note]:
     organization_ids, codes = _list_touched(notes, changes)
-    return follow_rows(Q(organization__in=organization_ids) | Q(recipient__assignment__watch__in=codes), notes[-1].by)
+    return follow_rows(prepare(_select_touched, bind_keys(organization_ids), tuple(codes)), notes[-1].by)

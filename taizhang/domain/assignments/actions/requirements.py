@@ -6,11 +6,10 @@ from dataclasses import dataclass
 from datetime import date
 from uuid import UUID
 
-from django.db.models import Q
-
 from taizhang.core.actions import action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
+from taizhang.core.statements import prepare_all
 from taizhang.domain.assignments.following import follow_rows, settle_duties
 from taizhang.domain.assignments.giving import give, withdraw
 from taizhang.domain.assignments.models import Assignment, Origin, Recipient, WatchedRow
@@ -76,7 +75,7 @@ def follow_requirements(*, by: Actor) -> int:
     # A duty that was waived meanwhile has not followed its rows.
     current = Recipient.objects.filter(assignment__origin=Origin.REQUIREMENT, assignment__withdrawn_at=None)
     keys = list(current.filter(duty__closes_on__gte=by.on, duty__issued_at__lte=by.at).values_list("pk", flat=True))
-    notes = [*follow_rows(Q(), by), *settle_duties(keys, by)]
+    notes = [*follow_rows(prepare_all(WatchedRow), by), *settle_duties(keys, by)]
     for change in notes:
         note(change)
     return len(notes)
