@@ -4,7 +4,14 @@ See docs/developing/prepared-statements.md.
 """
 
 from taizhang.core.statements.arguments import Keys, bind_keys, bind_moment, bind_text
-from taizhang.core.statements.statement import Statement, as_statement, fetch_each, prepare, prepare_all
+from taizhang.core.statements.statement import (
+    Statement,
+    as_statement,
+    fetch_each,
+    fetch_each_as_dicts,
+    prepare,
+    prepare_all,
+)
 
 __all__ = [
     "Keys",
@@ -14,6 +21,7 @@ __all__ = [
     "bind_moment",
     "bind_text",
     "fetch_each",
+    "fetch_each_as_dicts",
     "prepare",
     "prepare_all",
 ]

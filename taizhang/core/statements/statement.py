@@ -125,9 +125,17 @@ def as_statement(rows: Rows | Statement) -> Statement:
 
 def fetch_each(statements: Iterable[Statement]) -> list[list[Any]]:
     """Read the tuples of several statements in one round trip."""
+    return [result.rows for result in _send_together(statements)]
+
+
+def fetch_each_as_dicts(statements: Iterable[Statement]) -> list[list[dict[str, Any]]]:
+    """Read the rows of several statements that end in `values` in one round trip."""
+    return [[dict(zip(names, row, strict=True)) for row in rows] for names, rows in _send_together(statements)]
+
+
+def _send_together(statements: Iterable[Statement]) -> list[execution.Result]:
     steps = [statement.steps for statement in statements]
-    calls = [execution.write_prepared_call(own) or execution.write_plain_call(own) for own in steps]
-    return [result.rows for result in execution.send(calls)]
+    return execution.send([execution.write_prepared_call(own) or execution.write_plain_call(own) for own in steps])
 
 
 def _select_all(model: type[Model]) -> Rows:

@@ -9,7 +9,7 @@ from uuid import UUID
 from django.db.models import F, Q, QuerySet
 from django.utils.functional import cached_property
 
-from taizhang.core.statements import Keys, Statement, bind_keys, prepare
+from taizhang.core.statements import Keys, bind_keys, fetch_each_as_dicts, prepare
 from taizhang.domain.duties.packfile.definitions import STUDY_GROUP
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import pack_in_force
@@ -200,14 +200,16 @@ class Rosters:
 
     @classmethod
     def load(cls, organization_ids: Iterable[UUID], first: date, last: date) -> "Rosters":
-        """Load everything valid on at least one day from first to last; four queries for any number."""
+        """Load everything valid on at least one day from first to last; one round trip for any number."""
         selection = bind_keys(set(organization_ids)), first, last
-        rosters = cls()
-        rosters.members = _grouped(prepare(_select_members, *selection).values(*_COLUMNS, "standing", "group__name"))
-        rosters.committees = _grouped(prepare(_select_committees, *selection).values(*_COLUMNS))
-        rosters.exemptions = _grouped(prepare(_select_exemptions, *selection), "person_id")
-        rosters.places = _grouped(prepare(_select_places, *selection))
-        return rosters
+        statements = (
+            prepare(_select_members, *selection).values(*_COLUMNS, "standing", "group__name"),
+            prepare(_select_committees, *selection).values(*_COLUMNS),
+            prepare(_select_exemptions, *selection),
+            prepare(_select_places, *selection),
+        )
+        members, committees, exemptions, places = fetch_each_as_dicts(statements)
+        return cls(_grouped(members), _grouped(committees), _grouped(exemptions, "person_id"), _grouped(places))
 
     @cached_property
     def people(self) -> set[UUID]:
@@ -288,9 +290,9 @@ def _select_places(ids: Keys, first: date, last: date) -> QuerySet[Any, Any]:
     return places.values("organization_id", "kind", "name", "starts_on", "ends_on")
 
 
-def _grouped(rows: Statement, key: str = "organization_id") -> dict[UUID, list[Row]]:
+def _grouped(rows: Iterable[Row], key: str = "organization_id") -> dict[UUID, list[Row]]:
     groups: dict[UUID, list[Row]] = {}
-    for row in rows.fetch_dicts():
+    for row in rows:
         groups.setdefault(row[key], []).append(row)
     return groups
 
