@@ -22,6 +22,7 @@ def test_keys_open_it_find_and_follow(seat: Page):
     seat.keyboard.press("/")
     box = seat.locator("#palette input[type=search]")
     expect(box).to_be_focused()
+    expect(seat.locator("#palette [data-hints]")).to_contain_text("hjsq")
     box.fill("hj1")
     expect(seat.locator("#palette [role=option][aria-selected=true]")).to_have_count(1)
     assert violations(seat) == []

@@ -9,7 +9,7 @@ from taizhang.web.help.views import list_own_posts
 from taizhang.web.search.answers import Answer
 from taizhang.web.search.numbers import find_answer
 from taizhang.web.search.results import ResultGroup, SearchRequest, group_results, list_result_kinds
-from taizhang.web.ui.http import forbidden_response
+from taizhang.web.ui.http import forbidden_response, is_htmx
 from taizhang.web.ui.navigation import may_search
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -27,7 +27,9 @@ def search(request: PageRequest) -> HttpResponse:
 
 @page(signed_in=True, methods=("GET", "POST"))
 def suggestions(request: PageRequest) -> HttpResponse:
-    """Return the first few of each kind, while typing."""
+    """Return the first few of each kind while typing, and examples to a palette that has just opened."""
+    if is_htmx(request) and request.method == "GET" and "q" not in request.GET:
+        return render_page(request, "search/examples.html")
     return _answer(request, "search/suggestions.html", AS_YOU_TYPE)
 
 

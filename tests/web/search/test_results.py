@@ -58,6 +58,12 @@ def test_nothing_found_says_so(sign_in, members):
     assert "tz-empty" in find(sign_in(Role.DISTRICT_OFFICE), "xyzzy")
 
 
+def test_the_examples_of_the_palette_are_sent_only_when_it_opens(sign_in, members):
+    client = sign_in(Role.DISTRICT_OFFICE)
+    assert "hjsq" not in client.get("/people/").text
+    assert "hjsq" in client.get("/search/suggestions/", headers={"HX-Request": "true"}).text
+
+
 def test_suggestions_are_a_fragment(sign_in, members):
     client = sign_in(Role.DISTRICT_OFFICE)
     page = client.get("/search/suggestions/?q=sxx", headers={"HX-Request": "true"}).content.decode()
