@@ -18,13 +18,18 @@ from tests.update_schema import use_temporary_folder
 
 REFERENCE = Path(__file__).resolve().parents[1] / "docs" / "using" / "indicator-reference.md"
 DAY = date(2018, 5, 31)
-INTRODUCTION = """# Reference of indicators
+PERSONAL_DETAILS = ("joined", "born", "post", "age", "schooling", "minority", "occupation", "sex", "lost", "floating")
+INTRODUCTION = f"""# Reference of indicators
 
 This page is for readers who look up what an indicator counts, or its code. `./dev fix` generates it from the catalogue.
 [Statistics](statistics.md) explains the page, and [Indicators for programs](../integrating/indicators.md) the codes.
 
 Each register adds indicators of its own, and rule packs and schemes add conditions. `/indicators/catalogue/` and
 `taizhang count --list` show those of your installation too.
+
+*Details* narrow an indicator or break it down. One without listed [conditions](#conditions) takes them from your own
+data, or from its code, as `due:2018-06-01..` does. The *personal details* are
+{", ".join(f"`{code}`" for code in PERSONAL_DETAILS)}.
 """
 
 
@@ -54,20 +59,45 @@ def write_reference() -> str:
         chapters[in_both_languages(subject.label)].append(subject)
     lines = [INTRODUCTION]
     for title, parts in chapters.items():
-        lines += [f"## {title}\n", *(line for subject in parts for line in describe_subject(subject))]
+        lines += [f"## {title}\n", *describe_chapter(parts)]
     return "\n".join([*lines, *describe_conditions(subjects), ""])
 
 
-def describe_subject(subject: Any) -> Iterator[str]:
+def describe_chapter(subjects: Iterable[Any]) -> Iterator[str]:
+    """Yield one table for all subjects of a chapter that are counted, permitted and broken down alike."""
+    tables = defaultdict(list)
+    for subject in subjects:
+        tables[describe_subject(subject)] += subject.indicators
+    for description, indicators in tables.items():
+        yield fill(description, 120)
+        yield "\n| Code | Name and unit | Definition |\n|---|---|---|"
+        for indicator in indicators:
+            definition = in_both_languages(indicator.definition, "<br>")
+            yield write_row(f"`{indicator.code}`", name_indicator(indicator), definition)
+        yield ""
+
+
+def describe_subject(subject: Any) -> str:
     rows = f", and their rows `{subject.row_permission.value}`" if subject.row_permission else ""
     time = "on a day" if subject.is_stock else "for a period"
-    details = ", ".join(f"`{dimension.code}`" for dimension in subject.dimensions) or "none"
-    yield fill(f"These are counted {time}. They need `{subject.permission.value}`{rows}. Details: {details}.", 120)
-    yield "\n| Code | Name | Unit | Definition |\n|---|---|---|---|"
-    for indicator in subject.indicators:
-        texts = (indicator.label, "%" if indicator.unit.is_rate else indicator.unit.word, indicator.definition)
-        yield write_row(f"`{indicator.code}`", *(in_both_languages(text, "<br>") for text in texts))
-    yield ""
+    return f"These are counted {time}, and need `{subject.permission.value}`{rows}.{list_details(subject)}"
+
+
+def list_details(subject: Any) -> str:
+    codes = [dimension.code for dimension in subject.dimensions]
+    is_personal = set(PERSONAL_DETAILS) <= set(codes)
+    names = [f"`{code}`" for code in codes if not (is_personal and code in PERSONAL_DETAILS)]
+    if is_personal:
+        names.append("the personal details")
+    return f" Details: {', '.join(names)}." if names else ""
+
+
+def name_indicator(indicator: Any) -> str:
+    unit = "%" if indicator.unit.is_rate else indicator.unit.word
+    with translation.override("en"):
+        english = f"{indicator.label} ({unit})"
+    with translation.override("zh-hans"):
+        return f"{english}<br>{indicator.label}（{unit}）"
 
 
 def describe_conditions(subjects: Iterable[Any]) -> Iterator[str]:
@@ -76,8 +106,8 @@ def describe_conditions(subjects: Iterable[Any]) -> Iterator[str]:
         details[dimension.code, in_both_languages(dimension.label, "<br>")] |= dimension.conditions
     yield "## Conditions\n\n| Detail | Name | Conditions |\n|---|---|---|"
     for (code, name), conditions in details.items():
-        listed = "<br>".join(f"`{key}` {in_both_languages(condition.label)}" for key, condition in conditions.items())
-        yield write_row(f"`{code}`", name, listed or "They come from the rule pack or the scheme.")
+        listed = (f"`{key}` {in_both_languages(condition.label)}" for key, condition in conditions.items())
+        yield write_row(f"`{code}`", name, "<br>".join(listed))
 
 
 def in_both_languages(text: Any, separator: str = " · ") -> str:
