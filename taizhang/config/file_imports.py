@@ -20,7 +20,7 @@ def add_arguments(parser: ArgumentParser, *, about: Sequence[str] = (), several:
     """Add the file or files and the output format; `about` names the lists whose columns the help shows."""
     columns = [", ".join(item.title for item in list_headings(name)) for name in about]
     known_headings = " ".join(f"Columns: {titles}." for titles in columns)
-    parser.epilog = f"{known_headings} Other headings are read, too: docs/using/reading-tables.md"
+    parser.epilog = f"{known_headings} Other headings are read, too: docs/using/importing.md"
     parser.add_argument("file", type=Path, nargs="+" if several else None, help="the file to import")
     parser.add_argument("--dry-run", action="store_true", help="preview only, do not import")
     parser.add_argument("--json", action="store_true", help="output as JSON")
