@@ -289,6 +289,8 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Speed-up over openpyxl for 100,000 rows": SLOW_PHASE,
 }
 NATION = "Nation:"  # begins the labels of the results that need the option --nation
+ROUTE = "Processor time, "  # begins the labels of the steps of daily work, which have no targets
+LISTED_ROUTES = 10
 WIDTH = 120
 
 
@@ -298,6 +300,7 @@ def page(runs: Iterable[Run]) -> str:
     blocks = [INTRODUCTION]
     for name, section in SECTIONS.items():
         blocks += [f"## {section.title}", _wrap(section.text), *_describe_results(name, runs)]
+        blocks += _describe_routes(name, runs)
     for name, comparison in COMPARISONS.items():
         blocks += _describe_comparison(name, comparison, runs)
     return "\n\n".join(blocks) + "\n"
@@ -322,6 +325,16 @@ def _describe_results(name: str, runs: Sequence[Run]) -> Iterator[str]:
             option = f" --against {against[1]}"
         yield _describe_run("Measured", f"./dev bench {name}{option}", run)
         yield _format_table(("Measurement", "Target", "Result", "Target met"), map(_list_cells, results))
+
+
+def _describe_routes(name: str, runs: Sequence[Run]) -> Iterator[str]:
+    """Yield the steps that took most of the processor time in the latest run, if the benchmark measures any."""
+    results = next((run["benchmarks"][name] for run in reversed(runs) if name in run["benchmarks"]), ())
+    routes = [result for result in results if result["what"].startswith(ROUTE)][:LISTED_ROUTES]
+    if routes:
+        yield "These steps took most of the processor time in that run."
+        rows = [(route["what"].removeprefix(ROUTE), _format_value(route), route["note"]) for route in routes]
+        yield _format_table(("Role and step", "Mean time", "Share, parts and bytes"), rows)
 
 
 def _describe_comparison(name: str, comparison: Comparison, runs: Sequence[Run]) -> Iterator[str]:

@@ -263,6 +263,14 @@ def test_the_report_has_the_latest_result_of_each_target_under_its_command_and_m
     ]
 
 
+def test_the_report_lists_the_routes_of_the_latest_run_only():
+    earlier = recorded_run("Monday", concurrent_users=[Figure("Processor time, office: /old/", 90, "ms")])
+    latest = recorded_run("Friday", concurrent_users=[Figure("Processor time, office: /", 40, "ms", note="3 steps")])
+    page = report.page([earlier, latest])
+    assert "| office: / | 40 ms | 3 steps |" in page
+    assert "/old/" not in page
+
+
 def test_every_benchmark_has_a_section_in_the_report():
     assert set(report.SECTIONS) == set(bench.benchmarks())
 
