@@ -6,6 +6,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
+from taizhang.domain.reports.actions.reports import lock_kind
 from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.letterheads import Letterhead, find_confirmed
 from taizhang.domain.reports.models import LETTERHEAD_KIND, Report, Template
@@ -18,7 +19,8 @@ def confirm_letterhead(*, office: Organization, name: str, series: str, by: Acto
     """Save an office's formal name and series, and put the name on its unsigned reports. Signed ones never change."""
     refuse_hidden_characters(name + series)
     unsigned = list(Report.objects.select_for_update().filter(organization=office, code="").order_by("pk"))
-    Organization.objects.select_for_update(no_key=True).get(pk=office.pk)  # after the reports, as signing does
+    for locked in find_kinds().values():  # after the reports, as signing does
+        lock_kind(office.pk, locked)
     place = placement(office, by.on)
     if find_confirmed(office.pk, place.name) == Letterhead(name, series, True, True):
         return

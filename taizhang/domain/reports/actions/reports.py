@@ -9,6 +9,7 @@ from django.db.models import Max
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.bulk import lock_series
 from taizhang.core.cache import request_cache
 from taizhang.domain.assignments.actions.requirements import withdraw_requirements
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular
@@ -95,7 +96,7 @@ def begin_report(
     corrects: Report | None = None,
 ) -> Report:
     """Return the current report of a period, else a draft, worded as its kind or as what it corrects."""
-    Organization.objects.select_for_update(no_key=True).get(pk=office.pk)
+    lock_kind(office.pk, form)
     fields = {"organization": office, "kind": form.code, "period": str(period), "subject": subject}
     existing: Report | None = Report.objects.standing().filter(**fields).first()
     if existing is not None:
@@ -159,6 +160,14 @@ def delete_draft(*, report: Report, by: Actor) -> None:
     end_handover(report)
     note(_report_note("reports.drop", report, by))
     report.delete()
+
+
+def lock_kind(office_id: UUID, kind: DocumentKind) -> None:
+    """Let others who begin or sign an office's document of a kind wait.
+
+    Drafting takes seconds, in which a lock on the office would hold up all its other documents, circulars and visits.
+    """
+    lock_series(f"reports {office_id} {kind.code}")
 
 
 def lock_report(report: Report) -> Report:
@@ -267,7 +276,7 @@ def sign_report(*, report: Report, by: Actor) -> Report:
     """Sign a checked report: it gets its number and its code, and never changes again."""
     report = lock_report(report)
     LIFE.after(ReportState(report.state), ReportMove.SIGN)
-    Organization.objects.select_for_update(no_key=True).get(pk=report.organization_id)  # numbers without a gap
+    lock_kind(report.organization_id, find_kind(report.kind))  # numbers without a gap
     report.year = by.on.year
     report.serial = _last_number(report, by.on.year) + 1
     series = find_letterhead(report.organization_id, by.on).series
