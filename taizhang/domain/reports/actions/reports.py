@@ -9,7 +9,7 @@ from django.db.models import Max
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.core.bulk import lock_series
+from taizhang.core.bulk import insert_many, lock_series
 from taizhang.core.cache import request_cache
 from taizhang.domain.assignments.actions.requirements import withdraw_requirements
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular
@@ -200,7 +200,7 @@ def fill_report(report: Report, wording: Wording, by: Actor, *, same_hand: bool 
         end_handover(report)
     report.save()
     report.citations.all().delete()
-    Citation.objects.bulk_create(build_citations(report, filled))
+    insert_many(Citation, build_citations(report, filled))
 
 
 def _require_period(form: DocumentKind, period: Period) -> None:
