@@ -8,6 +8,7 @@ from django.db.models import Case, F, Value, When
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Duty, DutyQuerySet
@@ -87,8 +88,7 @@ def clear_doubts(activity_ids: Collection[UUID]) -> None:
 
 def prefer_shown_claims(duty_ids: Collection[UUID], by: Actor) -> None:
     """Let records that show some duties take the place of claims in doubt, unless locked results rest on these."""
-    in_doubt = Claim.objects.filter(IN_DOUBT, MAY_COUNT, duty__in=duty_ids)
-    duties = list(Duty.objects.filter(pk__in=in_doubt.values("duty"), fulfilment__source_kind=ACTIVITY_SOURCE))
+    duties = prepare(_select_met_in_doubt, bind_keys(duty_ids)).fetch()
     if not duties:
         return
     wait_for_lock(Lock.SEALS, shared=True)
@@ -96,6 +96,11 @@ def prefer_shown_claims(duty_ids: Collection[UUID], by: Actor) -> None:
     shown = list_approved_claims(needed, by, shown_only=True)
     if sufficient := [claim for claim in shown if claim.approved >= needed[claim.duty_id]]:
         unfulfil(source_ids=(), remaining=sufficient, by=by)
+
+
+def _select_met_in_doubt(duty_ids: Keys) -> DutyQuerySet:
+    in_doubt = Claim.objects.filter(IN_DOUBT, MAY_COUNT, duty__in=duty_ids)
+    return Duty.objects.filter(pk__in=in_doubt.values("duty"), fulfilment__source_kind=ACTIVITY_SOURCE)
 
 
 def _require_text(answer: DoubtAnswer) -> str:
