@@ -1,7 +1,7 @@
 """The dues of one street of the demo: assessed in January, collected, relieved, passed on and confirmed."""
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from datetime import date, datetime, time
 from decimal import Decimal
 from random import Random
@@ -56,15 +56,20 @@ def _create() -> None:
         remittance = _pass_on(branch, secretary.later(_at(5, 24)))
         if number > 1:
             decide_remittance(remittance=remittance, accept=True, by=office.later(_at(5, 25)))
-    for grant in ordered.distinct()[BRANCHES:]:
-        _import_books(grant.organization, _act(grant).later(_at(5, 28)), office.later(_at(5, 29)))
+    importing = {grant.organization: _act(grant).later(_at(5, 28)) for grant in ordered.distinct()[BRANCHES:]}
+    _import_books(importing, office.later(_at(5, 29)))
     _pass_on(street.organization, office.later(_at(5, 29)))
 
 
-def _import_books(branch: Organization, secretary: Actor, office: Actor) -> None:
-    """Bring in all five months from one sheet, which is faster than collecting them, and pass them on."""
-    _import_months(branch, secretary, last_month=5)
-    decide_remittance(remittance=_pass_on(branch, secretary), accept=True, by=office)
+def _import_books(secretaries: Mapping[Organization, Actor], office: Actor) -> None:
+    """Bring in each branch's five months from one sheet, which is faster than collecting them, and pass them on."""
+    for branch, secretary in secretaries.items():
+        _import_months(branch, secretary, last_month=5)
+    accounts = load_accounts([branch.pk for branch in secretaries], office.on)
+    for branch, secretary in secretaries.items():
+        amount = accounts[branch.pk].total.to_pass_on
+        entry = RemittanceEntry(organization_id=branch.pk, amount=amount, sent_on=secretary.on)
+        decide_remittance(remittance=remit_dues(entry=entry, by=secretary), accept=True, by=office)
 
 
 def _import_months(branch: Organization, secretary: Actor, *, last_month: int) -> Sequence[Member]:

@@ -51,7 +51,8 @@ def remit_dues(*, entry: RemittanceEntry, by: Actor) -> Remittance:
     receiver = _find_sender(place, entry.return_to, by) if entry.return_to else find_receiver(place, by.on)
     booked_on = find_booking_day(entry.sent_on, find_first_open_day(entry.organization_id, by.on))
     days = (booked_on or entry.sent_on, by.on)
-    then, now = (load_accounts([entry.organization_id], day)[entry.organization_id].total for day in days)
+    totals = {day: load_accounts([entry.organization_id], day)[entry.organization_id].total for day in set(days)}
+    then, now = (totals[day] for day in days)
     most = min(then.returnable, now.returnable) if is_return else min(then.to_pass_on, now.to_pass_on)
     _check_held(entry, most)
     if booked_on:
