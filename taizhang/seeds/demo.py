@@ -81,7 +81,7 @@ from taizhang.seeds.people import (
 )
 from taizhang.seeds.records import BranchLife, list_reviewers, settle_decisions
 from taizhang.seeds.reports import furnish_notices, read_notices
-from taizhang.seeds.steps import Step, run_steps
+from taizhang.seeds.steps import Step, run_steps, share_stages
 from taizhang.seeds.visits import furnish_inspections, furnish_supervision
 
 Row = TypeVar("Row")
@@ -111,7 +111,6 @@ LARGE_TABLES = (
     *("points_pointentry", "records_attendance", "records_mention", "reviews_step", "duties_duty"),
     *("orgs_membership", "audit_auditsubject"),
 )
-BESIDE_DUES = 0.25  # the share of the second part in which two processes work
 Steps = Iterator[tuple[float, str]]
 
 
@@ -330,17 +329,14 @@ def load_first_part(owner: Owner) -> Steps:
 def load_second_part(*, in_use: bool) -> Steps:
     """Build what is missing of the reports, forms and registers; people may work meanwhile.
 
-    The steps that run side by side read nothing of each other, so their timing does not change the demo.
+    Two processes share the steps. Those of a stage read nothing of each other, so timing does not change the demo.
     """
-    beside_dues = _list_steps_of(burden, registers, appraisals, committees, assignments, learning, exams, surveys)
-    halves = (run_steps(steps, in_use=in_use) for steps in (beside_dues, dues.list_steps()))
-    for share, label in run_in_parallel(*halves):
-        yield share * BESIDE_DUES, label
-    # Reports come last, because they count what the others enter for earlier days. They cannot be shared out, because
-    # each takes over the deadlines of what earlier ones have required.
-    in_turn = _list_steps_of(elections, planning, returned, visits, integrations, staffing, published_form, reports)
-    for share, label in run_steps(in_turn, in_use=in_use):
-        yield BESIDE_DUES + share * (1 - BESIDE_DUES), label
+    books = _list_steps_of(burden, registers, appraisals, committees, assignments, learning, exams)
+    in_may = _list_steps_of(elections, planning, returned, integrations, staffing, published_form)
+    first = [books, _list_steps_of(surveys), reports.list_first_steps(), dues.list_steps()]
+    # Reports come last, because they count what the others enter for earlier days.
+    stages = [first, *reports.list_stages(beside_january=in_may)]
+    yield from run_in_parallel(*(run_steps(steps, in_use=in_use) for steps in share_stages(stages)))
     reports.end_met_requirements()
     read_notices()
 
@@ -438,6 +434,7 @@ def _create_assessed_data() -> Steps:
     by_lot()
     furnish_inspections()
     findings.furnish()
+    visits.plan_visit_of_unit()
     yield 0.97, N_("Quarterly assessment")
     assessments.furnish()
 

@@ -1,14 +1,15 @@
 """Create the reports, policy documents and circulars of the demo's offices."""
 
-from collections.abc import Callable, Iterator
+from collections import defaultdict
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from functools import partial
-from itertools import islice
-from operator import itemgetter
+from itertools import groupby, islice, zip_longest
 from random import Random
+from typing import NamedTuple
 
-from django.db.models import F
+from django.db.models import F, QuerySet
 
 from taizhang.core.actor import Actor, Channel, system_actor
 from taizhang.domain.access.models import Grant
@@ -29,6 +30,7 @@ from taizhang.domain.reports.documents import find_kind
 from taizhang.domain.reports.letterheads import find_letterhead
 from taizhang.domain.reports.models import LETTERHEAD_KIND, Report, Template
 from taizhang.domain.reports.schedule import MONTHLY_KINDS, POLICY_KIND, QUARTERLY_KINDS, WEEKLY_KINDS
+from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import N_
 from taizhang.kernel.ids import uuid7
@@ -37,7 +39,7 @@ from taizhang.seeds import TODAY
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.key_items import close_key_items, enter_key_items
 from taizhang.seeds.policies import Policy, load_policies
-from taizhang.seeds.steps import Step
+from taizhang.seeds.steps import Stage, Step
 from taizhang.seeds.workdays import find_workday
 
 LABEL = N_("Reports and bulletins")
@@ -52,22 +54,65 @@ STREETS = Audience(kinds=(Form.STREET,), posts=(PostKind.OFFICE_STAFF,))
 WRONG = "关于5月主题党日时间的通知"
 RIGHT = "关于5月主题党日时间的更正通知"
 ADVICE = "关于七一前后组织生活安排的提示"
+OPENING_KINDS = (*MONTHLY_KINDS, *QUARTERLY_KINDS)  # which are written in the first days of a month
 LATELY = datetime(2018, 5, 24, tzinfo=ZONE)
 
 
-def list_steps() -> list[Step]:
-    """List the documents by their days; one street shows a draft, one a checked report, one a correction."""
+class Document(NamedTuple):
+    """A document of the district, with the steps that sign it and that issue it."""
+
+    day: date
+    kind: str
+    signing: Step
+    issuing: Step
+
+
+def list_first_steps() -> list[Step]:
+    """List the steps that precede `list_stages` and read no records: letterheads, and signing January's documents."""
     district = Organization.objects.get(code="410103")
-    documents = [
-        (_day(kind, period), _build_step(district, kind, period, partial(_issue_report, district, kind, period)))
-        for kind, period in _due()
-    ]
-    for policy in load_policies():
-        year = Period.of_year(policy.day.year)
-        issue = partial(_issue_policy, district, policy)
-        documents.append((policy.day, _build_step(district, POLICY_KIND, year, issue, policy.title)))
-    issued = [step for _on, step in sorted(documents, key=itemgetter(0))]
-    return [*_letterhead_steps(district), *issued, *_street_steps(), *_template_steps()]
+    ahead = _sign_ahead(_list_months(district)[0])
+    return [*_letterhead_steps(district), *(step for series in ahead for step in series)]
+
+
+def list_stages(beside_january: Sequence[Step]) -> Iterator[Stage]:
+    """Yield the stages in which the documents are issued by their days, which gives the circulars their numbers.
+
+    A bulletin repeats the deadlines of the month's reports, but sets none that the next month's would have to repeat.
+    So these are written beside the bulletins. `beside_january` precedes the first requirement, which it could end.
+    """
+    months = _list_months(Organization.objects.get(code="410103"))
+    for documents, following in zip_longest(months, months[1:], fillvalue=[]):
+        # The next reports read those at the start of this month, and its key items.
+        cut = 1 + max(place for place, document in enumerate(documents) if document.kind in OPENING_KINDS)
+        yield [_list_in_turn(documents[:cut])]
+        stage = [_list_in_turn(documents[cut:]), *_sign_ahead(following)]
+        if documents is months[0]:
+            stage.append(list(beside_january))
+        if documents is months[-1]:
+            stage.append([*_street_steps(), *_template_steps()])
+        yield stage
+
+
+def _list_months(district: Organization) -> list[list[Document]]:
+    """List the documents of each month by their days; a bulletin follows the other documents of its day."""
+    documents = [_build_report(district, kind, period) for kind, period in _due()]
+    documents += [_build_policy(district, policy) for policy in load_policies()]
+    documents.sort(key=lambda document: (document.day, document.kind in WEEKLY_KINDS))
+    return [list(of_month) for _month, of_month in groupby(documents, key=lambda document: document.day.month)]
+
+
+def _list_in_turn(documents: Sequence[Document]) -> list[Step]:
+    """List both steps of each document; one that was signed ahead is then only issued."""
+    return [step for document in documents for step in (document.signing, document.issuing)]
+
+
+def _sign_ahead(documents: Sequence[Document]) -> list[list[Step]]:
+    """List a series of signatures for each kind except the bulletin, since each kind has its own numbers."""
+    by_kind = defaultdict[str, list[Step]](list)
+    for document in documents:
+        if document.kind not in WEEKLY_KINDS:
+            by_kind[document.kind].append(document.signing)
+    return list(by_kind.values())
 
 
 def end_met_requirements() -> None:
@@ -115,35 +160,60 @@ def _day(kind: str, period: Period) -> date:
     return find_workday(period.first + timedelta(days=1) if find_kind(kind).ahead else period.next.first)
 
 
-def _issue_report(office: Organization, kind: str, period: Period) -> Report:
-    """Issue the report of a period."""
+def _build_report(office: Organization, kind: str, period: Period) -> Document:
+    day = _day(kind, period)
+    signing = _build_step(office, kind, period, partial(_sign_report, office, kind, period))
+    return Document(day, kind, signing, _build_issuing(signing, day))
+
+
+def _build_policy(office: Organization, policy: Policy) -> Document:
+    year = Period.of_year(policy.day.year)
+    signing = _build_step(office, POLICY_KIND, year, partial(_sign_policy, office, policy), policy.title)
+    return Document(policy.day, POLICY_KIND, signing, _build_issuing(signing, policy.day))
+
+
+def _build_issuing(signing: Step, day: date) -> Step:
+    issued = signing.result.filter(circular__isnull=False)
+    return Step(f"{signing.name} issue", LABEL, issued, partial(_issue_signed, signing.result, day))
+
+
+def _sign_report(office: Organization, kind: str, period: Period) -> None:
+    """Write and sign the report of a period."""
     writer = next(_find_holders(Role.DISTRICT_OFFICE, office, _day(kind, period)))
     report = actions.draft_report(kind=kind, office=office, period=period, by=writer)
     if find_kind(kind).items:
         enter_key_items(report, writer)
     if kind in WEEKLY_KINDS:
         report = _choose_example(report, writer)
-    report = _issued(report, writer.on)
-    if find_kind(kind).items:
-        close_key_items(report)
-    return report
+    _sign(report, writer.on)
 
 
-def _issue_policy(office: Organization, policy: Policy) -> Report:
-    """Issue a policy document with its own wording."""
+def _sign_policy(office: Organization, policy: Policy) -> None:
+    """Sign a policy document with its own wording."""
     writer = next(_find_holders(Role.DISTRICT_OFFICE, office, policy.day))
     year = Period.of_year(policy.day.year)
     report = actions.draft_report(kind=POLICY_KIND, office=office, period=year, subject=policy.title, by=writer)
     report = actions.change_wording(report=report, wording=parse_wording(policy.title, policy.text, []), by=writer)
-    return _issued(report, policy.day)
+    _sign(report, policy.day)
 
 
-def _issued(report: Report, day: date) -> Report:
-    """Checked by another than who wrote it, signed by a leader, issued to the streets."""
+def _sign(report: Report, day: date) -> None:
+    """Let a colleague of its author check a report, and a leader sign it."""
+    report = actions.approve_report(report=report, by=_find_reader(report, day))
+    actions.sign_report(report=report, by=next(_find_holders(Role.LEADER, report.organization, day)))
+
+
+def _issue_signed(reports: QuerySet[Report], day: date) -> None:
+    """Issue to the streets what was signed on its day; a report that a visitor has written instead is left alone."""
+    for report in Report.objects.moved(ReportMove.SIGN, day).filter(pk__in=reports, state=ReportState.SIGNED):
+        issued = actions.issue_report(report=report, audience=STREETS, by=_find_reader(report, day))
+        if find_kind(issued.kind).items:
+            close_key_items(issued)
+
+
+def _find_reader(report: Report, day: date) -> Actor:
     _writer, reader = islice(_find_holders(Role.DISTRICT_OFFICE, report.organization, day), 2)
-    report = actions.approve_report(report=report, by=reader)
-    report = actions.sign_report(report=report, by=next(_find_holders(Role.LEADER, report.organization, day)))
-    return actions.issue_report(report=report, audience=STREETS, by=reader)
+    return reader
 
 
 def _choose_example(report: Report, by: Actor) -> Report:

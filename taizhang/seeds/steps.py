@@ -3,13 +3,14 @@
 import logging
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, TypeAlias
 
 from django.db import IntegrityError, OperationalError
 from django.db.models import QuerySet
 from psycopg.errors import DeadlockDetected
 
 from taizhang.core.actions import action
+from taizhang.core.bulk import lock_series
 from taizhang.kernel.errors import Refused
 
 log = logging.getLogger(__name__)
@@ -19,10 +20,23 @@ log = logging.getLogger(__name__)
 class Step:
     """Something that is created whole or not at all, and only while `result` has no rows."""
 
-    name: str
+    name: str  # unique, because it also names the lock of the step
     label: str  # of the progress bar
     result: QuerySet[Any]
     create: Callable[[], object]
+
+
+Stage: TypeAlias = Sequence[Sequence[Step]]  # series of steps; no series reads what another creates
+
+
+def share_stages(stages: Sequence[Stage]) -> tuple[list[Step], list[Step]]:
+    """List all steps for each of two processes, which begin each stage at opposite ends.
+
+    A process waits for a step that the other has begun, and skips it. Thus neither leaves a stage before it is whole.
+    """
+    forwards = [step for stage in stages for series in stage for step in series]
+    backwards = [step for stage in stages for series in reversed(stage) for step in series]
+    return forwards, backwards
 
 
 def run_steps(steps: Sequence[Step], *, in_use: bool) -> Iterator[tuple[float, str]]:
@@ -44,9 +58,16 @@ def _run(step: Step) -> None:
     """Run a step as one act, which takes the lock on the audit trail only at its end; again if a user's act won."""
     while not step.result.exists():
         try:
-            action(step.create)()
+            _create_once(step)
         except OperationalError as error:
             if not isinstance(error.__cause__, DeadlockDetected):
                 raise
         else:
             return
+
+
+@action
+def _create_once(step: Step) -> None:
+    lock_series(f"demo {step.name}")
+    if not step.result.exists():  # Another process may have created it meanwhile.
+        step.create()

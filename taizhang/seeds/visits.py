@@ -40,12 +40,10 @@ from taizhang.domain.inspections.visits.actions.visits import (
 from taizhang.domain.inspections.visits.queries import find_visit_checklist
 from taizhang.domain.inspections.visits.recounts import draw_records
 from taizhang.domain.orgs.models import Organization, Person, Placement, Post
-from taizhang.kernel.errors import N_
 from taizhang.kernel.ids import uuid7
 from taizhang.seeds import TODAY
 from taizhang.seeds.gatherings import ZONE
 from taizhang.seeds.organizations import UNITS
-from taizhang.seeds.steps import Step
 from taizhang.seeds.stories import Coming, InspectedVisit
 
 BASIS = "2018年督查检查考核计划（区委批准）"
@@ -116,12 +114,7 @@ def furnish() -> None:
     _create_calendar(branches[0])
 
 
-def list_steps() -> list[Step]:
-    """List the step that is loaded while the demo is already in use."""
-    return [Step("unit's visit", N_("Visits"), Plan.objects.filter(organization__code=UNIT), _plan_visit_of_unit)]
-
-
-def _plan_visit_of_unit() -> None:
+def plan_visit_of_unit() -> None:
     """Let the office of a unit plan a visit to one of its branches."""
     unit = Organization.objects.get(code=UNIT)
     by = officer(UNIT, _at(date(2018, 5, 28)))

@@ -1,6 +1,9 @@
 """The second part of the demo can be interrupted and continued, and gives way to what users do meanwhile."""
 
+from dataclasses import replace
 from datetime import date
+from functools import partial
+from threading import Barrier
 
 import pytest
 from django.db import OperationalError
@@ -11,10 +14,9 @@ from taizhang.domain.burden.models import CollectionForm
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import Refused
 from taizhang.seeds import burden
-from taizhang.seeds.steps import Step, run_steps
+from taizhang.seeds.steps import Step, run_steps, share_stages
+from tests.domain.duties.test_actions_concurrency import at_once
 from tests.web.district import district
-
-pytestmark = pytest.mark.django_db
 
 
 def step(code: str, *errors: BaseException) -> Step:
@@ -33,7 +35,7 @@ def codes() -> list[str]:
     return sorted(Organization.objects.values_list("code", flat=True))
 
 
-def test_an_interrupted_step_leaves_nothing_and_the_next_run_creates_what_is_missing():
+def test_an_interrupted_step_leaves_nothing_and_the_next_run_creates_what_is_missing(db):
     steps = [step("A"), step("B", SystemExit()), step("C")]
     with pytest.raises(SystemExit):
         list(run_steps(steps, in_use=True))
@@ -42,7 +44,7 @@ def test_an_interrupted_step_leaves_nothing_and_the_next_run_creates_what_is_mis
     assert codes() == ["A", "B", "C"]
 
 
-def test_a_step_that_is_refused_is_left_out_only_where_users_may_be_the_cause(caplog):
+def test_a_step_that_is_refused_is_left_out_only_where_users_may_be_the_cause(db, caplog):
     with pytest.raises(Refused):
         list(run_steps([step("A", Refused("Taken."))], in_use=False))
     list(run_steps([step("A", Refused("Taken.")), step("B")], in_use=True))
@@ -50,7 +52,7 @@ def test_a_step_that_is_refused_is_left_out_only_where_users_may_be_the_cause(ca
     assert "step A" in caplog.text
 
 
-def test_a_step_is_repeated_after_a_deadlock_but_not_without_a_database():
+def test_a_step_is_repeated_after_a_deadlock_but_not_without_a_database(db):
     deadlock = OperationalError()
     deadlock.__cause__ = DeadlockDetected()
     with pytest.raises(OperationalError):
@@ -58,7 +60,29 @@ def test_a_step_is_repeated_after_a_deadlock_but_not_without_a_database():
     assert codes() == ["A"]
 
 
-def test_the_forms_are_created_once():
+def test_two_processes_share_a_stage_and_create_each_step_once_after_those_before_it(own_database):
+    together = Barrier(2, timeout=30)
+    earlier = {}
+
+    def build_step(code: str) -> Step:
+        plain = step(code)
+
+        def create() -> None:
+            earlier[code] = set(codes())
+            if code in "AC":
+                together.wait()
+            plain.create()
+
+        return replace(plain, create=create)
+
+    stages = [[[build_step(code) for code in series] for series in stage] for stage in (["AB", "C"], ["DE"])]
+    at_once(*(partial(list, run_steps(steps, in_use=False)) for steps in share_stages(stages)))
+    assert codes() == list("ABCDE")
+    assert "A" in earlier["B"]
+    assert (earlier["D"], earlier["E"]) == (set("ABC"), set("ABCD"))
+
+
+def test_the_forms_are_created_once(db):
     district()
     list(run_steps(burden.list_steps(), in_use=False))
     entries = AuditEntry.objects.count()
