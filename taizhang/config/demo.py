@@ -23,7 +23,7 @@ from taizhang.seeds import TODAY
 Progress = Callable[[float, str], None]
 SEEDS = "taizhang.seeds.demo"
 LOCK = "demo.lock"
-FIRST_PART = 0.45  # its share of the time of both parts
+FIRST_PART = 0.55  # its share of the time of both parts
 EMPTYING = 0.15  # share of the first part that it takes to throw an earlier demo away
 
 
@@ -90,8 +90,8 @@ def _load_second_part(folder: Path, show: Progress, *, in_use: bool) -> None:
         return
     for share, step in import_module(SEEDS).load_second_part(in_use=in_use):
         show(share, format_message(step))
-    database.analyze(folder)  # pages should not wait for the planner to learn what was loaded
     incomplete_demo_mark(folder).unlink()
+    database.analyze(folder)  # It refines the rough statistics of the first part, which no visitor need wait for.
 
 
 def _load_first_part(folder: Path, show: Progress, *, again: bool) -> None:
