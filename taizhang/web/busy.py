@@ -12,6 +12,7 @@ from django.utils.http import escape_leading_slashes
 
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.api.problems import problem_response
+from taizhang.web.programme.schedules import is_demo_loading
 from taizhang.web.ui.browsers import identify_browser
 from taizhang.web.ui.errors import RETRY_AFTER, UNAVAILABLE
 from taizhang.web.ui.http import CHUNK, SAFE, SECRET, is_htmx, refusal_sentence, wants_json
@@ -68,6 +69,7 @@ def _render_page(request: HttpRequest) -> HttpResponse:
     context = {
         "address": escape_leading_slashes(request.get_full_path()),
         "browser": identify_browser(request),
+        "is_demo_loading": is_demo_loading(),
         "is_read": request.method in SAFE,
         "form": _copy_form(request),
     }

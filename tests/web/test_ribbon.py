@@ -1,5 +1,6 @@
 """The demo's ribbon says what is still loading."""
 
+from taizhang.web.busy import busy_response
 from tests.web.district import district
 
 
@@ -21,3 +22,12 @@ def test_the_wall_says_it_within_the_screen_that_it_refreshes(db, client, settin
     assert "仍在加载" in client.get("/wall/", headers={"HX-Request": "true"}).text.partition("tz-ceremony")[2]
     settings.INCOMPLETE_DEMO_MARK.unlink()
     assert "仍在加载" not in client.get("/wall/", headers={"HX-Request": "true"}).text
+
+
+def test_the_busy_page_names_the_loading_as_a_cause(rf, settings, tmp_path):
+    settings.DEMO = True
+    settings.INCOMPLETE_DEMO_MARK = tmp_path / "mark"
+    settings.INCOMPLETE_DEMO_MARK.touch()
+    assert "仍在加载" in busy_response(rf.get("/")).text
+    settings.INCOMPLETE_DEMO_MARK.unlink()
+    assert "仍在加载" not in busy_response(rf.get("/")).text
