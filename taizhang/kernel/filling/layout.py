@@ -17,7 +17,7 @@ from taizhang.kernel.filling.examples import add_example
 from taizhang.kernel.filling.gaps import find_gaps
 from taizhang.kernel.filling.grid import FormGrid, is_placeholder
 from taizhang.kernel.filling.indicators import NUMBERING, has_categories, list_indicators
-from taizhang.kernel.filling.pairs import add_digit_boxes, find_pairs, find_plain_pairs
+from taizhang.kernel.filling.pairs import add_digit_boxes, find_line, find_pairs, find_plain_pairs
 from taizhang.kernel.filling.references import find_reference_sheets
 from taizhang.kernel.filling.structure import Blank, FormSheet, FormTable, Slot
 from taizhang.kernel.filling.words import ATTACHMENT, bare_word
@@ -201,7 +201,8 @@ def _read_line(grid: FormGrid, row: int, *, needs_border: bool) -> Iterator[Slot
     pairs = () if given is Role.TITLE else find_pairs(grid, row, needs_border=needs_border and not given)
     slots = {slot.column: add_digit_boxes(grid, slot, row, grid.width) for slot in pairs}
     for field in grid.list_written(row):
-        if field.right + 1 not in slots and (gaps := list(find_gaps(grid, field))):
+        value = find_line(grid, field, grid.field(row, field.right + 1))
+        if value.column not in slots and (gaps := list(find_gaps(grid, field))):
             slots.pop(field.column, None)
             yield from gaps
     yield from slots.values()

@@ -20,6 +20,7 @@ BARE_LABEL = re.compile(r"\w{0,4}(?:名称|单位|人|书记|电话|日期|时�
 DIGIT_COUNTS = {"身份证|身份号|信用代码": 18, "手机|电话": 11}  # by the words of the label
 CAPTION = re.compile(r"情况$|^\d{4}年度?$")
 OPEN_DATE = re.compile(r"[\d_]*年_*月_*日?")
+MOST_OVERRUN = 2  # empty cells between a label and its line
 
 
 def count_open_labels(grid: FormGrid, row: int) -> int:
@@ -62,9 +63,10 @@ def find_plain_pairs(grid: FormGrid, rows: Sequence[int], *, has_tables: bool) -
 def find_pairs(grid: FormGrid, row: int, *, needs_border: bool) -> Iterator[Slot]:
     """Yield the cells of a row that follow a label, whether they are still empty or not."""
     fields = [*grid.list_fields(row), grid.field(row, grid.width)]
-    for labels, value in _pair_fields(grid, fields):
+    for labels, beside in _pair_fields(grid, fields):
         parts = tuple(label.text.rstrip(":：") for label in labels)
         label = labels[-1]
+        value = find_line(grid, label, beside)
         cell_format = grid.format(row, value.column)
         is_plain_pair = not needs_border and (label.row, label.column) == (label.bottom, label.right)
         if value.text and bare_word(parts[-1]) in row_words("annotations"):
@@ -74,6 +76,15 @@ def find_pairs(grid: FormGrid, row: int, *, needs_border: bool) -> Iterator[Slot
         if not any(is_long(part) or SIGNATURE.search(part) or "：" in part.removeprefix("其中：") for part in parts):
             behind = grid.text(row, value.right + 1)
             yield Slot(row, value.column, parts, cell_format, find_unit(behind) if is_unit(behind) else "")
+
+
+def find_line(grid: FormGrid, label: Field, beside: Field) -> Field:
+    """Return the field beside a label, or the empty line behind the cells that a label such as 姓名： overruns."""
+    if not (label.text.endswith((":", "：")) and bare_word(label.text)):
+        return beside
+    following = (grid.field(beside.row, beside.column + step) for step in range(MOST_OVERRUN + 1))
+    line = next((field for field in following if field.text or grid.has_border(field)), beside)
+    return beside if line.text else line
 
 
 def add_digit_boxes(grid: FormGrid, slot: Slot, row: int, stop: int) -> Slot:

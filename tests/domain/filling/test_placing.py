@@ -48,13 +48,22 @@ def take_first(desk, key, words=""):
     return desk.answer(next(iter(search(desk, key, words).values())))
 
 
-def test_a_skipped_line_is_named_and_a_value_moves_onto_its_line(town):
+@pytest.mark.parametrize("line", ["B2", "C2", "D2"])
+def test_a_value_stands_on_the_line_behind_a_narrow_label(town, line):
+    form = write_book(["党员信息卡"], ["1.姓名："], ["2.性别："], boxed=[line, "B3"])
+    desk = Desk(town.secretary, form, {"card": "王师傅"})
+    sheet = openpyxl.load_workbook(BytesIO(desk.write())).active
+    assert (sheet["A2"].value, sheet[line].value) == ("1.姓名：", "王师傅")
+    assert "left empty" not in desk.told
+
+
+def test_a_skipped_line_is_named_and_a_value_moves_onto_a_distant_line(town):
     rows = [["党员信息卡"], ["1.姓名："], ["2.所在党支部", "(填写全称)："], ["3.性别："]]
-    desk = Desk(town.secretary, write_book(*rows, boxed=["C2", "D3", "B4"]), {"card": "王师傅"})
+    desk = Desk(town.secretary, write_book(*rows, boxed=["E2", "D3", "B4"]), {"card": "王师傅"})
     assert "Not recognised, and left empty: 1.姓名、2.所在党支部(填写全称)." in desk.told
-    take_first(take_first(desk, "source:cells/@C2"), "source:cells/@D3")
+    take_first(take_first(desk, "source:cells/@E2"), "source:cells/@D3")
     _title, name, branch, _sex = read_book(desk)
-    assert (name, branch[3]) == (("1.姓名：", None, "王师傅", None), "汇金社区第一支部")
+    assert (name, branch[3]) == (("1.姓名：", None, None, None, "王师傅"), "汇金社区第一支部")
     assert "姓名" not in desk.told
 
 
