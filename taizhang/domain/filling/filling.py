@@ -36,7 +36,15 @@ from taizhang.domain.filling.placing import add_placed_slots, list_open_cells
 from taizhang.domain.filling.restrictions import list_restrictions
 from taizhang.domain.filling.rewrites import Rewrite, apply_rewrites
 from taizhang.domain.filling.row_kinds import choose_row_kind
-from taizhang.domain.filling.rows import ask_about_title, filter_rows, load_rows, order_rows, select_period
+from taizhang.domain.filling.rows import (
+    ask_about_title,
+    filter_rows,
+    list_filters,
+    load_rows,
+    order_rows,
+    select_period,
+)
+from taizhang.domain.filling.selections import name_rows
 from taizhang.domain.filling.sentences import add_list_sources
 from taizhang.domain.filling.sources.source import Masked, keep_highest
 from taizhang.domain.filling.titles import Title, complete_titles, list_open_titles, propose_period
@@ -340,7 +348,7 @@ def _list_notes(filling: Filling) -> Iterator[str]:
     if words := list_some((clause for part in filling.parts for clause in list_restrictions(part.form)), 5):
         yield gettext("The form says “{words}”. Check that the rows and counts follow this.").format(words=words)
     for part in filling.parts:
-        yield from _list_part_notes(part, is_ready=filling.is_ready)
+        yield from _list_part_notes(part, filling.dialogue, is_ready=filling.is_ready)
     if masked := list_some((column.slot.title for column in filling.masked_columns), 10):
         if filling.context.may(Permission.PEOPLE_REVEAL):
             yield gettext("Masked unless you give a reason: {headings}.").format(headings=masked)
@@ -350,7 +358,7 @@ def _list_notes(filling: Filling) -> Iterator[str]:
             )
 
 
-def _list_part_notes(part: Part, *, is_ready: bool) -> Iterator[str]:
+def _list_part_notes(part: Part, dialogue: Dialogue, *, is_ready: bool) -> Iterator[str]:
     if part.kind is None or part.table is None:
         return
     span = range(part.columns[0].slot.row, max([part.table.end + 2, *part.table.totals]))
@@ -361,7 +369,8 @@ def _list_part_notes(part: Part, *, is_ready: bool) -> Iterator[str]:
     if part.filters:
         yield gettext("Only: {conditions}.").format(conditions=list_some(part.filters.values(), 10))
     if is_ready and not part.lines:
-        yield gettext("There are no records for this table, so it stays as it is: {rows}.").format(rows=part.kind.label)
+        label = name_rows(part.kind, list_filters(part, dialogue))
+        yield gettext("There are no records for this table, so it stays as it is: {rows}.").format(rows=label)
     rows = [line.row for line in part.lines] if part.kind.is_place and part.table.totals else []
     if len(keep_highest(rows)) < len(rows):
         yield gettext("Some rows include others. A formula that adds up all rows counts these twice.")

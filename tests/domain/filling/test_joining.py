@@ -51,6 +51,13 @@ def test_a_form_about_confirmation_offers_those_who_are_due_or_have_applied(town
     assert list_first_group(town, "申请转正预备党员名单", place=1) == ["王师傅"]
 
 
+def test_the_note_about_an_empty_list_names_the_group_that_is_empty(town):
+    register(CODE)
+    desk = Desk(town.secretary, blank_form(["序号", "姓名"], [()], title="申请转正预备党员名单"))
+    desk.answer({"rows": desk.questions["rows"][1]})
+    assert "so it stays as it is: One probationary member who has applied for confirmation in each row" in desk.told
+
+
 def test_a_form_about_another_step_offers_those_before_it_and_those_who_took_it(town):
     joining = register(CODE)
     for name, step in (("甲一", "chosen"), ("乙二", "candidate"), ("丙三", "vetted")):
