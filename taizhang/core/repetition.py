@@ -10,16 +10,19 @@ Row = TypeVar("Row")
 SAVED_ALREADY = "entries.saved-already"
 
 
-def require_same(row: Row, entry: Any, *, code: str = SAVED_ALREADY, **stored: Any) -> Row:
+def require_same(
+    row: Row, entry: Any, *, code: str = SAVED_ALREADY, refusal: Refused | None = None, **stored: Any
+) -> Row:
     """Return an existing row if it has all values of an entry; otherwise refuse, because they would be dropped.
 
     The entry is a dataclass or a mapping. Each value is compared with the row's attribute of its name, unless `stored`
     gives what the row has in its place. A double click passes; a form that was changed after going back does not.
+    A `refusal` takes the place of the general one.
     """
     sent = entry if isinstance(entry, Mapping) else read_fields(entry)
     for name, value in sent.items():
         if _normalize(value) != _normalize(stored[name] if name in stored else getattr(row, name)):
-            raise build_saved_refusal(code)
+            raise refusal or build_saved_refusal(code)
     return row
 
 

@@ -7,6 +7,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.repetition import require_same
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.assessments.rules import (
     LONGEST_REASON,
@@ -61,7 +62,8 @@ def give_marks(*, entries: Sequence[MarkEntry], by: Actor) -> list[Mark]:
         if found is None:
             marks[_key(entry)] = found = _build_mark(entry, by)
             new.append(found)
-        _require_same(found, entry)
+        sent = {"numerator": entry.numerator, "denominator": entry.denominator, "because": entry.because}
+        require_same(found, sent, refusal=_already_marked_error(found))
     insert_many(Mark, new)
     for mark in new:
         note(_note("marks.give", mark, by))
@@ -107,18 +109,15 @@ def _build_mark(entry: MarkEntry, by: Actor) -> Mark:
     )
 
 
-def _require_same(existing: Mark, entry: MarkEntry) -> None:
-    """Require a repeated mark to equal the existing one, which otherwise must be revoked first."""
-    sent = (entry.numerator, entry.denominator, entry.because.strip())
-    if (existing.numerator, existing.denominator, existing.because) != sent:
-        raise Refused(
-            N_("{name} has already given a score: {numerator} out of {denominator}."),
-            N_("Revoke that score first, and give a reason."),
-            code="assessments.marked",
-            name=existing.by_name,
-            numerator=existing.numerator,
-            denominator=existing.denominator,
-        )
+def _already_marked_error(existing: Mark) -> Refused:
+    return Refused(
+        N_("{name} has already given a score: {numerator} out of {denominator}."),
+        N_("Revoke that score first, and give a reason."),
+        code="assessments.marked",
+        name=existing.by_name,
+        numerator=existing.numerator,
+        denominator=existing.denominator,
+    )
 
 
 def _refuse_revoked(entries: Iterable[MarkEntry]) -> None:

@@ -10,6 +10,7 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.repetition import require_same
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
@@ -40,7 +41,8 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
         raise already_met_error()
     waiver = Waiver.objects.filter(duty=duty).first()
     if waiver is not None:
-        return _require_same_waiver(waiver, because, by)
+        sent = {"because": because, "by_person_id": by.person_id}
+        return require_same(waiver, sent, refusal=already_waived_error(waiver))
     waiver = Waiver.objects.create(duty=duty, because=because, at=by.at, by_person_id=by.person_id, by_name=by.name)
     Explanation.objects.filter(duty=duty).answer(because, by)
     notify_waived([duty], because, by)
@@ -134,13 +136,6 @@ def already_waived_error(waiver: Waiver) -> Refused:
         name=waiver.by_name,
         at=timezone.localtime(waiver.at).strftime("%Y-%m-%d %H:%M"),
     )
-
-
-def _require_same_waiver(waiver: Waiver, because: str, by: Actor) -> Waiver:
-    """Return the waiver if the same person gave the same reason; else refuse, with who waived it and when."""
-    if waiver.because == because and waiver.by_person_id == by.person_id:
-        return waiver
-    raise already_waived_error(waiver)
 
 
 def waiver_note(verb: str, duty: Duty, because: str, by: Actor, **more: str) -> Note:
@@ -240,7 +235,9 @@ def explain_duties(*, duty: Duty, also: Collection[UUID] = (), words: str, by: A
     duties = [each for each in lock_duties({duty.pk, *also}) if each.organization_id == duty.organization_id]
     waits = {explanation.duty_id: explanation for explanation in Explanation.objects.waiting().filter(duty__in=duties)}
     if waits:
-        return _require_same_explanation(waits, duties, duty, words)
+        sent = {"words": {each.pk: words for each in duties}}
+        stored = {key: explanation.words for key, explanation in waits.items()}
+        return require_same(waits, sent, refusal=_already_explained_error(waits), words=stored)[duty.pk]
     _require_impossible(duties, by)
     office = reviewer_of(duty.organization_id, by.on)
     values = {"words": words, "at": by.at, "by_person_id": by.person_id, "by_name": by.name}
@@ -320,18 +317,13 @@ def _sentence(words: str) -> str:
     return words
 
 
-def _require_same_explanation(
-    waits: dict[UUID, Explanation], duties: Iterable[Duty], duty: Duty, words: str
-) -> Explanation:
-    """Accept a repeated explanation if it is the same for all these duties; else refuse."""
-    if any(each.pk not in waits or waits[each.pk].words != words for each in duties):
-        raise Refused(
-            N_("{name} has already explained this. The office above has not answered yet."),
-            N_("Wait for the answer, or call the office above."),
-            code="duties.explained",
-            name=next(iter(waits.values())).by_name,
-        )
-    return waits[duty.pk]
+def _already_explained_error(waits: dict[UUID, Explanation]) -> Refused:
+    return Refused(
+        N_("{name} has already explained this. The office above has not answered yet."),
+        N_("Wait for the answer, or call the office above."),
+        code="duties.explained",
+        name=next(iter(waits.values())).by_name,
+    )
 
 
 def _note(verb: str, duties: Sequence[Duty], words: str, by: Actor, **more: bool) -> None:

@@ -54,7 +54,7 @@ def run_draw(*, draw: Draw, public: str, by: Actor) -> DrawResult:
     round = lock_round(draw.round)
     draw = Draw.objects.select_related("round__plan__organization").get(pk=draw.pk)
     if draw.drawn is not None:
-        return _require_same_value(draw.drawn, public)
+        return require_same(draw.drawn, {"public": public}, refusal=_already_drawn_error(draw.drawn))
     _require_latest(draw)
     _require_time(draw, by)
     if round.last_on < by.on:
@@ -138,11 +138,8 @@ def _assign_inspectors(visit: Visit, people: Sequence[UUID], by: Actor) -> None:
         assign_inspectors(visit=visit, people=able, by=by)
 
 
-def _require_same_value(result: DrawResult, public: str) -> DrawResult:
-    """Return the result when the same value is sent again; refuse another."""
-    if result.public == public:
-        return result
-    raise Refused(
+def _already_drawn_error(result: DrawResult) -> Refused:
+    return Refused(
         N_("This has already been drawn, using “{public}”."),
         N_("Enter a reason and draw again. Both draws are kept."),
         code="draws.drawn",

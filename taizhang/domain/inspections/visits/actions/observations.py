@@ -83,7 +83,8 @@ def store_observations(
         try:
             row = _build_observation(inspector, entry, by)
             if entry.id in existing:
-                _require_same(existing[entry.id], row)
+                sent = {name: getattr(row, name) for name in ("visit_id", "person_id", "item", "seen", "words")}
+                require_same(existing[entry.id], sent, refusal=identifier_taken())
                 receipts.append(Receipt(entry.id, ReceiptStatus.KNOWN))
                 continue
             _require_asked(entry, items)
@@ -143,12 +144,6 @@ def _build_observation(inspector: Assignment, entry: ObservationEntry, by: Actor
     details = {"item": entry.item, "seen": entry.seen, "words": words}
     who = {"visit_id": inspector.visit_id, "person_id": inspector.person_id}
     return Observation(id=entry.id, **who, **details, made_at=entry.device_at, received_at=by.at)
-
-
-def _require_same(existing: Observation, row: Observation) -> None:
-    same = ("visit_id", "person_id", "item", "seen", "words")
-    if any(getattr(existing, name) != getattr(row, name) for name in same):
-        raise identifier_taken()
 
 
 def _require_asked(entry: ObservationEntry, items: Mapping[str, CheckItem]) -> None:

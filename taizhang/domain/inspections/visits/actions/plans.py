@@ -29,7 +29,8 @@ def create_plan(*, office: Organization, year: int, subject: str, basis: str, by
     _lock_office(office)
     existing = Plan.objects.filter(organization=office, year=year).first()
     if existing is not None:
-        return _require_same_plan(existing, subject, basis, place.short_name)
+        refusal = _second_plan_error(existing, place.short_name)
+        return require_same(existing, {"subject": subject, "basis": basis}, refusal=refusal)
     plan = Plan.objects.create(
         organization=office,
         year=year,
@@ -108,11 +109,8 @@ def _require_year(year: int, by: Actor) -> None:
         )
 
 
-def _require_same_plan(plan: Plan, subject: str, basis: str, name: str) -> Plan:
-    """Return the plan itself when it has the same content; else refuse: one item for each office and year."""
-    if (plan.subject, plan.basis) == (subject, basis):
-        return plan
-    raise Refused(
+def _second_plan_error(plan: Plan, name: str) -> Refused:
+    return Refused(
         N_("{name} already has an inspection in {year}: “{subject}”. Each office can only have one a year."),
         N_("Add the new subject to that plan."),
         code="inspections.second-plan",
