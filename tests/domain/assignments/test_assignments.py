@@ -91,6 +91,14 @@ def test_only_the_district_exceeds_the_cap_and_only_with_a_document(cast):
     assert attempt(add_recipients, assignment=other, organization_ids=[cast.first.pk], by=SEED) == "burden.over-cap"
 
 
+def test_a_form_that_is_sent_again_with_another_attachment_is_refused(cast):
+    plain = assignment(cast.street, cast.first)
+    given = assignment(cast.street, cast.second, upload=file())
+    assert assignment(cast.street, cast.second, id=given.pk, upload=file()) == given
+    assert attempt(assignment, cast.street, cast.second, id=given.pk, upload=file(text="修改稿")) == "assignments.sent"
+    assert attempt(assignment, cast.street, cast.first, id=plain.pk, upload=file()) == "assignments.sent"
+
+
 def test_a_wanted_file_is_needed_and_another_one_is_never_dropped_silently(cast):
     duty = duty_of(assignment(cast.street, cast.first, wants_file=True), cast.first)
     uploads = (None, file(), file(), file(text="修改稿"))

@@ -3,6 +3,7 @@
 from datetime import date
 
 import pytest
+from django.core.files.base import ContentFile
 from django.db import IntegrityError, transaction
 
 from taizhang.domain.inspections.findings.actions.findings import (
@@ -61,6 +62,15 @@ def test_progress_needs_no_file_and_nobody_has_to_tell_it_twice(cast):
     assert again.rectification.progress.count() == 1
     with pytest.raises(Refused, match="saved with other content"):
         submit_rectification(finding=finding, words="再发一次", by=by(cast.recorder))
+
+
+def test_another_file_is_not_dropped_when_the_rectification_is_submitted_again(cast):
+    sent = {"finding": undertaken(cast), "words": "已补记", "by": by(cast.recorder)}
+    submit_rectification(upload=ContentFile(b"first", "记录.txt"), **sent)
+    submit_rectification(upload=ContentFile(b"first", "记录.txt"), **sent)
+    submit_rectification(upload=Progress.objects.get().evidence_id, **sent)
+    with pytest.raises(Refused, match="saved with other content"):
+        submit_rectification(upload=ContentFile(b"second", "记录.txt"), **sent)
 
 
 def test_the_office_that_found_it_hears_that_it_is_said_to_be_put_right(cast):

@@ -57,6 +57,14 @@ def test_a_closing_without_words_or_on_an_impossible_day_is_refused(place, decid
     assert refused.value.code == code
 
 
+@pytest.mark.parametrize("how", [{"done_on": date(2018, 5, 3)}, {"words": "已另行处理"}])
+def test_a_closing_that_is_sent_again_with_another_day_or_other_words_is_refused(place, decided, how):
+    close(place, decided)
+    with pytest.raises(Refused) as refused:
+        close(place, decided, **how)
+    assert refused.value.code == "duties.closed-already"
+
+
 def test_only_an_open_decision_is_closed(place, decided):
     with pytest.raises(Refused, match="Only decisions"):
         close(place, duty(place.place))

@@ -6,7 +6,9 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.inputs import read_inputs
 from taizhang.core.language import in_site_language
+from taizhang.core.repetition import require_same
 from taizhang.domain.assignments.giving import create_recipients, give, withdraw
 from taizhang.domain.assignments.models import Assignment, Origin
 from taizhang.domain.assignments.notifications import notify_recipients
@@ -19,7 +21,7 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.evidence import Upload
-from taizhang.domain.records.evidence import keep
+from taizhang.domain.records.evidence import hash_upload, keep
 from taizhang.kernel.errors import N_, Refused
 
 ASSIGNED_AGAIN = N_("The office has assigned it again.")
@@ -30,7 +32,7 @@ def give_assignment(*, entry: AssignmentEntry, upload: Upload | None = None, by:
     """Give work to organisations below an office; sending it twice is harmless."""
     Organization.objects.select_for_update(no_key=True).get(pk=entry.office.pk)
     if existing := Assignment.objects.filter(pk=entry.id).first():
-        return _require_same(existing, entry)
+        return _require_repetition(existing, entry, upload)
     check_entry(entry, upload.name or "" if upload else "", by.on)
     places = require_below(entry.office, entry.organization_ids, by.on)
     assignment = Assignment(
@@ -126,15 +128,16 @@ def _require_open_to_others(assignment: Assignment, on: date) -> None:
         raise Refused(N_("The deadline has passed."), N_("Extend it first."), code="assignments.past")
 
 
-def _require_same(existing: Assignment, entry: AssignmentEntry) -> Assignment:
-    """Accept a repetition; refuse a form that was sent, changed after going back, and sent again."""
-    stored = (existing.organization_id, existing.text, existing.first_due_on, existing.wants_file, existing.basis)
-    organization_ids = set(existing.recipients.values_list("duty__organization", flat=True))
-    is_same = stored == (entry.office.pk, entry.text.strip(), entry.due_on, entry.wants_file, entry.basis.strip())
-    if not is_same or not organization_ids.issuperset(entry.organization_ids):
-        raise Refused(
-            N_("This form has already been sent with other content."),
-            N_("Find that assignment in the list. Send the form again to give this one as well."),
-            code="assignments.sent",
-        )
-    return existing
+def _require_repetition(existing: Assignment, entry: AssignmentEntry, upload: Upload | None) -> Assignment:
+    """Accept a repetition, also after organisations were added or the last day was moved."""
+    refusal = Refused(
+        N_("This form has already been sent with other content."),
+        N_("Find that assignment in the list. Send the form again to give this one as well."),
+        code="assignments.sent",
+    )
+    given_ids = set(existing.recipients.values_list("duty__organization", flat=True))
+    has_file = not upload or (existing.attachment and existing.attachment.sha256 == hash_upload(upload))
+    if not (has_file and given_ids.issuperset(entry.organization_ids)):
+        raise refusal
+    sent = {**read_inputs(AssignmentEntry, entry), "organization": entry.office}
+    return require_same(existing, sent, refusal=refusal, due_on=existing.first_due_on)

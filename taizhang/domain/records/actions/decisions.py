@@ -4,14 +4,14 @@ from datetime import date
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.repetition import require_same
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, unfulfil
 from taizhang.domain.duties.actions.waivers import already_waived_error, lock_open_duty
 from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
-from taizhang.domain.records.actions.evidence import Upload, arrived
-from taizhang.domain.records.evidence import keep
+from taizhang.domain.records.evidence import Upload, hash_upload, keep
 from taizhang.domain.records.models import Closing
 from taizhang.kernel.errors import N_, Refused
 
@@ -29,7 +29,13 @@ def close_decision(
     if waiver := Waiver.objects.filter(duty=duty).first():
         raise already_waived_error(waiver)
     if fulfilment := Fulfilment.objects.filter(duty=duty).first():
-        return _require_same_closing(fulfilment, words, upload, by)
+        refusal = _already_closed_error(fulfilment)
+        require_same(fulfilment, {"held_on": done_on, "by_person_id": by.person_id}, refusal=refusal)
+        same_file = {"evidence__sha256": hash_upload(upload)} if upload else {}
+        earlier: Closing | None = Closing.objects.filter(pk=fulfilment.source_id, **same_file).first()
+        if earlier is None:
+            raise refusal
+        return require_same(earlier, {"words": words}, refusal=refusal)
     report_late_entries((duty.organization_id, done_on))
     evidence = keep(upload=upload, organization=duty.organization, draft_id=None, by=by) if upload else None
     closing: Closing = Closing.objects.create(duty=duty, words=words, evidence=evidence)
@@ -84,21 +90,13 @@ def _check_closing(duty: Duty, done_on: date, words: str, needs_words: bool, by:
     return words
 
 
-def _require_same_closing(fulfilment: Fulfilment, words: str, upload: Upload | None, by: Actor) -> Closing:
-    """Return the same person's closing in the same words and with the same file; else refuse."""
-    closings = Closing.objects.filter(pk=fulfilment.source_id, words=words)
-    if upload:
-        with arrived(upload) as file:
-            closings = closings.filter(evidence__sha256=file.sent.sha256)
-    closing: Closing | None = closings.first()
-    if closing is None or fulfilment.by_person_id != by.person_id:
-        raise Refused(
-            N_("{name} has already closed this."),
-            N_("To change it, withdraw it first."),
-            code="duties.closed-already",
-            name=fulfilment.by_name,
-        )
-    return closing
+def _already_closed_error(fulfilment: Fulfilment) -> Refused:
+    return Refused(
+        N_("{name} has already closed this."),
+        N_("To change it, withdraw it first."),
+        code="duties.closed-already",
+        name=fulfilment.by_name,
+    )
 
 
 def _note(verb: str, duty: Duty, by: Actor, **details: str) -> Note:

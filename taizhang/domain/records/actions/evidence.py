@@ -56,6 +56,12 @@ def arrived(upload: Upload) -> Iterator[Arrived]:
         yield Arrived(fix_file_ending(name, kind), kind, sent, shown, notes)
 
 
+def hash_upload(upload: Upload) -> str:
+    """Calculate the `sha256` that a file would be stored with, to compare it with one that was sent before."""
+    with arrived(upload) as file:
+        return file.sent.sha256
+
+
 def _clean_file(sent: store.Blob, kind: FileKind, name: str, bench: Path) -> tuple[store.Blob, dict[str, Any]]:
     """Return what will be served and the removed metadata; text is served in UTF-8, as declared to browsers."""
     text = decode_text(sent.path.read_bytes()) if kind is TEXT_FILE else None

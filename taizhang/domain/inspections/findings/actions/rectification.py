@@ -21,7 +21,7 @@ from taizhang.domain.inspections.models import Finding, FindingState, Progress
 from taizhang.domain.inspections.texts import MAX_HELPER_LENGTH, MAX_TEXT_LENGTH
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.models import Person
-from taizhang.domain.records.evidence import Upload, keep
+from taizhang.domain.records.evidence import Upload, hash_upload, keep
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.reviews.actions.submit import submit
 from taizhang.kernel.errors import N_, Refused
@@ -118,7 +118,11 @@ def _require_same_progress(finding: Finding, words: str, upload: ProgressFile) -
     """Refuse words or a file that the submitted rectification does not have."""
     text = clean_text(words, N_("Corrections made"), MAX_TEXT_LENGTH, needed=False)
     same = finding.rectification.progress.filter(words=text)
-    if (text or upload) and not (same.exclude(evidence=None) if upload else same).exists():
+    if isinstance(upload, UUID):
+        same = same.filter(evidence__sha256__in=Evidence.objects.filter(pk=upload).values("sha256"))
+    elif upload:
+        same = same.filter(evidence__sha256=hash_upload(upload))
+    if (text or upload) and not same.exists():
         raise build_saved_refusal()
 
 
