@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 from uuid import UUID
 
-from django.db import connection, transaction
+from django.db import transaction
 from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
@@ -30,6 +30,7 @@ from taizhang.domain.notices.kinds import Kind as Told
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.fields import require_near, require_reason
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, Level
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.characters import strip_hidden_characters
@@ -40,7 +41,6 @@ MAX_ANSWER_SIZE = 200_000  # characters of a draft
 REOPENED_FOR = timedelta(days=7)
 OPENED = "opened"  # when the form was first opened; stored with its draft to measure the time
 MAX_CAP_MINUTES = 600  # minutes: ten hours a month
-REGISTER_LOCK = 0x66_6F_72_6D  # one advisory lock per schema, held until the act is written or given up
 
 
 @action
@@ -157,12 +157,6 @@ def set_cap(*, level: Level, minutes: int, document: str, starts_on: date, by: A
     return cap
 
 
-def lock_register() -> None:
-    """Wait for any concurrent registration or sending of a form."""
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))", [REGISTER_LOCK])
-
-
 @action
 def draft_form(*, entry: FormEntry, by: Actor) -> CollectionForm:
     """Draft a form; a field whose value the system knows is linked to it and never typed."""
@@ -191,7 +185,7 @@ def discard_form(*, form: CollectionForm, by: Actor) -> None:
 @action
 def register_form(*, form: CollectionForm, by: Actor) -> CollectionForm:
     """Put a form on the register, so that it can be sent; refused while it asks what another form asks."""
-    lock_register()
+    wait_for_lock(Lock.FORMS)
     form = _lock_form(form)
     _require_stage(form, Stage.DRAFT, by)
     require_issuer(form.organization, by.on)
@@ -288,7 +282,7 @@ def send_form(
 
     `inputs` counts the fields that each organisation must type into a file. Only a `basis` allows exceeding the cap.
     """
-    lock_register()
+    wait_for_lock(Lock.FORMS)
     form = _lock_form(form)
     owner = require_issuer(form.organization, by.on)
     _refuse_stage(form, due_on, by)
@@ -320,7 +314,7 @@ def send_form(
 @action
 def undo_sending(*, sending: Sending, by: Actor) -> None:
     """Undo a recent sending that was neither read nor answered, as if it had never been sent."""
-    lock_register()
+    wait_for_lock(Lock.FORMS)
     sending = Sending.objects.select_related("form").get(pk=sending.pk)
     require_issuer(sending.form.organization, by.on)
     answers = Answer.objects.filter(sending=sending).select_for_update()

@@ -10,10 +10,10 @@ from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.packs import supersede_pack
 from taizhang.domain.duties.drafts import FIRST_DAY, DraftedPack
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Pack, PackDraft
 from taizhang.domain.duties.packfile.additions import Addition, has_requirement
 from taizhang.domain.duties.packfile.edits import Edits
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import N_, Refused
 

@@ -11,7 +11,6 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import uuid_array
 from taizhang.domain.duties.actions.terms import correct_term_duties
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.obligations import (
     DutyPlan,
     DutyPlanner,
@@ -21,6 +20,7 @@ from taizhang.domain.duties.obligations import (
     load_rulings,
 )
 from taizhang.domain.duties.seals import leave_out_locked
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7_texts
 from taizhang.kernel.periods import Period

@@ -6,13 +6,13 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.versions import find_published, require_free_number, require_highest_number, require_near_start
 from taizhang.domain.duties.actions.replanning import replan_duties
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Pack, ProgrammeItem, Standard
 from taizhang.domain.duties.notifications import notify_pack_published, withdraw_pack_notices
 from taizhang.domain.duties.packfile.definitions import InstitutionRule, ProgrammeEntry
 from taizhang.domain.duties.packfile.pack import PackFile, build_pack
 from taizhang.domain.duties.packs import find_last_begun_day, find_next_version, load_rules
 from taizhang.domain.duties.seals import Seal
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.policies.queries import is_on
 from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.errors import N_, Refused

@@ -8,7 +8,6 @@ from django.db.models import Max
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import ProgrammeRevision, ProjectLink
 from taizhang.domain.duties.packfile.definitions import ProgrammeEntry, Wording
 from taizhang.domain.duties.packfile.programme import PROJECTS, Programme, write_programme
@@ -20,6 +19,7 @@ from taizhang.domain.duties.programmes import (
     hash_sections,
     require_part,
 )
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.kernel.errors import N_, Refused
 
 

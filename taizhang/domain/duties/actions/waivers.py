@@ -12,7 +12,6 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.repetition import require_same
 from taizhang.domain.duties.explanations import Explanation
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.notifications import (
     notify_answered,
@@ -23,6 +22,7 @@ from taizhang.domain.duties.notifications import (
 )
 from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.duties.signals import waivers_withdrawn
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.names import reviewer_of
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7

@@ -9,7 +9,6 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.obligations import ANCHORED, ObligedOrganization, load_obliged
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
@@ -17,6 +16,7 @@ from taizhang.domain.duties.packs import find_validities, load_rules
 from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.domain.orgs.actions.calendar import change_calendar, seed_calendar, undo_calendar_change
 from taizhang.domain.orgs.calendar import DayEntry, load_calendar
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import CalendarChange
 from taizhang.kernel.periods import Span
 from taizhang.kernel.recurrence import Occurrence, Rhythm, WorkdayRule

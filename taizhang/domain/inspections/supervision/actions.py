@@ -6,7 +6,6 @@ from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db import connection
 from django.utils.timezone import localdate
 
 from taizhang.core.actions import Note, action, note
@@ -21,18 +20,12 @@ from taizhang.domain.inspections.texts import require_text
 from taizhang.domain.notices.actions.notifications import Notification, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.fields import ONE_DAY, clean_field, require_near
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
-COVERAGE_LOCK = 0x73_75_70_76  # one advisory lock per schema: versions are begun and published one after another
 MAX_NAMED = 10  # organisations in a refusal
-
-
-def lock_coverage() -> None:
-    """Wait for anyone who is creating or publishing a version."""
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))", [COVERAGE_LOCK])
 
 
 def lock_draft(draft: Coverage) -> Coverage:
@@ -193,7 +186,7 @@ def _name_taken(existing: SupervisionGroup) -> Refused:
 @action
 def create_coverage(*, starts_on: date, basis: str, by: Actor) -> Coverage:
     """Begin the next version, from a day on, with what holds on that day; one is prepared at a time."""
-    lock_coverage()
+    wait_for_lock(Lock.COVERAGE)
     basis = require_text("document", basis)
     _require_day(starts_on, by)
     existing = Coverage.objects.draft()
@@ -230,7 +223,7 @@ def amend_coverage(*, draft: Coverage, starts_on: date, basis: str, by: Actor) -
 @action
 def publish_coverage(*, draft: Coverage, by: Actor) -> Coverage:
     """Publish a draft: refused with their names while organisations have no group, or more than one."""
-    lock_coverage()
+    wait_for_lock(Lock.COVERAGE)
     coverage = Coverage.objects.get(pk=draft.pk)
     if coverage.published_at is not None:
         return coverage
@@ -249,7 +242,7 @@ def publish_coverage(*, draft: Coverage, by: Actor) -> Coverage:
 @action
 def withdraw_coverage(*, coverage: Coverage, by: Actor) -> Coverage:
     """Take a publication back: before the version begins, or on the day on which it was published."""
-    lock_coverage()
+    wait_for_lock(Lock.COVERAGE)
     coverage = Coverage.objects.select_for_update().get(pk=coverage.pk)
     if coverage.published_at is None:
         return coverage
@@ -284,7 +277,7 @@ def discard_coverage(*, draft: Coverage, by: Actor) -> Coverage:
 @action
 def resume_coverage(*, draft: Coverage, by: Actor) -> Coverage:
     """Go on with a draft that was given up."""
-    lock_coverage()
+    wait_for_lock(Lock.COVERAGE)
     draft = Coverage.objects.select_for_update().get(pk=draft.pk)
     if draft.dropped_at is None:
         return draft

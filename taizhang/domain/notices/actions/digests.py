@@ -6,7 +6,6 @@ from datetime import datetime
 from uuid import UUID
 
 from django.conf import settings
-from django.db import connection
 from django.utils import translation
 from django.utils.translation import gettext
 
@@ -20,10 +19,10 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Address, Contact, Delivery, Digest, Notice, Round
 from taizhang.domain.notices.models.delivery import FRIDAY, MONDAY
 from taizhang.domain.orgs.calendar import load_calendar
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.preferences.actions import find_languages
 from taizhang.kernel.periods import Period
 
-DIGEST_LOCK = 0x64_69_67  # one advisory lock per database: rounds are made one after the other
 DIGEST_LINK = "/me/digest/"
 
 
@@ -66,8 +65,7 @@ def make_digests(*, now: datetime, sources: Sequence[DigestSource], by: Actor) -
     """
     if not is_working_time(now):
         return 0
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))", [DIGEST_LOCK])
+    wait_for_lock(Lock.DIGESTS)
     week = find_week(now)
     weekdays = _find_due_weekdays(week, now)
     if not weekdays:

@@ -4,7 +4,6 @@ from collections.abc import Iterable, Mapping, Sequence
 from datetime import date, timedelta
 
 import chinese_calendar
-from django.db import connection
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -20,10 +19,10 @@ from taizhang.domain.orgs.calendar import (
     DayState,
 )
 from taizhang.domain.orgs.fields import require_reason
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from taizhang.kernel.errors import N_, Refused
 
-CALENDAR_LOCK = 0x7A_63_61_6C
 SATURDAY = 5
 NOTICE_TITLE = "国务院办公厅关于{year}年部分节假日安排的通知"  # every year's notice has this title
 
@@ -34,7 +33,7 @@ def change_calendar(*, entries: Sequence[DayEntry], because: str, source: str, b
     because = require_reason(because)
     source = _require_source(source)
     _require_days(entries, by)
-    _lock_calendar()
+    wait_for_lock(Lock.CALENDAR)
     before = _current_states(entry.day for entry in entries)
     after: dict[date, DayState] = {entry.day: _state_of_entry(entry, source) for entry in entries}
     changed = sorted(day for day in after if _differs(before[day], after[day]))
@@ -52,7 +51,7 @@ def change_calendar(*, entries: Sequence[DayEntry], because: str, source: str, b
 @action
 def undo_calendar_change(*, change: CalendarChange, by: Actor) -> CalendarChange:
     """Restore the days of a change to their earlier state; refuse when one of them was changed again since."""
-    _lock_calendar()
+    wait_for_lock(Lock.CALENDAR)
     moved = {date.fromisoformat(each["day"]): (each["before"], each["after"]) for each in change.days}
     now = _current_states(moved)
     other = next((day for day, (_before, after) in moved.items() if now[day] != after), None)
@@ -189,12 +188,6 @@ def _require_source(source: str) -> str:
             most=LONGEST_SOURCE,
         )
     return source
-
-
-def _lock_calendar() -> None:
-    """Let changes of the calendar follow one another."""
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))", [CALENDAR_LOCK])
 
 
 def _note(verb: str, change: CalendarChange, by: Actor) -> Note:

@@ -8,7 +8,6 @@ from itertools import pairwise
 from typing import Any
 from uuid import UUID
 
-from django.db import connection
 from django.db.models.functions import Length
 
 from taizhang.core.actions import Note, action, note
@@ -21,6 +20,7 @@ from taizhang.domain.orgs.fields import ONE_DAY, require_past, set_fields
 from taizhang.domain.orgs.inputs import CODE, OrganizationDetails
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, DistrictWord, Kind
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import OrganizationNames, build_organization_names, first_day
 from taizhang.domain.orgs.reorganizations import Lock, find_first_open_day, list_locks
@@ -31,7 +31,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import CreditCode
 from taizhang.kernel.ids import uuid7
 
-TREE_LOCK = 0x7472_6565  # one advisory lock per schema: changes of the tree follow one another
 PLACEMENT_COLUMNS = [
     field.attname for field in Placement._meta.concrete_fields if field.attname not in ("id", "starts_on")
 ]
@@ -44,8 +43,7 @@ CODE_PATTERN = re.compile(
 
 def lock_tree() -> None:
     """Wait for other changes of the tree; released when the act ends."""
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))", [TREE_LOCK])
+    wait_for_lock(Lock.TREE)
 
 
 def get_changeable_placement(organization: Organization, on: date) -> Placement:

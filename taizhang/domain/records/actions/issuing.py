@@ -15,7 +15,6 @@ from taizhang.domain.duties.actions.begun_periods import apply_choice, revoke_ch
 from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.issue import IssueResult, issue_duties, issue_open_duties
 from taizhang.domain.duties.begun_periods import BegunChoice, Treatment, find_choice, select_begun_duties
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.months import (
     CHOICE_VERB,
@@ -24,6 +23,7 @@ from taizhang.domain.duties.months import (
     find_unissued_months,
     list_months_in_use,
 )
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.doubts import mark_claims, prefer_shown_claims
 from taizhang.domain.records.actions.facts import follow_duties

@@ -14,7 +14,6 @@ from taizhang.core.repetition import require_same
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.texts import clean_text
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.packfile.checklists import CheckItem
 from taizhang.domain.duties.seals import require_visit_unsealed
 from taizhang.domain.inspections.models import Assignment, Conclusion, Observation, Picture, PictureKind, Seen, Visit
@@ -23,6 +22,7 @@ from taizhang.domain.inspections.visits.queries import find_visit_checklist
 from taizhang.domain.inspections.visits.rules import build_visit_note, find_barred_inspectors, require_made
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.evidence import Arrived, Upload, arrived, forget, store

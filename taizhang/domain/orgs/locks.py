@@ -11,6 +11,11 @@ class Lock(IntEnum):
     PACKS = 0x7A_70_61_63
     ISSUE = 0x7A_69_73_73
     SEALS = 0x7A_73_65_61
+    TREE = 0x74_72_65_65
+    CALENDAR = 0x7A_63_61_6C
+    FORMS = 0x66_6F_72_6D  # for registering and sending them, and for all else that counts against the cap
+    COVERAGE = 0x73_75_70_76  # the versions of the supervision groups
+    DIGESTS = 0x64_69_67
 
 
 def wait_for_lock(lock: Lock, *, shared: bool = False) -> None:
