@@ -13,11 +13,10 @@ from enum import Enum, auto
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period, Span, add_months, month_name
+from taizhang.kernel.periods import MONTHS_OF_KIND, Period, Span, add_months, month_name
 from taizhang.kernel.tables.values import CLOCK, in_digits
 
 FLAGS = re.VERBOSE | re.IGNORECASE
-MONTHS_OF = {Kind.YEAR: 12, Kind.HALF: 6, Kind.QUARTER: 3, Kind.MONTH: 1}
 ENGLISH = [month_name(month).lower() for month in range(1, 13)]
 SHORT_ENGLISH = [name[:3] for name in ENGLISH]
 
@@ -239,8 +238,8 @@ def _read_part(kind: Kind, match: re.Match[str]) -> WrittenPeriod:
     year = _read_year(groups["year"]) if "year" in groups else None
     if kind is Kind.WEEK:
         return WrittenPeriod(match.start(), match.end(), kind, year, number, 1)
-    first = (number - 1) * MONTHS_OF[kind] + 1
-    count = numbers.get("count", 1) * MONTHS_OF[kind]
+    first = (number - 1) * MONTHS_OF_KIND[kind] + 1
+    count = numbers.get("count", 1) * MONTHS_OF_KIND[kind]
     if first < 1 or first + count - 1 > 12 or not 1 <= numbers.get("last", 1) <= 12:
         count = 0
     elif "last" in numbers:

@@ -32,7 +32,7 @@ FIRST_YEAR = 1900
 LAST_YEAR = 2999
 _CODE = re.compile(r"([0-9]{4})(?:-(?:([HQ])([1-4])|([MW])([0-9]{2})))?")
 Numbers = tuple[int, int]  # the first and the last of a run
-_MONTHS = {Kind.YEAR: 12, Kind.HALF: 6, Kind.QUARTER: 3, Kind.MONTH: 1}
+MONTHS_OF_KIND = {Kind.YEAR: 12, Kind.HALF: 6, Kind.QUARTER: 3, Kind.MONTH: 1}
 _LETTERS = {"H": Kind.HALF, "Q": Kind.QUARTER, "M": Kind.MONTH, "W": Kind.WEEK}
 _FORMS = {Kind.YEAR: "", Kind.HALF: "-H{:d}", Kind.QUARTER: "-Q{:d}", Kind.MONTH: "-M{:02d}", Kind.WEEK: "-W{:02d}"}
 
@@ -152,7 +152,7 @@ class Period:
         if kind is Kind.WEEK:
             year, week, _weekday = day.isocalendar()
             return cls(kind, year, week)
-        return cls(kind, day.year, (day.month - 1) // _MONTHS[kind] + 1)
+        return cls(kind, day.year, (day.month - 1) // MONTHS_OF_KIND[kind] + 1)
 
     @classmethod
     def of_year(cls, year: int) -> Period:
@@ -171,7 +171,7 @@ class Period:
         if self.kind is Kind.WEEK:
             monday = date.fromisocalendar(self.year, self.number, 1)
             return Span(monday, monday + timedelta(days=6))
-        length = _MONTHS[self.kind]
+        length = MONTHS_OF_KIND[self.kind]
         last = self.number * length
         return Span(date(self.year, last - length + 1, 1), date(self.year, last, days_in_month(self.year, last)))
 
@@ -238,7 +238,7 @@ class Period:
 
 def _count(kind: Kind, year: int) -> int:
     """Count the periods of a kind in a year; 28 December always lies in the last ISO week."""
-    return date(year, 12, 28).isocalendar().week if kind is Kind.WEEK else 12 // _MONTHS[kind]
+    return date(year, 12, 28).isocalendar().week if kind is Kind.WEEK else 12 // MONTHS_OF_KIND[kind]
 
 
 def _run(first: Period, last: Period) -> tuple[Period, ...]:

@@ -14,6 +14,8 @@ from decimal import Decimal, Overflow
 from functools import cache
 from typing import Any, Protocol, TypeAlias
 
+from taizhang.kernel.periods import full_years
+
 Value: TypeAlias = Decimal | str | bool | date
 LITERAL = "literal"
 NAME = "name"
@@ -90,7 +92,7 @@ def count_years(first: date, last: date) -> Decimal:
     """Return the whole years from one day to another, as an age is counted."""
     if last < first:
         return -count_years(last, first)
-    return Decimal(last.year - first.year - ((last.month, last.day) < (first.month, first.day)))
+    return Decimal(full_years(first, last))
 
 
 def _add(value: Decimal | date, number: Decimal) -> Decimal | date | None:

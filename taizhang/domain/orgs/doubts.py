@@ -12,7 +12,7 @@ from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.orgs.plain_detail import month_key
 from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import Period, full_years
 
 # The days of a person by their fields, with the flags that say of a day that only its month is known.
 Days = Mapping[str, Any]
@@ -35,9 +35,9 @@ LONGEST_YEARS_WITHOUT_ELECTION = 10  # two terms
 def find_day_doubts(name: str, days: Days, changed: Collection[str], today: date) -> Iterator[Doubt]:
     """Find what is unlikely about the days of a person, as far as one of the compared days is among the `changed`."""
     born_on = days.get("born_on")
-    if born_on and "born_on" in changed and _count_years(born_on, today) > GREATEST_AGE:
+    if born_on and "born_on" in changed and full_years(born_on, today) > GREATEST_AGE:
         rule = N_("By the date of birth, {name} is {age} years old.")
-        yield Doubt(rule, code="people.very-old", name=name, age=_count_years(born_on, today), day=born_on)
+        yield Doubt(rule, code="people.very-old", name=name, age=full_years(born_on, today), day=born_on)
     for key in DAY_LABELS:
         if key != "born_on" and days.get(key) and (doubt := _compare_day(name, key, days, changed)):
             yield doubt
@@ -75,9 +75,9 @@ def check_entered_days(person: Person, changed: Collection[str], today: date) ->
 def find_exemption_doubts(person: Person, starts_on: date, ends_on: date | None, today: date) -> Iterator[Doubt]:
     """Find what is unlikely about the days of an exemption."""
     yield from find_person_doubts(person, (), today, exempt_from=starts_on)
-    if ends_on and _count_years(starts_on, ends_on) >= LONGEST_EXEMPTION_YEARS:
+    if ends_on and full_years(starts_on, ends_on) >= LONGEST_EXEMPTION_YEARS:
         rule = N_("The exemption of {name} lasts {years} years, from {first} to {day}.")
-        years = _count_years(starts_on, ends_on)
+        years = full_years(starts_on, ends_on)
         yield Doubt(rule, code="people.long-exemption", name=person.name, years=years, first=starts_on, day=ends_on)
 
 
@@ -85,9 +85,9 @@ def find_term_doubts(organization: Organization, changed: Collection[str], today
     """Find what is unlikely about the changed term or last election of an organisation."""
     name = organization.code
     day = organization.elected_on
-    if day and "elected_on" in changed and _count_years(day, today) >= LONGEST_YEARS_WITHOUT_ELECTION:
+    if day and "elected_on" in changed and full_years(day, today) >= LONGEST_YEARS_WITHOUT_ELECTION:
         rule = N_("The last election of the organisation {name} was {years} years ago, on {day}.")
-        yield Doubt(rule, code="orgs.old-election", name=name, years=_count_years(day, today), day=day)
+        yield Doubt(rule, code="orgs.old-election", name=name, years=full_years(day, today), day=day)
     if "term_years" in changed and organization.term_years == 1:
         yield Doubt(N_("The term of the organisation {name} is only one year."), code="orgs.short-term", name=name)
 
@@ -125,7 +125,7 @@ def _compare_with_birth(name: str, key: str, days: Days) -> Doubt | None:
     day = days[key]
     born_on = days["born_on"]
     is_month = days.get(month_key(key))
-    age = _count_years(born_on.replace(day=1) if is_month else born_on, day)
+    age = full_years(born_on.replace(day=1) if is_month else born_on, day)
     if age >= LEAST_AGE and (key != "joined_on" or age <= GREATEST_AGE_AT_JOINING):
         return None
     rule = N_("“{field}” of {name} is {day}, at the age of {age}.")
@@ -138,7 +138,3 @@ def _read_as_known(days: Days, key: str) -> date | Period:
     """Return a day, or its month if no day is known, so that a question quotes what was entered."""
     day: date = days[key]
     return Period.containing(day, Kind.MONTH) if days.get(month_key(key)) else day
-
-
-def _count_years(first: date, last: date) -> int:
-    return last.year - first.year - ((last.month, last.day) < (first.month, first.day))

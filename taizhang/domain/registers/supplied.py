@@ -12,7 +12,7 @@ from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.imports.columns import STEP, list_columns
 from taizhang.domain.registers.models import Register
 from taizhang.domain.registers.reader.files import load_definition, parse_definition
-from taizhang.kernel.periods import add_months
+from taizhang.kernel.periods import add_months, full_years
 from taizhang.packs import REGISTERS
 
 EXAMPLES = REGISTERS / "examples.toml"
@@ -102,7 +102,7 @@ def _move_days(keys: Sequence[str], rows: Sequence[Sequence[Any]], on: date) -> 
     cells = [(key, cell) for row in rows for key, cell in zip(keys, row, strict=True) if isinstance(cell, date)]
     past = [day for key, day in cells if key.startswith(STEP)] or [day for _key, day in cells]
     last = max(past, default=on)
-    years = max(0, on.year - last.year - ((on.month, on.day) < (last.month, last.day)))
+    years = max(0, full_years(last, on))
     return [[_move_cell(key, cell, years) for key, cell in zip(keys, row, strict=True)] for row in rows]
 
 

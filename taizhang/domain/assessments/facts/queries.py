@@ -43,7 +43,6 @@ from taizhang.domain.assessments.facts.below import sum_duties_below
 from taizhang.domain.assessments.facts.measures import REVIEW_GRADES, VISIT_MARK
 from taizhang.domain.assessments.facts.table import (
     LAYER_COLUMNS,
-    MONTHS_OF_KIND,
     ORGANIZATION_COLUMNS,
     BoolArray,
     CountBuilder,
@@ -71,7 +70,7 @@ from taizhang.domain.records.queries import find_gatherings
 from taizhang.domain.reviews.models import LATE_AFTER, Step
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import MONTHS_OF_KIND, Period
 from taizhang.kernel.points import Book
 from taizhang.kernel.points import Kind as RuleKind
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW, FAVOURABLE, REVIEWING, WAIVED, WAIVED_BELOW

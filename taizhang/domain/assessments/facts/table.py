@@ -21,7 +21,7 @@ from numpy.typing import NDArray
 
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
-from taizhang.kernel.periods import Period
+from taizhang.kernel.periods import MONTHS_OF_KIND, Period
 from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 
 if TYPE_CHECKING:  # the workers of Spark read this file without Django
@@ -33,7 +33,6 @@ BoolArray: TypeAlias = NDArray[np.bool_]
 RowSelection: TypeAlias = slice | NDArray[np.intp]
 
 ORGANIZATION_COLUMNS = ("key", "code", "path", "category", "kind")
-MONTHS_OF_KIND = {Kind.YEAR: 12, Kind.HALF: 6, Kind.QUARTER: 3, Kind.MONTH: 1}  # how long a period of the facts is
 ALL_INSTITUTIONS = "*"
 
 Rows = TypeVar("Rows", bound="PlacedQuerySet[Any]")
@@ -330,15 +329,10 @@ def _columns(facts: FactTable) -> Iterator[tuple[str, pa.Array]]:
             yield from ((f"{name}/{part}", pa.array(layer.column(part))) for part in LAYER_COLUMNS)
     for measure, by_kind in sorted(facts.counts.items()):
         for counts in by_kind:
-            for number, period in enumerate(periods_of_year(counts.kind, facts.year)):
+            for number, period in enumerate(Period.of_year(facts.year).split(counts.kind)):
                 unknown = ~counts.known[number]
                 yield f"{measure}@{period}/count", pa.array(counts.numerator[number], mask=unknown)
                 yield f"{measure}@{period}/of", pa.array(counts.denominator[number], mask=unknown)
-
-
-def periods_of_year(kind: Kind, year: int) -> list[Period]:
-    """Return the periods of a kind in a year."""
-    return [Period(kind, year, number + 1) for number in range(12 // MONTHS_OF_KIND[kind])]
 
 
 def _layer_names(code: str, count: int) -> list[str]:
@@ -351,7 +345,7 @@ def _read_layer(choose: Any, name: str, stored: set[str]) -> DutyLayer:
 
 
 def _read_counts(choose: Any, measure: str, kind: Kind, year: int) -> PeriodCounts:
-    names = [f"{measure}@{period}" for period in periods_of_year(kind, year)]
+    names = [f"{measure}@{period}" for period in Period.of_year(year).split(kind)]
     columns = [choose([f"{name}/count"]).column(0) for name in names]
     known = np.stack([column.is_valid().to_numpy() for column in columns])
     numerator = np.stack([_fill_missing(column) for column in columns])

@@ -18,13 +18,13 @@ from django.db.models.functions import Cast, ExtractMonth
 
 from taizhang.core.days import end_of_day
 from taizhang.domain.assessments.facts.table import (
-    MONTHS_OF_KIND,
     CountBuilder,
     FactQuery,
     PeriodCounts,
 )
 from taizhang.domain.inspections.models import Visit
 from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import MONTHS_OF_KIND
 
 UNITS_PER_POINT = 100  # a conclusion counts in hundredths of the weights
 HELD_ON = "held"  # takes the place of the measure in a row of marks; no measure has this name
