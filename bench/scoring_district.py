@@ -14,11 +14,13 @@ from taizhang.config.processes import run_taizhang
 from taizhang.core.actor import system_actor
 from taizhang.core.bulk import copy_rows
 from taizhang.domain.assessments import engine, facts
-from taizhang.domain.assessments.actions.schemes import publish_default_schemes
+from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.facts.table import FactTable
 from taizhang.domain.assessments.models import Assessment, Result, Stage
+from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.assessments.schemes import find_main_version, load_scheme_file
 from taizhang.domain.duties.models import Duty, met
+from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.duties.timeliness import recorded_in_time
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.claims import met_by_doubted_claim
@@ -31,6 +33,7 @@ from taizhang.kernel.scoring.grading import Judged, grade
 from taizhang.kernel.scoring.nodes import RECORDED, SHOWN
 from taizhang.kernel.scoring.scheme import COMMITTEES
 from taizhang.kernel.trees import above
+from taizhang.packs import SCHEMES
 
 COLUMNS = ("id", "assessment_id", "revision", "organization_id", "path", "category", "kind")
 MARKED = ("units", "complete", "grade", "rank", "group_size")
@@ -64,7 +67,8 @@ def settled(on: date) -> District:
         run_taizhang("seed")
     month = Period.containing(on, Kind.MONTH)
     if find_main_version(Kind.MONTH, month.first) is None:
-        publish_default_schemes(by=system_actor(datetime.now(UTC)))
+        scheme_file = load_scheme(SCHEMES / "default-month.yaml", rules=find_pack_or_first)
+        publish_scheme(scheme_file=scheme_file, by=system_actor(datetime.now(UTC)))
     version = find_main_version(Kind.MONTH, month.first)
     top = Placement.objects.on(on).order_by("path")[0]
     values = {"stage": Stage.PREVIEW, "objections_until": on, "closed_at": datetime.now(UTC), "closed_by_name": "bench"}

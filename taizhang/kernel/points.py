@@ -284,17 +284,16 @@ class _Ledger:
         return Refused(rule, N_("Check the points ledger."), code="points.ledger", key=entry.key)
 
 
-def calculate_balance(entries: Iterable[Entry], book: Book, *, year: int | None = None) -> Balance:
-    """Calculate the balance of one holder; with ``year`` only its entries count, for balances restart each year.
+def calculate_balance(entries: Iterable[Entry], book: Book) -> Balance:
+    """Calculate the balance of one holder from the entries of one year.
 
     Reversals cancel first, then each item is limited to its cap and floor, bonuses to their common cap, the sum to
     floor and ceiling, and last comes the veto.
     """
     raws: dict[str, int] = {}
     for entry in standing_entries(entries):
-        if year is None or entry.on.year == year:
-            _require_sign(entry, book.rule(entry.rule))
-            raws[entry.rule] = raws.get(entry.rule, 0) + entry.amount
+        _require_sign(entry, book.rule(entry.rule))
+        raws[entry.rule] = raws.get(entry.rule, 0) + entry.amount
     parts = (_build_part(rule, raws.get(rule.code)) for rule in book.rules)
     return Balance(book, tuple(part for part in parts if part is not None))
 

@@ -19,7 +19,7 @@ from taizhang.domain.records.actions.planning import plan_gathering
 from taizhang.domain.records.actions.records import submit_record
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import BallotEntry, DecisionEntry, RecordEntry
-from taizhang.domain.records.evidence import keep
+from taizhang.domain.records.evidence import forget, keep
 from taizhang.domain.records.models import (
     Activity,
     Attendance,
@@ -191,3 +191,9 @@ def paper_upload(where: Branch | None = None) -> PaperUpload:
     where = where or branch()
     by = {"offered_by_id": where.recorder.person_id, "offered_by_name": where.recorder.name}
     return PaperUpload.objects.create(files=["五月.xlsx"], offered_at=where.recorder.at, **by)
+
+
+def discard(file: Evidence) -> None:
+    """Delete a file as the removal of its draft does."""
+    Evidence.objects.filter(pk=file.pk).delete()
+    forget(file.sha256, file.served_sha256)

@@ -9,12 +9,13 @@ from typing import Any
 
 from taizhang import packs
 from taizhang.core.actor import Actor
-from taizhang.domain.assessments.actions.schemes import DEFAULT_SCHEMES, publish_scheme
+from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.schemefile.file import load_scheme
 from taizhang.domain.duties.packs import find_pack_or_first
 
 FOLDER = Path(packs.__file__).parent / "schemes"
+DEFAULT_SCHEMES = ("default-month", "default-quarter", "default-year")
 FIRST_VERSIONS = Path(__file__).parents[1] / "releases" / "schemes"
 OFFICER = Actor("区委党建办 孙丽", datetime(2018, 1, 2, 2, tzinfo=UTC))
 

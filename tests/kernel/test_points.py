@@ -102,22 +102,11 @@ def test_an_empty_balance_and_its_bounds_in_words():
     assert calculate_balance([Entry("d", -5, DAY)], book).words("en") == "0 points in all: d -5; sum -5, at least 0"
 
 
-def test_every_year_begins_anew():
-    old = Entry("meeting", 3, date(2017, 12, 31), key="old")
-    assert calculate_balance([old, *entries(meeting=1)], BOOK, year=2018).total == 63
-    assert calculate_balance([old, *entries(meeting=1)], BOOK, year=2017).total == 63
-    assert calculate_balance([old, *entries(meeting=1)], BOOK).total == 66
-
-
-def test_a_reversal_in_the_next_year_cancels_in_the_year_of_its_entry():
+def test_a_reversal_in_the_next_year_cancels_its_entry_and_nothing_else():
     posted = Entry("meeting", 3, date(2017, 12, 31), key="e")
     reversal = Entry("meeting", -3, date(2018, 1, 2), key="r", reverses="e")
-    assert (
-        calculate_balance([posted, reversal], BOOK, year=2017).total
-        == calculate_balance([posted, reversal], BOOK, year=2018).total
-        == 60
-    )
-    assert calculate_balance([reversal], BOOK, year=2018).total == 60
+    assert calculate_balance([posted, reversal], BOOK).total == 60
+    assert calculate_balance([reversal], BOOK).total == 60
 
 
 def test_a_reversal_makes_room_under_the_cap():

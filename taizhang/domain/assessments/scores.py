@@ -65,15 +65,15 @@ class ResultChange:
         return self.units[0] != self.units[1] or self.grade[0] != self.grade[1]
 
 
-def compare_revisions(assessment: Assessment, since: int = 1) -> list[ResultChange]:
-    """Return the results that changed since a revision, in tree order; two queries."""
-    if since == assessment.revision:
+def compare_revisions(assessment: Assessment) -> list[ResultChange]:
+    """Return the results that changed since the first revision, in tree order; two queries."""
+    if assessment.revision == 1:
         return []
     now, then = (
         Result.objects.filter(assessment=assessment, revision=revision)
         .order_by()
         .values_list("organization_id", "path", "units", "grade", "rank")
-        for revision in (assessment.revision, since)
+        for revision in (assessment.revision, 1)
     )
     changed = sorted(now.difference(then), key=itemgetter(1))  # the database compares them: most stay as they are
     before = {row[0]: row[2:] for row in then.filter(organization__in=[row[0] for row in changed])}

@@ -26,14 +26,13 @@ _NEXT_STEP = "(NULLIF(split_part(split_part(%(expressions)s, 2), '/', 1), '') ||
 LONGEST_MONTH = 31  # days
 
 
-def find_counted_duties(path: str, period: Period | Span, *, on: date, decided: bool = False) -> DutyQuerySet:
+def find_counted_duties(path: str, period: Period | Span, *, on: date) -> DutyQuerySet:
     """Return the duties of institutions due within a period that count for organisations at or below a path.
 
-    `decided` adds those that follow from decisions and from steps of registers, which no rate of completion counts.
     Waived ones do not count. Each duty counts where its organisation was when it was due, or is on the day if that is
     earlier: after later moves, mergers or closures, past months keep their numbers, and a year is the sum of them.
     """
-    counted = Duty.objects.all() if decided else Duty.objects.filter(standard__isnull=False)
+    counted = Duty.objects.filter(standard__isnull=False)
     return counted.in_period(period).placed(Least(F("due_on"), Value(on))).under(path).owed(on)
 
 

@@ -59,9 +59,9 @@ def require_part(programme: Programme, section: str, code: str) -> ProgrammeEntr
     return part
 
 
-def match_addressed(project: ProgrammeEntry, column: str = "org_category") -> Q:
+def match_addressed(project: ProgrammeEntry) -> Q:
     """Match the rows of the organisations that a project addresses."""
-    return Q(**{f"{column}__in": project.categories}) if project.categories else Q()
+    return Q(org_category__in=project.categories) if project.categories else Q()
 
 
 def hash_sections(rules: PackFile) -> dict[str, str]:

@@ -36,7 +36,6 @@ class Thresholds:
     concentration: float
     least_beside: float
     change: float
-    excellent: float
     good: float
     normal: float
     poor: float

@@ -143,9 +143,9 @@ def office_name(of: str, on: date) -> Coalesce:
     return Coalesce(Subquery(places[:1]), F(f"{of}__code"))
 
 
-def reviewer_of(organization_id: UUID, on: date, kinds: Collection[str] = REVIEWING) -> UUID:
+def reviewer_of(organization_id: UUID, on: date) -> UUID:
     """Return the nearest organisation above whose office reviews records; the top one reviews its own."""
-    found = reviewers_of([organization_id], on, kinds)
+    found = reviewers_of([organization_id], on)
     if organization_id not in found:
         raise not_standing(organization_id, on)
     return found[organization_id]

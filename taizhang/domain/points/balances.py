@@ -17,7 +17,7 @@ from taizhang.kernel.points import Balance, Book, Entry, calculate_balance
 
 
 def organization_balance(organization_id: UUID, year: int, on: date | None = None) -> Balance:
-    """Return an organisation's balance of a year; the rows of each part are `find_entries(..., rule=part.rule)`."""
+    """Return an organisation's balance of a year."""
     return calculate_balances([organization_id], year, on)[organization_id]
 
 
@@ -62,14 +62,9 @@ def calculate_totals(entries: EntryQuerySet, key: str, book: Book) -> defaultdic
 
 
 def find_entries(
-    *,
-    organization_id: UUID | None = None,
-    person_id: UUID | None = None,
-    year: int,
-    rule: str = "",
-    on: date | None = None,
+    *, organization_id: UUID | None = None, person_id: UUID | None = None, year: int, on: date | None = None
 ) -> EntryQuerySet:
-    """Find the ledger's rows behind a balance or one part of it, reversed ones and their reversals included."""
+    """Find the ledger's rows behind a balance, reversed ones and their reversals included."""
     entries = PointEntry.objects.in_year(year).told(on)
     if on is not None:
         entries = entries.filter(posted_at__lt=end_of_day(on))
@@ -77,7 +72,7 @@ def find_entries(
         entries = entries.of_person(person_id)
     elif organization_id is not None:
         entries = entries.of_organization(organization_id)
-    return entries.of_rule(rule) if rule else entries
+    return entries
 
 
 def find_organization_entries(organization_id: UUID, year: int, on: date | None) -> EntryQuerySet:

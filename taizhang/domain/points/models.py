@@ -35,10 +35,6 @@ class EntryQuerySet(PlacedQuerySet["PointEntry"], AppendOnlyQuerySet["PointEntry
         """Filter entries of a year; balances start again each year."""
         return self.filter(year=year)
 
-    def of_rule(self, rule: str) -> Self:
-        """Entries under one rule: the rows behind one part of a balance."""
-        return self.filter(rule=rule)
-
     def standing(self, on: date | None = None) -> Self:
         """Entries that are neither reversals nor reversed; as of a day, posted and not reversed by its end."""
         is_posted = Q() if on is None else Q(posted_at__lt=end_of_day(on))

@@ -19,7 +19,6 @@ thresholds:
   concentration: 0.60    # The share from which one cause is named as the main one.
   least_beside: 0.20     # A unit is named beside the worst one only if it has this share of its weight.
   change: 0.03           # A smaller change of a rate is none.
-  excellent: 0.97
   good: 0.95
   normal: 0.85
   poor: 0.60

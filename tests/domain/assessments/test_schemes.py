@@ -6,7 +6,7 @@ from typing import Any
 import pytest
 
 from taizhang.core.models import AuditEntry
-from taizhang.domain.assessments.actions.schemes import publish_default_schemes, publish_scheme
+from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import SchemeVersion, Stage
 from taizhang.domain.assessments.rules import find_requested_marks
 from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content, load_scheme
@@ -139,13 +139,3 @@ def test_the_institutions_are_those_of_the_pack_of_that_day():
         published(valid_from="2018-10-01")
     assert "erqi-2018 v1, but the rule pack in force on October 1, 2018 is erqi-2018 v2" in str(refusal.value)
     assert published(valid_from="2018-07-01").version == 1
-
-
-def test_the_defaults_are_published_at_once_and_again_without_effect():
-    by = actor()
-    first = publish_default_schemes(by=by)
-    assert [(each.code, each.period_kind) for each in first] == [
-        ("month", "month"), ("quarter", "quarter"), ("year", "year"),
-    ]  # fmt: skip
-    assert publish_default_schemes(by=by) == first
-    assert {each.valid_from for each in first} == {date(2018, 1, 1)}

@@ -10,13 +10,13 @@ from taizhang.core.actor import system_actor
 from taizhang.core.retention import clear_expired
 from taizhang.domain.inspections.models import Picture, Visit
 from taizhang.domain.inspections.visits.actions.observations import PictureEntry, store_picture, withdraw_picture
-from taizhang.domain.records.evidence import discard, keep, served
+from taizhang.domain.records.evidence import keep, served
 from taizhang.kernel.ids import uuid7
 from tests.domain.inspections.test_observations import THERE, goes, saw, sent
 from tests.domain.records.test_evidence import lying, picture
 from tests.domain.refusals import refused
 from tests.factories import duties, inspections
-from tests.factories.records import Upload
+from tests.factories.records import Upload, discard
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -110,7 +110,7 @@ def test_a_content_that_a_record_and_a_visit_share_stays_until_neither_has_it(
     upload = Upload("照片.jpg", there.read_bytes())
     evidence = keep(upload=upload, organization=visit.organization, draft_id=uuid7(), by=by)
     with django_capture_on_commit_callbacks(execute=True):
-        discard(evidence=evidence, by=by)
+        discard(evidence)
     assert there.exists()
 
 

@@ -62,7 +62,7 @@ def test_the_cap_of_an_item_applies_when_the_ledger_is_read():
     balance = person_balance(member, 2018)
     part = next(part for part in balance.parts if part.rule == "L05")
     assert (part.raw, part.counted) == (14, 8)
-    behind = find_entries(person_id=member, year=2018, rule="L05")
+    behind = find_entries(person_id=member, year=2018).filter(rule="L05")
     assert sum(entry.amount for entry in behind) == part.raw
 
 

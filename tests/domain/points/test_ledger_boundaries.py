@@ -77,8 +77,8 @@ def test_a_balance_counts_only_its_own_holder_and_year(branches):
 def test_the_rows_behind_a_balance_are_only_those_of_its_holder_and_rule(branches):
     first, second = branches
     post(awards=[*first.calculate_awards("L05", "L04"), *second.calculate_awards()], by=OFFICER)
-    of_branch = find_entries(organization_id=first.id, year=2018, rule="L05")
-    of_member = find_entries(person_id=first.member_id, year=2018, rule="L05")
+    of_branch = find_entries(organization_id=first.id, year=2018).filter(rule="L05")
+    of_member = find_entries(person_id=first.member_id, year=2018).filter(rule="L05")
     assert [(entry.organization_id, entry.person_id) for entry in of_branch] == [(first.id, None)]
     assert [entry.person_id for entry in of_member] == [first.member_id]
 

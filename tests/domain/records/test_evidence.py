@@ -14,7 +14,7 @@ from unittest.mock import Mock
 import pytest
 from PIL import Image
 
-from taizhang.domain.records.evidence import discard, keep, served, store
+from taizhang.domain.records.evidence import keep, served, store
 from taizhang.domain.records.evidence.formats import KINDS
 from taizhang.domain.records.models import Evidence
 from taizhang.domain.records.retention import drafts
@@ -301,20 +301,11 @@ def test_what_was_not_handed_in_can_be_thrown_away(files, django_capture_on_comm
     kept = records.evidence(branch, "a.txt", b"abc")
     twin = records.evidence(branch, "b.txt", b"abc")
     with django_capture_on_commit_callbacks(execute=True):
-        discard(evidence=kept, by=branch.recorder)
+        records.discard(kept)
     assert served(twin).exists()
     with django_capture_on_commit_callbacks(execute=True):
-        discard(evidence=twin, by=branch.recorder)
+        records.discard(twin)
     assert lying(files) == []
-
-
-def test_what_was_handed_in_stays():
-    branch = records.branch(1)
-    kept = records.evidence(branch)
-    branch.submit(evidence_ids=(kept.pk,))
-    kept.refresh_from_db()
-    with refused("evidence.handed-in"):
-        discard(evidence=kept, by=branch.recorder)
 
 
 def test_a_file_that_has_gone_is_said_to_have_gone():

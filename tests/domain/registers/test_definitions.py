@@ -5,7 +5,7 @@ from datetime import date
 
 import pytest
 
-from taizhang.domain.registers.actions.publishing import find_open_entries, publish_register
+from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.registers.reader.files import RegisterFileRefused, check_definition, parse_definition
 from taizhang.domain.registers.values import describe_values
@@ -111,7 +111,6 @@ def test_entries_follow_a_new_version_or_keep_theirs_as_the_publisher_chooses():
     step_taken(made, "found")
     second = parse_definition(UMBRELLAS.replace("version: 1", "version: 2").encode(), "second")
     lost = UMBRELLAS.replace("version: 1", "version: 3").replace("found", "picked_up")
-    assert find_open_entries(parse_definition(lost.encode(), "lost")).lost_steps == ("found",)
     with pytest.raises(Refused, match="Entries are at steps that version 3 does not have: found"):
         register(text=lost)
     publish_register(definition=second, follow=False, by=SEED)

@@ -11,7 +11,7 @@ from docx import Document
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.records.actions.reviews import undo_approvals
-from taizhang.domain.records.evidence import discard, keep
+from taizhang.domain.records.evidence import keep
 from taizhang.domain.reports.actions.reports import (
     approve_report,
     change_wording,
@@ -313,5 +313,5 @@ def test_the_file_of_a_report_stays_when_the_same_file_is_thrown_away_elsewhere(
     report = make.signed(branch)
     upload = records.Upload("copy.pdf", report_file(report, "pdf"))
     sent = keep(upload=upload, organization=branch.organization, draft_id=None, by=make.hand())
-    discard(evidence=sent, by=make.hand())
+    records.discard(sent)
     assert report_file(report, "pdf")

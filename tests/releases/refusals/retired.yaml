@@ -30,3 +30,6 @@ members.age: It is the code of a source of forms, and now of the same indicator.
 
 # No user or program could get this.
 measures.weight: Only tests called the function that raised it.
+
+# No page, endpoint or command could raise it.
+evidence.handed-in: It belonged to an action that nothing called.

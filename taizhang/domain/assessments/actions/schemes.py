@@ -13,15 +13,13 @@ from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.versions import find_published, require_free_number, require_highest_number, require_near_start
 from taizhang.domain.assessments.models import Assessment, SchemeDraft, SchemeVersion, SchemeWithdrawal
-from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content, load_scheme
+from taizhang.domain.assessments.schemefile.file import SchemeFile, from_content
 from taizhang.domain.assessments.succession import build_successor, find_series, may_withdraw
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
-from taizhang.packs import SCHEMES
 
-DEFAULT_SCHEMES = ("default-month", "default-quarter", "default-year")
 LONGEST_DRAFT = 400_000  # bytes of a draft; the default scheme has some ten thousand
 MOST_DRAFTS = 20  # drafts of one person
 
@@ -48,13 +46,6 @@ def publish_scheme(*, scheme_file: SchemeFile, by: Actor) -> SchemeVersion:
     details = {"sha256": version.sha256, "valid_from": version.valid_from.isoformat(), "period": version.period_kind}
     note(Note(verb="schemes.publish", subject=version, by=by, details=details))
     return version
-
-
-@action
-def publish_default_schemes(*, by: Actor) -> list[SchemeVersion]:
-    """Publish the three default schemes: of a month, of a quarter and of a year."""
-    files = [load_scheme(SCHEMES / f"{name}.yaml", rules=find_pack_or_first) for name in DEFAULT_SCHEMES]
-    return [publish_scheme(scheme_file=file, by=by) for file in files]
 
 
 @action

@@ -10,7 +10,6 @@ from django.contrib.postgres.fields import ArrayField
 from django.db import models
 from django.db.models import (
     Case,
-    Count,
     Exists,
     ExpressionWrapper,
     F,
@@ -111,13 +110,6 @@ class FindingQuerySet(PlacedQuerySet[PlacedFinding]):
         for state in states:
             chosen |= _STATES[state]
         return self.filter(chosen)
-
-    def by_state(self) -> models.QuerySet[Any, dict[str, int]]:
-        """Return one row with the number in each state, by its name; no row where there are none at all."""
-        counts = {state.name: Count("pk", filter=condition) for state, condition in _STATES.items()}
-        grouped: models.QuerySet[Any, Any] = self.order_by().annotate(all=Value(1)).values("all")
-        result: models.QuerySet[Any, dict[str, int]] = grouped.annotate(**counts)
-        return result
 
     def overdue(self, on: date) -> Self:
         """Filter those still with the organisation after their last day."""

@@ -1,4 +1,4 @@
-"""Receive, store, discard and serve files."""
+"""Receive, store, forget and serve files."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -95,22 +95,6 @@ def keep(*, upload: Upload, organization: Organization, draft_id: UUID | None, l
         values = {"name": file.name, "media_type": file.kind.media_type, "size": file.sent.size, "exif": file.notes}
         evidence = existing or Evidence(organization=organization, draft_id=draft_id, **values)
         return _keep(evidence=evidence, file=file, label=label, by=by)
-
-
-@action
-def discard(*, evidence: Evidence, by: Actor) -> Evidence:
-    """Throw away a file that is not part of a record; the content goes with its last use."""
-    if evidence.activity_id is not None:
-        raise Refused(
-            N_("“{name}” belongs to a record that has been submitted."),
-            N_("Change the record instead."),
-            code="evidence.handed-in",
-            name=evidence.name,
-        )
-    Evidence.objects.filter(pk=evidence.pk).delete()
-    note(Note("evidence.discard", evidence, by, details={"sha256": evidence.sha256}))
-    forget(evidence.sha256, evidence.served_sha256)
-    return evidence
 
 
 @action

@@ -4,11 +4,10 @@ from taizhang.domain.records.actions.evidence import (
     Arrived,
     Upload,
     arrived,
-    discard,
     forget,
     hash_upload,
     keep,
     served,
 )
 
-__all__ = ["Arrived", "Upload", "arrived", "discard", "forget", "hash_upload", "keep", "served"]
+__all__ = ["Arrived", "Upload", "arrived", "forget", "hash_upload", "keep", "served"]

@@ -37,13 +37,10 @@ PUBLISHED = "registers.publish"
 class OpenEntries:
     """What a new version finds: how many entries, and what it would lose of them.
 
-    `lost_steps` and `lost_logs` are in use but unknown to it; `hidden` are fields that it no longer shows; `misfits`
-    are the first of `unfit` values that it cannot hold.
+    `hidden` are fields that it no longer shows; `misfits` are the first of `unfit` values that it cannot hold.
     """
 
     count: int
-    lost_steps: tuple[str, ...] = ()
-    lost_logs: tuple[str, ...] = ()
     hidden: tuple[Wording, ...] = ()
     misfits: tuple[Misfit, ...] = ()
     unfit: int = 0
@@ -56,14 +53,7 @@ def find_open_entries(definition: RegisterDefinition, on: date | None = None) ->
     if not count:
         return OpenEntries(0)
     outcome = read_stored_values(Succession.of_all(definition, on or definition.starts_on))
-    return OpenEntries(
-        count,
-        _find_lost_steps(rows, definition),
-        _find_lost_logs(rows, definition),
-        _find_hidden_fields(rows, definition),
-        tuple(outcome.misfits),
-        outcome.count,
-    )
+    return OpenEntries(count, _find_hidden_fields(rows, definition), tuple(outcome.misfits), outcome.count)
 
 
 def _find_lost_steps(rows: EntryQuerySet, definition: RegisterDefinition) -> tuple[str, ...]:

@@ -8,7 +8,7 @@ from uuid import UUID
 import numpy as np
 import pyarrow as pa
 
-from taizhang.domain.assessments.facts.table import LAYER_COLUMNS, DutyLayer, FactTable, PeriodCounts, periods_of_year
+from taizhang.domain.assessments.facts.table import LAYER_COLUMNS, DutyLayer, FactTable, PeriodCounts
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
@@ -70,7 +70,7 @@ def _bits(rows, layer):
 
 
 def _counted(rows, kind):
-    found = [[row.get(period) for row in rows] for period in periods_of_year(kind, YEAR)]
+    found = [[row.get(period) for row in rows] for period in Period.of_year(YEAR).split(kind)]
     known = np.array([[each is not None for each in row] for row in found])
     filled = [[each or Measure(0, 0) for each in row] for row in found]
     numerator = np.array([[each.numerator for each in row] for row in filled], np.int64)

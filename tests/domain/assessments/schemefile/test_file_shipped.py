@@ -6,11 +6,10 @@ from pathlib import Path
 import pytest
 
 import taizhang
-from taizhang.domain.assessments.actions.schemes import DEFAULT_SCHEMES
 from taizhang.domain.assessments.schemefile.example import check_example, find_example
 from taizhang.domain.assessments.schemefile.file import check_scheme, load_scheme, parse_scheme, write_scheme
 from taizhang.kernel.scoring import walk
-from tests.factories.schemes import FIRST_VERSIONS
+from tests.factories.schemes import DEFAULT_SCHEMES, FIRST_VERSIONS
 
 FOLDER = Path(taizhang.__file__).parent / "packs" / "schemes"
 SCHEMES = sorted(path for path in FOLDER.glob("*.yaml") if not path.name.endswith(".example.yaml"))
