@@ -28,9 +28,9 @@ from taizhang.domain.notices.actions.notifications import notify, withdraw_notic
 from taizhang.domain.notices.kinds import About
 from taizhang.domain.notices.kinds import Kind as Told
 from taizhang.domain.notices.models import Notice
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.fields import require_near, require_reason
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, Level
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.characters import strip_hidden_characters

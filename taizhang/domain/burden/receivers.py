@@ -9,8 +9,8 @@ from taizhang.core.actor import Actor
 from taizhang.domain.assignments.models import Assignment
 from taizhang.domain.assignments.signals import cap_wanted
 from taizhang.domain.burden.cost import list_over_cap
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.kinds import DistrictWord, Kind
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import N_, Refused

@@ -6,7 +6,7 @@ from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 
 
 @action

@@ -13,7 +13,7 @@ from taizhang.domain.duties.drafts import FIRST_DAY, DraftedPack
 from taizhang.domain.duties.models import Pack, PackDraft
 from taizhang.domain.duties.packfile.additions import Addition, has_requirement
 from taizhang.domain.duties.packfile.edits import Edits
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Person
 from taizhang.kernel.errors import N_, Refused
 

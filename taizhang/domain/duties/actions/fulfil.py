@@ -16,7 +16,7 @@ from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment
 from taizhang.domain.duties.results import RECORD_KIND, has_own_result, select_lacking_result, select_result_time
 from taizhang.domain.duties.seals import require_unsealed
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.kernel.ids import uuid7
 
 # The claim that completes what is needed is the one that fulfils; of several the earliest in number.

@@ -20,7 +20,7 @@ from taizhang.domain.duties.obligations import (
     load_rulings,
 )
 from taizhang.domain.duties.seals import leave_out_locked
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7_texts
 from taizhang.kernel.periods import Period

@@ -19,7 +19,7 @@ from taizhang.domain.duties.programmes import (
     hash_sections,
     require_part,
 )
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.kernel.errors import N_, Refused
 
 

@@ -15,7 +15,7 @@ from taizhang.domain.duties.actions.issue import insert_duties
 from taizhang.domain.duties.actions.waivers import let_lapse, restore_lapsed
 from taizhang.domain.duties.models import Duty, Pack, Standard
 from taizhang.domain.duties.obligations import DutyPlanner, PlannedDuty, calendar_around, load_obliged, load_rulings
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period

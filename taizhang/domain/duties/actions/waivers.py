@@ -22,7 +22,7 @@ from taizhang.domain.duties.notifications import (
 )
 from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.duties.signals import waivers_withdrawn
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.names import reviewer_of
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7

@@ -15,8 +15,8 @@ from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import find_validities, load_rules
 from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.domain.orgs.actions.calendar import change_calendar, seed_calendar, undo_calendar_change
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.calendar import DayEntry, load_calendar
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import CalendarChange
 from taizhang.kernel.periods import Span
 from taizhang.kernel.recurrence import Occurrence, Rhythm, WorkdayRule

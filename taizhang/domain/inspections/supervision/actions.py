@@ -19,8 +19,8 @@ from taizhang.domain.inspections.supervision.queries import find_places_to_cover
 from taizhang.domain.inspections.texts import require_text
 from taizhang.domain.notices.actions.notifications import Notification, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.fields import ONE_DAY, clean_field, require_near
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused

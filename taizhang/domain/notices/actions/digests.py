@@ -18,8 +18,8 @@ from taizhang.domain.notices.digests import DigestContent, DigestReaders, Digest
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Address, Contact, Delivery, Digest, Notice, Round
 from taizhang.domain.notices.models.delivery import FRIDAY, MONDAY
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.calendar import load_calendar
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.preferences.actions import find_languages
 from taizhang.kernel.periods import Period
 

@@ -15,12 +15,12 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.inputs import list_inputs
+from taizhang.domain.orgs import advisory_locks
 from taizhang.domain.orgs.doubts import find_term_doubts
 from taizhang.domain.orgs.fields import ONE_DAY, require_past, set_fields
 from taizhang.domain.orgs.inputs import CODE, OrganizationDetails
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, DistrictWord, Kind
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import OrganizationNames, build_organization_names, first_day
 from taizhang.domain.orgs.reorganizations import Lock, find_first_open_day, list_locks
@@ -43,7 +43,7 @@ CODE_PATTERN = re.compile(
 
 def lock_tree() -> None:
     """Wait for other changes of the tree; released when the act ends."""
-    wait_for_lock(Lock.TREE)
+    advisory_locks.wait_for_lock(advisory_locks.Lock.TREE)
 
 
 def get_changeable_placement(organization: Organization, on: date) -> Placement:

@@ -12,7 +12,7 @@ from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.results import result_recorded
 from taizhang.domain.duties.seals import leave_out_sealed
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
 from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT, list_approved_claims
 from taizhang.domain.records.context import PacksByDay

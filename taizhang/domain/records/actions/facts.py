@@ -19,7 +19,7 @@ from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, hold, unfulfi
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Standard
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.duties.timeliness import find_recording_deadline, select_recording_deadline
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.points.actions.post import post
 from taizhang.domain.points.models import PointEntry

@@ -23,7 +23,7 @@ from taizhang.domain.duties.months import (
     find_unissued_months,
     list_months_in_use,
 )
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.doubts import mark_claims, prefer_shown_claims
 from taizhang.domain.records.actions.facts import follow_duties

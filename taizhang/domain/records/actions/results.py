@@ -13,7 +13,7 @@ from taizhang.domain.duties.actions.fulfil import fulfil, hold
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment
 from taizhang.domain.duties.results import RECORD_KIND, has_own_result, select_lacking_result
 from taizhang.domain.duties.seals import leave_out_sealed
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.records.actions.doubts import confirm_by_results
 from taizhang.domain.records.claims import list_approved_claims
 from taizhang.domain.reviews.models import Submission

@@ -22,7 +22,7 @@ from taizhang.domain.inspections.visits.queries import find_visit_checklist
 from taizhang.domain.inspections.visits.rules import build_visit_note, find_barred_inspectors, require_made
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
-from taizhang.domain.orgs.locks import Lock, wait_for_lock
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.evidence import Arrived, Upload, arrived, forget, store
