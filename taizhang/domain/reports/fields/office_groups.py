@@ -20,9 +20,8 @@ from taizhang.domain.reports.fields.offices import (
     parts_without_data,
     results_by_grade,
 )
-from taizhang.domain.reports.fields.results import compare_with_results
 from taizhang.domain.reports.fields.scope import FieldGroup, build_counted_group, repeat_group
-from taizhang.domain.reports.fields.years import compare_with_previous
+from taizhang.domain.reports.fields.years import compare_with_previous, compare_with_results
 
 DUTY_PARTS = {
     "owed": ("应完成", "owed"),

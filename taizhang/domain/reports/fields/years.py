@@ -1,10 +1,14 @@
-"""Compare the main numbers of a report with those of the period before."""
+"""Compare the main numbers of a report with those of the period before, and met duties with their results."""
 
 from collections.abc import Sequence
 from dataclasses import replace
+from itertools import groupby
+from operator import itemgetter
 
+from taizhang.domain.duties.measures import find_counted_duties
+from taizhang.domain.duties.results import has_own_result, result_recorded
 from taizhang.domain.reports.fields.counts import cite
-from taizhang.domain.reports.fields.scope import FieldValues, Scope
+from taizhang.domain.reports.fields.scope import CountedNumber, FieldValues, Scope
 
 # Each stock at the end of the period and at its start.
 STOCKS = {
@@ -32,4 +36,24 @@ def compare_with_previous(scope: Scope) -> Sequence[FieldValues]:
         if is_comparable and (before.part or before.whole):
             earlier = replace(cite(before, f"{name}：上期"), noted=None)
             lines.append({"name": name, "now": cite(now, f"{name}：本期"), "before": earlier})
+    return lines
+
+
+def compare_with_results(scope: Scope) -> Sequence[FieldValues]:
+    """Give both numbers for each requirement of which some duties are met by a record alone."""
+    duties = find_counted_duties(scope.place.path, scope.period, on=scope.on).met(scope.on).filter(has_own_result())
+    rows = duties.annotate(is_recorded=result_recorded(scope.on)).order_by("institution", "pk")
+    lines: list[FieldValues] = []
+    columns = rows.values_list("institution", "standard__name_zh", "pk", "is_recorded")
+    for _code, group in groupby(columns, key=itemgetter(0)):
+        _codes, names, met, flags = zip(*group, strict=True)
+        recorded = tuple(key for key, is_recorded in zip(met, flags, strict=True) if is_recorded)
+        if recorded != met:
+            lines.append(
+                {
+                    "name": names[-1],
+                    "met": CountedNumber(str(len(met)), f"{names[-1]}：已完成", "duty", met),
+                    "recorded": CountedNumber(str(len(recorded)), f"{names[-1]}：已登记结果", "duty", recorded),
+                }
+            )
     return lines
