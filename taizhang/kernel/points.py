@@ -188,7 +188,9 @@ class Balance:
         )
         head = localize(lang, zh=f"共{self.total}分", en=f"{plural(self.total, 'point')} in all")
         phrases = [*([parts] if parts else []), *self._bounds(lang)]
-        return head + localize(lang, zh="：", en=": ") * bool(phrases) + localize(lang, zh="；", en="; ").join(phrases)
+        if not phrases:
+            return head
+        return head + localize(lang, zh="：", en=": ") + localize(lang, zh="；", en="; ").join(phrases)
 
     def _bounds(self, lang: str) -> list[str]:
         phrases = []

@@ -86,4 +86,5 @@ def require_below(office: Organization, organization_ids: Collection[UUID], on: 
 
 def estimate_seconds(text: str, *, has_attachment: bool, wants_file: bool) -> int:
     """Estimate what reading and answering an assignment takes one organisation."""
-    return prose.reading_minutes(text) * 60 + has_attachment * ATTACHMENT_SECONDS + wants_file * FILE_SECONDS
+    reading = prose.reading_minutes(text) * 60 + (ATTACHMENT_SECONDS if has_attachment else 0)
+    return reading + (FILE_SECONDS if wants_file else 0)

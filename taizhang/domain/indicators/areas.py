@@ -17,7 +17,7 @@ BEFORE_PARENT = "~~"
 
 def format_area(area: Area) -> str:
     """Write an area in characters that an address need not encode. All of a level would be too many to list."""
-    prefix = OWN * area.is_own + REST * area.is_rest
+    prefix = (OWN if area.is_own else "") + (REST if area.is_rest else "")
     if area.level:
         level, days = area.level
         return prefix + level + BEFORE_DAYS + format_days(days)

@@ -174,8 +174,10 @@ def _find_position(provider: Provider) -> tuple[int, bool, str]:
 
 
 def _require_divisible(term: Term) -> None:
-    divisions = term.is_share + bool(term.per)
-    if divisions and divisions + bool(term.indicator.whole or term.indicator.part.extreme or term.is_unknown) > 1:
+    is_divided = term.is_share or term.per
+    is_divided_twice = term.is_share and term.per
+    is_indivisible = term.indicator.whole or term.indicator.part.extreme or term.is_unknown
+    if is_divided_twice or (is_divided and is_indivisible):
         raise Refused(
             N_("“{name}” cannot be turned into this share or mean."),
             code="indicators.ratio",

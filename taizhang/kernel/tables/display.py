@@ -81,7 +81,8 @@ def _write_number(number: float, section: Section) -> str:
     rounded = ROUNDING.quantize(exact, Decimal(1).scaleb(-len(layout.decimals)))
     whole, _point, decimals = f"{rounded:f}".partition(".")
     decimals = decimals.rstrip("0").ljust(len(layout.decimals.rstrip("#?")), "0")
-    return f"{layout.before}{_write_whole(whole.lstrip('0'), layout)}{'.' * bool(decimals)}{decimals}{layout.after}"
+    fraction = f".{decimals}" if decimals else ""
+    return f"{layout.before}{_write_whole(whole.lstrip('0'), layout)}{fraction}{layout.after}"
 
 
 def _write_whole(digits: str, layout: NumberLayout) -> str:

@@ -82,8 +82,10 @@ def _list_lines_below(table: Table, full: Sequence[Entry]) -> list[int]:
     closed_from = min((number for number in totals if number > before), default=table.rows.stop)
     lines = []
     for entry in tail:
-        signs = _count_signs(table, entry, full) + 2 * is_line(entry) if _is_lone(table, entry) else 0
-        if entry.number > closed_from or signs > 1 or (_is_labelled(entry) and not has_labels):
+        is_lone = _is_lone(table, entry)
+        signs = _count_signs(table, entry, full) if is_lone else 0
+        is_note = signs > 1 or (is_lone and is_line(entry))
+        if entry.number > closed_from or is_note or (_is_labelled(entry) and not has_labels):
             lines.append(entry.number)
         elif signs:
             table.doubtful.insert(0, entry.number)

@@ -89,7 +89,7 @@ def _read_text(element: Any) -> str:
     parts = []
     for event, part in etree.iterwalk(element, events=("start", "end")):
         text = part.text if event == "start" else None if part is element else part.tail
-        parts += [LINE_END * (part.tag in LINES), text or ""]
+        parts += [LINE_END if part.tag in LINES else "", text or ""]
     return "\n".join(filter(None, map(_collapse, "".join(parts).split(LINE_END))))
 
 

@@ -230,7 +230,7 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
             losses.add("lost_on", str(position), name=in_words(parts[code]), count=by_part[code])
     if losses:
         words["by_scores"] = get_patterns()["low_grades"].say("by_scores")
-    weight = GRADE_WEIGHT + (level == "committees")
+    weight = GRADE_WEIGHT + 1 if level == "committees" else GRADE_WEIGHT
     return Insight("low_grades", level, weight, cells | losses.cells, words | losses.words, items=losses.join("and"))
 
 

@@ -126,4 +126,4 @@ def _round_to_total(amounts: Sequence[int], total: int) -> list[int]:
     floors = [amount - amount % HUNDREDTH for amount in amounts]
     missing = max(0, _round(total) - sum(floors)) // HUNDREDTH
     raised = sorted(range(len(amounts)), key=lambda index: floors[index] - amounts[index])[:missing]
-    return [floor + HUNDREDTH * (index in raised) for index, floor in enumerate(floors)]
+    return [floor + HUNDREDTH if index in raised else floor for index, floor in enumerate(floors)]
