@@ -9,6 +9,7 @@ tenures_ended = Signal()
 # person: whose membership was ended on a ground, or whose ending was corrected, undone or followed by a return;
 # by: who acts
 ending_changed = Signal()
+records_merged = Signal()  # people: the ids of the kept record or, after undoing the merge, of both; by: who acts
 import_undone = Signal()  # run: the import whose rows were removed or restored; by: who acts
 tree_changed = Signal()  # an organisation was moved, merged or closed, perhaps from a later day on; by: who acts
 day_begun = Signal()  # changes that were entered beforehand have taken effect; by: the nightly job

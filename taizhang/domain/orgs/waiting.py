@@ -15,7 +15,7 @@ from taizhang.core.models import AuditEntry, BaseModel
 from taizhang.domain.orgs.models import Membership, Organization, Placement
 from taizhang.domain.orgs.names import REVIEWING, find_last_places, office_name, reviewers_of
 from taizhang.domain.orgs.past_places import ended_before
-from taizhang.domain.orgs.signals import day_begun, tenures_ended, tree_changed
+from taizhang.domain.orgs.signals import day_begun, records_merged, tenures_ended, tree_changed
 from taizhang.kernel import trees
 
 READDRESS = "reviews.readdress"
@@ -26,14 +26,16 @@ MemberFollower = Callable[[People, Actor], None]
 def follows_members(follow: MemberFollower) -> MemberFollower:
     """Mark a function that passes on, or ends, the waiting work about people who may now belong elsewhere.
 
-    It is called after a transfer, a departure, the correction of either and a change of the tree, and each night. It
-    compares the work with the present memberships, so it need not know what has happened, and must be safe to repeat.
+    It is called after a transfer, a departure or a merge of two records, after undoing one of these, after a change of
+    the tree, and each night. It compares the work with the present memberships, so it need not know what has happened,
+    and must be safe to repeat.
     """
 
     def receive(by: Actor, people: People = None, **_signal: Any) -> None:
         follow(people, by)
 
     tenures_ended.connect(receive, sender=Membership, weak=False)
+    records_merged.connect(receive, weak=False)
     tree_changed.connect(receive, weak=False)
     day_begun.connect(receive, weak=False)
     return follow

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.db.models import Q, QuerySet
 
+from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.merges.merge import Merge, Option, Undoing
 from taizhang.domain.orgs.merges.references import Actors, Reference, find_repeated
@@ -16,6 +17,7 @@ from taizhang.domain.orgs.merges.topics import Fact, Topic, holders
 from taizhang.domain.records.actions.facts import follow_facts
 from taizhang.kernel.errors import N_
 from taizhang.modules.dues.actions.checks import after_balance_change
+from taizhang.modules.dues.actions.reliefs import DIVIDE
 from taizhang.modules.dues.facts import EVIDENCE
 from taizhang.modules.dues.lookups import COLLECT
 from taizhang.modules.dues.models import Assessment, BandTable, Collection, Payment, Relief, Remittance
@@ -99,6 +101,17 @@ def follow_merged_balance(merge: Merge) -> None:
     if merge.survivor is not None:
         after_balance_change([merge.survivor.pk], merge.by)
     follow_facts(evidence=EVIDENCE, organizations={days.organization_id for days in merge.lost_days}, by=merge.by)
+
+
+@after_undo
+def restore_divided_reliefs(undoing: Undoing) -> None:
+    """Give the restored record the requests that were divided from its own meanwhile, and those divided from these."""
+    merge = undoing.merge
+    own = Relief.objects.filter(person=merge.duplicate_id)
+    divisions = AuditEntry.objects.filter(verb=DIVIDE, subjects__subject_id__in=own.values("pk"))
+    parts = Relief.objects.filter(person=merge.survivor_id, pk__in=divisions.values("subject_id"))
+    while parts.exists():
+        parts.update(person=merge.duplicate_id)
 
 
 @after_undo

@@ -7,6 +7,8 @@ from taizhang.domain.cases.actions.cases import answer_case, reopen_case
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case
 from taizhang.domain.orgs.actions.memberships import transfer_member
+from taizhang.domain.orgs.actions.merges import undo_merge
+from tests.domain.orgs.merges.merging import merge
 from tests.factories import cases, orgs
 
 pytestmark = pytest.mark.django_db
@@ -36,3 +38,11 @@ def test_an_answered_one_goes_to_the_new_office_only_when_it_is_reopened(correct
     assert move_under(street, correction).office == correction.office
     member = Actor(correction.person.name, cases.LATER, correction.person_id)
     assert reopen_case(case=correction, words="仍未更正", by=member).office == street
+
+
+def test_it_follows_a_merge_of_two_records_at_once_and_returns_when_that_is_undone(correction):
+    street = orgs.street()
+    done = merge(correction.person, orgs.person(orgs.branch(street), name=correction.person.name), by=BY)
+    assert Case.objects.get(pk=correction.pk).office == street
+    undo_merge(merge=done, by=BY)
+    assert Case.objects.get(pk=correction.pk).office == correction.office

@@ -8,6 +8,7 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.admissions import undo_membership_change
 from taizhang.domain.orgs.actions.memberships import end_membership, transfer_member
+from taizhang.domain.orgs.actions.merges import merge_people, preview_merge, undo_merge
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry
 from taizhang.domain.orgs.actions.placements import merge_organizations, split_organization
 from taizhang.domain.orgs.actions.waiting import follow_waiting_work
@@ -15,7 +16,7 @@ from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.kinds import Kind as OrganizationKind
 from taizhang.modules.dues.actions.reliefs import reopen_relief
 from taizhang.modules.dues.models import Relief
-from tests.factories import dues
+from tests.factories import dues, orgs
 from tests.modules.dues.steps import BY, acting_on, may
 from tests.modules.dues.test_reliefs import ask, decide
 from tests.web.district import browser_of
@@ -89,3 +90,15 @@ def test_a_request_follows_its_member_into_a_branch_that_was_founded_after_it(to
     entry = OrganizationEntry("JYJ2", "新支部", "", OrganizationKind.BRANCH, Category.OFFICE, day, town.unit, "分设")
     split_organization(organization=town.first, entry=entry, people=[town.member.person], on=day, by=acting_on(day))
     assert list_requests() == [(4, 5, *OLD), (6, 7, "JYJ2", "JYJ")]
+
+
+def test_a_request_follows_a_merge_of_two_records_at_once_and_all_its_parts_return_when_that_is_undone(town, relief):
+    duplicate = town.member.person
+    survivor = orgs.person(town.first, name=duplicate.name)
+    transfer_member(person=survivor, to=town.unit_branch, on=may(2), because="迁居", by=BY)
+    options = list(preview_merge(duplicate, survivor, BY).options)
+    done = merge_people(duplicate=duplicate, survivor=survivor, because="重复登记", accepted=options, by=BY)
+    assert list_requests() == [(4, 5, *OLD), (6, 7, *NEW)]
+    undo_merge(merge=done, by=BY)
+    assert list_requests() == [(4, 5, *OLD), (6, 7, *OLD)]
+    assert set(Relief.objects.values_list("person", flat=True)) == {duplicate.pk}

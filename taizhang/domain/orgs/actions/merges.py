@@ -16,7 +16,7 @@ from taizhang.domain.orgs.merges.rules import load_rules
 from taizhang.domain.orgs.merges.survivors import map_records, refuse_merged
 from taizhang.domain.orgs.merges.topics import Reach, Reader
 from taizhang.domain.orgs.models import Membership, MergeUndo, Organization, Person, PersonMerge
-from taizhang.domain.orgs.signals import ending_changed
+from taizhang.domain.orgs.signals import ending_changed, records_merged
 from taizhang.kernel.errors import N_, Refused, Word
 
 RETENTION = "merge-undo"
@@ -80,6 +80,8 @@ def undo_merge(*, merge: PersonMerge, by: Actor) -> PersonMerge:
     merge.save(update_fields=["undone_at"])
     for rule in load_rules().after_undo:
         rule(undoing)
+    if merge.survivor_id:
+        records_merged.send(sender=Person, people=[person.pk for person in undoing.people], by=by)
     verb = "people.undo-merge" if merge.survivor_id else "people.undo-withdrawal"
     subjects = [merge.pk, *filter(None, [merge.survivor_id])]
     note(Note(verb, merge.duplicate, by, _find_branch(merge.duplicate), details={"merge": merge.pk}, subjects=subjects))
@@ -141,6 +143,7 @@ def _carry_out(merge: Merge, because: str) -> PersonMerge:
     )
     if merge.survivor is not None:
         ending_changed.send(sender=Membership, person=merge.survivor, by=merge.by)
+        records_merged.send(sender=Person, people=[merge.survivor.pk], by=merge.by)
     MergeUndo.objects.create(merge=stored, steps=merge.journal.list_steps(), notes=merge.notes)
     return stored
 

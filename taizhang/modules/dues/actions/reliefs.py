@@ -42,6 +42,7 @@ from taizhang.modules.dues.members import Member, has_lapsed, load_member, load_
 from taizhang.modules.dues.models import Relief, State
 
 MAX_MONTHS = 12  # like the base, hardship is looked at again each year
+DIVIDE = "dues.divide"
 
 
 @action
@@ -162,7 +163,7 @@ def _copy_for(relief: Relief, months: list[date], by: Actor) -> Relief:
     part.first_month = months[0]
     part.last_month = months[-1]
     part.save(force_insert=True)
-    note(Note("dues.divide", part, by, subjects=[relief.pk]))
+    note(Note(DIVIDE, part, by, subjects=[relief.pk]))
     return part
 
 
