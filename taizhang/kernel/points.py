@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import date
 from enum import StrEnum
 
 from taizhang.kernel.errors import N_, Refused, Word
@@ -222,78 +221,20 @@ class Balance:
 
 @dataclass(frozen=True)
 class Entry:
-    """Points posted under a rule for a day. ``key`` is its identity in the ledger, empty where it needs none."""
+    """Points that stand under a rule: one entry of the ledger, or the sum of several."""
 
     rule: str
     amount: int
-    on: date
-    key: str = ""
-    reverses: str | None = None
-
-
-def standing_entries(entries: Iterable[Entry]) -> tuple[Entry, ...]:
-    """Return the valid entries: not reversals, not reversed; the same key posted twice counts once.
-
-    A reversal of a reversal restores its entry. A reversal whose entry is not here belongs to another year or book
-    and changes nothing.
-    """
-    ledger = _Ledger(entries)
-    return tuple(entry for entry in ledger.entries if entry.reverses is None and ledger.stands(entry))
-
-
-class _Ledger:
-    """Entries by key, and which reverses which."""
-
-    def __init__(self, entries: Iterable[Entry]) -> None:
-        self.entries: list[Entry] = []
-        self._by_key: dict[str, Entry] = {}
-        self._reversal: dict[str, Entry] = {}
-        for entry in entries:
-            if self._is_new(entry):
-                self.entries.append(entry)
-        for entry in self.entries:
-            self._link(entry)
-
-    def stands(self, entry: Entry) -> bool:
-        """Return whether the chain of reversals from an entry has even length."""
-        reversals = 0
-        while entry.key in self._reversal:
-            entry = self._reversal[entry.key]
-            reversals += 1
-        return reversals % 2 == 0
-
-    def _is_new(self, entry: Entry) -> bool:
-        if not entry.key:
-            return True
-        if entry.key not in self._by_key:
-            self._by_key[entry.key] = entry
-            return True
-        if self._by_key[entry.key] != entry:
-            raise self._refused(entry, N_("Two different entries have the key {key}."))
-        return False
-
-    def _link(self, entry: Entry) -> None:
-        target = self._by_key.get(entry.reverses or "")
-        if entry.reverses is None or target is None:
-            return
-        if (entry.rule, entry.amount) != (target.rule, -target.amount):
-            raise self._refused(target, N_("The reversal of {key} does not cancel it exactly."))
-        if target.key in self._reversal:
-            raise self._refused(target, N_("The entry {key} was reversed twice."))
-        self._reversal[target.key] = entry
-
-    def _refused(self, entry: Entry, rule: str) -> Refused:
-        return Refused(rule, N_("Check the points ledger."), code="points.ledger", key=entry.key)
 
 
 def calculate_balance(entries: Iterable[Entry], book: Book) -> Balance:
-    """Calculate the balance of one holder from the entries of one year.
+    """Calculate the balance of one holder from the standing entries of one year.
 
-    Reversals cancel first, then each item is limited to its cap and floor, bonuses to their common cap, the sum to
-    floor and ceiling, and last comes the veto.
+    Each item is limited to its cap and floor, bonuses to their common cap, the sum to floor and ceiling, and last comes
+    the veto.
     """
     raws: dict[str, int] = {}
-    for entry in standing_entries(entries):
+    for entry in entries:
         _require_sign(entry, book.rule(entry.rule))
         raws[entry.rule] = raws.get(entry.rule, 0) + entry.amount
     parts = (_build_part(rule, raws.get(rule.code)) for rule in book.rules)

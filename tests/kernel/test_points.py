@@ -1,13 +1,10 @@
-from datetime import date
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
 from taizhang.kernel.errors import Refused
-from taizhang.kernel.points import Book, Entry, Kind, Rule, calculate_balance, standing_entries
+from taizhang.kernel.points import Book, Entry, Kind, Rule, calculate_balance
 
-DAY = date(2018, 5, 16)
 # After the member schemes of rules.md 2.2: base 60; 三会一课 3 each, at most 12; theme day 2 each, at most 8.
 BOOK = Book(
     rules=(
@@ -27,11 +24,7 @@ BOOK = Book(
 
 
 def entries(**counts):
-    return [
-        Entry(rule, BOOK.rule(rule).amount, DAY, key=f"{rule}-{number}")
-        for rule, count in counts.items()
-        for number in range(count)
-    ]
+    return [Entry(rule, BOOK.rule(rule).amount) for rule, count in counts.items() for _entry in range(count)]
 
 
 @pytest.mark.parametrize(
@@ -56,13 +49,13 @@ def test_points_fold_by_the_rules_of_the_book(counts, total):
 
 def test_floor_and_ceiling_hold_the_total():
     book = Book((Rule("a", Kind.AWARD), Rule("d", Kind.DEDUCTION)), floor=0, ceiling=10)
-    assert calculate_balance([Entry("a", 30, DAY)], book).total == 10
-    assert calculate_balance([Entry("d", -5, DAY)], book).total == 0
-    assert calculate_balance([Entry("a", 30, DAY), Entry("d", -25, DAY)], book).total == 5
+    assert calculate_balance([Entry("a", 30)], book).total == 10
+    assert calculate_balance([Entry("d", -5)], book).total == 0
+    assert calculate_balance([Entry("a", 30), Entry("d", -25)], book).total == 5
 
 
 def test_a_veto_without_cap_is_shown_and_moves_nothing():
-    balance = calculate_balance([Entry("v", 0, DAY)], Book((Rule("b", Kind.BASE, 60), Rule("v", Kind.VETO))))
+    balance = calculate_balance([Entry("v", 0)], Book((Rule("b", Kind.BASE, 60), Rule("v", Kind.VETO))))
     assert balance.vetoed and balance.total == 60
 
 
@@ -98,56 +91,19 @@ def test_a_balance_explains_itself(counts, zh, en):
 def test_an_empty_balance_and_its_bounds_in_words():
     book = Book((Rule("a", Kind.AWARD), Rule("d", Kind.DEDUCTION)), floor=0, ceiling=10)
     assert calculate_balance([], book).words("zh") == "共0分"
-    assert calculate_balance([Entry("a", 30, DAY)], book).words("zh") == "共10分：a30分；合计30，最多10"
-    assert calculate_balance([Entry("d", -5, DAY)], book).words("en") == "0 points in all: d -5; sum -5, at least 0"
-
-
-def test_a_reversal_in_the_next_year_cancels_its_entry_and_nothing_else():
-    posted = Entry("meeting", 3, date(2017, 12, 31), key="e")
-    reversal = Entry("meeting", -3, date(2018, 1, 2), key="r", reverses="e")
-    assert calculate_balance([posted, reversal], BOOK).total == 60
-    assert calculate_balance([reversal], BOOK).total == 60
-
-
-def test_a_reversal_makes_room_under_the_cap():
-    ledger = entries(meeting=5)
-    assert calculate_balance([*ledger, Entry("meeting", -3, DAY, reverses="meeting-0")], BOOK).total == 72
-
-
-def test_a_reversed_veto_no_longer_stands():
-    assert not calculate_balance(
-        [*entries(discipline=1), Entry("discipline", 0, DAY, reverses="discipline-0")], BOOK
-    ).vetoed
-
-
-def test_reversing_a_reversal_brings_the_entry_back():
-    ledger = [
-        Entry("meeting", 3, DAY, key="e"),
-        Entry("meeting", -3, DAY, key="r", reverses="e"),
-        Entry("meeting", 3, DAY, key="s", reverses="r"),
-    ]
-    assert calculate_balance(ledger, BOOK).total == 63
-    assert standing_entries(ledger) == (ledger[0],)
-
-
-def test_the_same_entry_twice_counts_once():
-    assert calculate_balance(entries(meeting=1) * 2, BOOK).total == 63
+    assert calculate_balance([Entry("a", 30)], book).words("zh") == "共10分：a30分；合计30，最多10"
+    assert calculate_balance([Entry("d", -5)], book).words("en") == "0 points in all: d -5; sum -5, at least 0"
 
 
 @pytest.mark.parametrize(
     ("ledger", "code"),
     [
-        ([Entry("unknown", 3, DAY)], "points.unknown_rule"),
-        ([Entry("meeting", -3, DAY)], "points.sign"),
-        ([Entry("missing", 1, DAY)], "points.sign"),
-        ([Entry("meeting", 3, DAY, "e"), Entry("meeting", 2, DAY, "e")], "points.ledger"),
-        ([Entry("meeting", 3, DAY, "e"), Entry("meeting", -2, DAY, "r", "e")], "points.ledger"),
-        ([Entry("meeting", 3, DAY, "e"), Entry("theme", -3, DAY, "r", "e")], "points.ledger"),
-        ([Entry("meeting", 3, DAY, "e"), Entry("meeting", -3, DAY, "r", "e"), Entry("meeting", -3, DAY, "s", "e")],
-         "points.ledger"),
+        ([Entry("unknown", 3)], "points.unknown_rule"),
+        ([Entry("meeting", -3)], "points.sign"),
+        ([Entry("missing", 1)], "points.sign"),
     ],
 )  # fmt: skip
-def test_a_ledger_that_contradicts_itself_is_refused(ledger, code):
+def test_an_entry_that_contradicts_the_book_is_refused(ledger, code):
     with pytest.raises(Refused) as refusal:
         calculate_balance(ledger, BOOK)
     assert refusal.value.code == code and "{" not in str(refusal.value)
@@ -177,25 +133,15 @@ ITEMS = st.lists(
 
 def ledger_of(items):
     return [
-        Entry(code, -points if BOOK.rule(code).kind in (Kind.DEDUCTION, Kind.VETO) else points, DAY, key=str(number))
-        for number, (code, points) in enumerate(items)
+        Entry(code, -points if BOOK.rule(code).kind in (Kind.DEDUCTION, Kind.VETO) else points)
+        for code, points in items
     ]
 
 
 @given(ITEMS, st.data())
 def test_the_order_of_entries_changes_nothing(items, data):
     ledger = ledger_of(items)
-    reversed_ones = data.draw(st.lists(st.sampled_from(ledger), unique=True)) if ledger else []
-    ledger += [Entry(each.rule, -each.amount, DAY, f"r{each.key}", each.key) for each in reversed_ones]
     assert calculate_balance(data.draw(st.permutations(ledger)), BOOK) == calculate_balance(ledger, BOOK)
-
-
-@given(ITEMS, ITEMS)
-def test_reversing_leaves_what_was_there_before(items, later):
-    before = ledger_of(items)
-    added = [Entry(each.rule, each.amount, DAY, f"x{each.key}") for each in ledger_of(later)]
-    undone = [Entry(each.rule, -each.amount, DAY, f"r{each.key}", each.key) for each in added]
-    assert calculate_balance(before + added + undone, BOOK) == calculate_balance(before, BOOK)
 
 
 @given(ITEMS)
@@ -211,10 +157,10 @@ def test_a_balance_stays_within_its_bounds_and_adds_up(items):
 @pytest.mark.parametrize("posted", [1, 9])
 def test_a_floor_may_equal_the_cap(posted):
     book = Book((Rule("a", Kind.AWARD, floor=5, cap=5),), floor=5, ceiling=5)
-    balance = calculate_balance([Entry("a", posted, DAY)], book)
+    balance = calculate_balance([Entry("a", posted)], book)
     assert (balance.parts[0].counted, balance.total) == (5, 5)
 
 
 def test_a_veto_limits_the_total_even_below_the_floor():
     book = Book((Rule("b", Kind.BASE, 60), Rule("v", Kind.VETO)), floor=50, veto_caps_at=0)
-    assert calculate_balance([Entry("v", 0, DAY)], book).total == 0
+    assert calculate_balance([Entry("v", 0)], book).total == 0

@@ -103,7 +103,7 @@ def points_are_those_of_what_stands(book: Book) -> None:
     every = PointEntry.objects.values_list("amount", flat=True)
     assert sum(every) == sum(amount for *_rest, amount in standing)
     balance = organization_balance(book.branch.id, 2018)
-    own = [Entry(rule, amount, HELD[0]) for _source, rule, person, amount in owed if person == "None"]
+    own = [Entry(rule, amount) for _source, rule, person, amount in owed if person == "None"]
     assert balance.total == calculate_balance(own, balance.book).total
 
 

@@ -12,7 +12,7 @@ from django.db.models import Q, QuerySet, Sum
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import bind_keys, prepare_all
 from taizhang.domain.points.models import EntryQuerySet, PointEntry
-from taizhang.domain.points.rules import Award, Holder, first_day, load_book
+from taizhang.domain.points.rules import Award, Holder, load_book
 from taizhang.kernel.points import Balance, Book, Entry, calculate_balance
 
 
@@ -34,7 +34,7 @@ def calculate_balances(organization_ids: Iterable[UUID], year: int, on: date | N
     ids = list(organization_ids)
     entries = prepare_all(PointEntry).then(EntryQuerySet.of_organizations).filter(organization_id__in=bind_keys(ids))
     sums = entries.then(_sums, "organization_id", year, on).fetch_tuples()
-    return _folded(sums, ids, year, load_book(year, Holder.ORGANIZATION, on))
+    return _folded(sums, ids, load_book(year, Holder.ORGANIZATION, on))
 
 
 def person_balances(person_ids: Iterable[UUID], year: int, on: date | None = None) -> dict[UUID, Balance]:
@@ -43,7 +43,7 @@ def person_balances(person_ids: Iterable[UUID], year: int, on: date | None = Non
     sums = (
         prepare_all(PointEntry).filter(person_id__in=bind_keys(ids)).then(_sums, "person_id", year, on).fetch_tuples()
     )
-    return _folded(sums, ids, year, load_book(year, Holder.MEMBER, on))
+    return _folded(sums, ids, load_book(year, Holder.MEMBER, on))
 
 
 def calculate_totals(entries: EntryQuerySet, key: str, book: Book) -> defaultdict[UUID, int]:
@@ -52,9 +52,7 @@ def calculate_totals(entries: EntryQuerySet, key: str, book: Book) -> defaultdic
     @cache
     def fold(*sums: int | None) -> int:
         posted = zip(book.rules, sums, strict=False)
-        return calculate_balance(
-            (Entry(rule.code, raw, date.min) for rule, raw in posted if raw is not None), book
-        ).total
+        return calculate_balance((Entry(rule.code, raw) for rule, raw in posted if raw is not None), book).total
 
     by_rule = {f"sum_{number}": Sum("amount", filter=Q(rule=rule.code)) for number, rule in enumerate(book.rules)}
     rows = entries.order_by().values_list(key).annotate(**by_rule)
@@ -80,13 +78,11 @@ def find_organization_entries(organization_id: UUID, year: int, on: date | None)
     return find_entries(organization_id=organization_id, year=year, on=on).select_related(None)
 
 
-def with_pending(balance: Balance, awards: Iterable[Award], year: int) -> Balance:
+def with_pending(balance: Balance, awards: Iterable[Award]) -> Balance:
     """Calculate a balance as if these awards were posted too: caps and floors apply to both together."""
     amounts = {part.rule: part.raw - (part.item.amount if part.kind.value == "base" else 0) for part in balance.parts}
-    posted = [Entry(rule, raw, first_day(year)) for rule, raw in amounts.items()]
-    return calculate_balance(
-        [*posted, *(Entry(award.rule, award.amount, first_day(year)) for award in awards)], balance.book
-    )
+    posted = [Entry(rule, raw) for rule, raw in amounts.items()]
+    return calculate_balance([*posted, *(Entry(award.rule, award.amount) for award in awards)], balance.book)
 
 
 def _sums(entries: EntryQuerySet, key: str, year: int, on: date | None) -> QuerySet[Any, tuple[UUID, str, int]]:
@@ -95,9 +91,9 @@ def _sums(entries: EntryQuerySet, key: str, year: int, on: date | None) -> Query
     return rules.annotate(sum=Sum("amount"))
 
 
-def _folded(sums: Iterable[tuple[UUID, str, int]], ids: Iterable[UUID], year: int, book: Book) -> dict[UUID, Balance]:
+def _folded(sums: Iterable[tuple[UUID, str, int]], ids: Iterable[UUID], book: Book) -> dict[UUID, Balance]:
     # The sum of a rule's entries may be folded in their place.
     entries: dict[UUID, list[Entry]] = {}
     for owner, rule, amount in sums:
-        entries.setdefault(owner, []).append(Entry(rule, amount, first_day(year)))
+        entries.setdefault(owner, []).append(Entry(rule, amount))
     return {owner: calculate_balance(entries.get(owner, ()), book) for owner in ids}

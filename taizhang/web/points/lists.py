@@ -152,7 +152,7 @@ def answer_account(
     else:
         balance = account.balance()
         awards = account.awards() if request.on == request.today else ()  # what waited then is not known any more
-        waits = balances.with_pending(balance, awards, account.year)
+        waits = balances.with_pending(balance, awards)
     institutions = list(short_names(rules).items())
     keeps_headings = request.GET.get("format") == "xlsx"  # other programs read them
     unit = gettext("Activity points") if account.score and not keeps_headings else gettext("Points")

@@ -162,7 +162,7 @@ def test_pending_points_are_bounded_together_with_those_posted():
         post(awards=calculate_awards(pack, source(branch, on=date(2018, 5, day))), by=branch.reviewer)
     now = organization_balance(branch.id, 2018)
     more = [award for award in calculate_awards(pack, source(branch, on=date(2018, 5, 20))) if award.person_id is None]
-    assert (now.total, with_pending(now, more, 2018).total) == (24, 24)
+    assert (now.total, with_pending(now, more).total) == (24, 24)
 
 
 def test_a_year_without_a_pack_has_no_balance():

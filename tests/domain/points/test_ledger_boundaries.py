@@ -151,10 +151,10 @@ def test_points_are_refused_a_day_earlier_or_later(day, today, code):
 
 def test_pending_points_do_not_count_the_base_twice():
     book = Book((Rule("base", Kind.BASE, 60), Rule("study", Kind.AWARD, 2)))
-    balance = calculate_balance([Entry("study", 2, DAY)], book)
+    balance = calculate_balance([Entry("study", 2)], book)
     source = PointSource(uuid4(), uuid4(), ("L05",), DAY)
     pending = Award(source.organization_id, None, "L05", "study", "award", 2, source)
-    assert with_pending(balance, [pending], 2018).total == 64
+    assert with_pending(balance, [pending]).total == 64
 
 
 @pytest.fixture

@@ -22,7 +22,7 @@ def count(case):
             and not row.reverses_id
             and row.pk not in cancelled
         ):
-            entries[row.person_id or row.organization_id].append(Entry(row.rule, row.amount, row.happened_on))
+            entries[row.person_id or row.organization_id].append(Entry(row.rule, row.amount))
     places = filter(None, (case.locate(key, case.day) for key in list(case.placements)))
     organizations = fold(case, Holder.ORGANIZATION, {place: entries[place.organization_id] for place in places})
     branches = [points for place, points in organizations.items() if place.level == "S"]

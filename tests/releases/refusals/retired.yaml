@@ -31,5 +31,6 @@ members.age: It is the code of a source of forms, and now of the same indicator.
 # No user or program could get this.
 measures.weight: Only tests called the function that raised it.
 
-# No page, endpoint or command could raise it.
+# No page, endpoint or command could raise them.
 evidence.handed-in: It belonged to an action that nothing called.
+points.ledger: Balances are calculated from the standing entries, which the database selects.

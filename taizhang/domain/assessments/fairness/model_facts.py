@@ -85,7 +85,7 @@ class ModelLedger:
             rules = (replace(rule, amount=0) if rule.kind is points.Kind.BASE else rule for rule in book.rules)
             book = replace(book, rules=tuple(rules))
         entries = [
-            points.Entry(rule.code, rule.amount * duty.needed, duty.due_on)
+            points.Entry(rule.code, rule.amount * duty.needed)
             for duty in self._list_owed("*", period)
             if self._is_met(duty) and (rule := self.pack.institution(duty.institution).points.organization)
         ]
