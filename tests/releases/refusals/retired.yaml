@@ -33,4 +33,5 @@ measures.weight: Only tests called the function that raised it.
 
 # No page, endpoint or command could raise them.
 evidence.handed-in: It belonged to an action that nothing called.
+imports.misfit: Each importer refuses a cell that does not fit with a code of its own.
 points.ledger: Balances are calculated from the standing entries, which the database selects.

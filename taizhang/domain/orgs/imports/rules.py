@@ -1,7 +1,7 @@
 """Hold every importer to the same rules, before a preview and before an import.
 
 1. Every cell is stored, is a title, heading or total, or is shown as left out; totals count what is stored.
-2. A cell that its type does not give back is marked, or refused.
+2. A cell that its importer marks as a misfit counts in no total.
 3. A type or unit that is undecided is a question.
 4. Free text decides nothing (telling_words.py).
 5. A question about a column or some rows can be answered by leaving them out.
@@ -21,10 +21,9 @@ from taizhang.core.import_questions import Fault, Question, file_key, split_key
 from taizhang.domain.orgs.imports.cells import format_row_numbers
 from taizhang.domain.orgs.imports.omissions import describe_omissions
 from taizhang.domain.orgs.imports.table_questions import MOST_DOUBTS
-from taizhang.domain.orgs.imports.table_views import DROPPED, CellNote, Choice, ColumnView, TableView
+from taizhang.domain.orgs.imports.table_views import DROPPED, Choice, ColumnView, TableView
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import mask_numbers
-from taizhang.kernel.tables.cells import identify_cell, is_empty
 from taizhang.kernel.tables.corrections import (
     LEFT_OUT,
     SKIP,
@@ -50,7 +49,7 @@ SpokenQuestion = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Findings:
-    """The tables of an import with their marks and true totals, and all that stands in its way."""
+    """The tables of an import with their true totals, and all that stands in its way."""
 
     views: Sequence[TableView]
     questions: list[SpokenQuestion]
@@ -68,17 +67,12 @@ def check_views(views: Sequence[TableView], questions: Iterable[Question], fault
     """Check the imported and the skipped tables of some files, and add to an importer's own questions and faults."""
     asked = {question.key: question for question in questions}
     found = list(faults)
-    wrong = {(fault.sheet, fault.row) for fault in found}
-    marked = []
     for view in views:
-        misfits = list(_find_misfits(view))
-        found += _refuse_misfits(view, misfits, wrong)
-        marked.append(_mark_misfits(view, misfits))
         asked |= {question.key: question for question in (*_ask_undecided(view, asked), *_ask_about_missed(view))}
     found += _refuse_lost_cells(views)
     asked |= {question.key: question for question in _ask_for_headings(views, asked.values(), found)}
-    findings = Findings(marked, [_speak(question, views) for question in asked.values()], found)
-    counted = [_count_stored(view, is_final=not findings.is_blocked) for view in marked]
+    findings = Findings(views, [_speak(question, views) for question in asked.values()], found)
+    counted = [_count_stored(view, is_final=not findings.is_blocked) for view in views]
     return replace(findings, views=counted, omissions=describe_omissions(counted), left_out=_count_left_out(counted))
 
 
@@ -151,47 +145,6 @@ def _ask_about_missed(view: TableView) -> Iterator[Question]:
 def _drop_misfits(view: TableView, entry: Entry) -> Entry:
     keys = {view.table.meaning(column) for column, note in view.notes.get(entry.number, {}).items() if note.misfit}
     return replace(entry, cells={key: cell for key, cell in entry.cells.items() if key not in keys}) if keys else entry
-
-
-def _find_misfits(view: TableView) -> Iterator[tuple[int, int]]:
-    """Yield the row and column of each cell that its type does not give back."""
-    for column, about in view.columns.items():
-        if about.gives_back is None or _list_undecided(about):
-            continue
-        key = view.table.meaning(column)
-        verdicts = dict[Any, bool]()
-        for entry in view.table.entries:
-            cell = entry.cells.get(key)
-            if is_empty(cell):
-                continue
-            distinct = identify_cell(cell)
-            if distinct not in verdicts:
-                verdicts[distinct] = about.gives_back(cell)
-            if not verdicts[distinct]:
-                yield entry.number, column
-
-
-def _mark_misfits(view: TableView, misfits: Iterable[tuple[int, int]]) -> TableView:
-    notes = dict(view.notes)
-    for number, column in misfits:
-        if not view.columns[column].strict:
-            row = notes.get(number, {})
-            notes[number] = {**row, column: replace(row.get(column, CellNote()), misfit=True)}
-    return replace(view, notes=notes)
-
-
-def _refuse_misfits(
-    view: TableView, misfits: Iterable[tuple[int, int]], wrong: Collection[tuple[str, int]]
-) -> Iterator[Fault]:
-    """Refuse the cells of strict columns, unless the importer has refused their rows itself."""
-    refusal = Refused(
-        N_("This cell cannot be stored as it is written."),
-        N_("Correct it, or leave out its row or column."),
-        code="imports.misfit",
-    )
-    for number, column in misfits:
-        if view.columns[column].strict and (view.label, number) not in wrong:
-            yield Fault(number, view.title(column), refusal, view.table.meaning(column), view.label)
 
 
 def _list_undecided(column: ColumnView) -> list[tuple[str, Choice]]:

@@ -1,9 +1,8 @@
 """Describe how an importer reads a table: what its columns mean, and what becomes of its rows and cells."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from enum import StrEnum
-from typing import Any
 
 from taizhang.core.import_questions import file_key
 from taizhang.kernel.tables.sheets import Table
@@ -53,8 +52,6 @@ class ColumnView:
     protection: Protection = Protection.USUAL
     described: str = ""  # what it became, as programs are told; else the label of its meaning or type
     asked: tuple[str, ...] = ()  # the keys of the importer's own questions about it
-    gives_back: Callable[[Any], bool] | None = None  # whether a cell survives its type; asked once per distinct cell
-    strict: bool = False  # a cell that does not survive is a fault, instead of being stored as marked text
 
 
 @dataclass(frozen=True, slots=True)

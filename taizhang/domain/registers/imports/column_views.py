@@ -71,7 +71,6 @@ def show_column(plan: EntryPlan, definition: RegisterDefinition, part: int, colu
         protection=Protection.NUMBERS if field.type in PROTECTED else Protection.USUAL,
         described=_describe(definition, key, rule),
         asked=rule.asked,
-        strict=field.strict,
     )
 
 

@@ -5,13 +5,12 @@ from decimal import Decimal
 
 import pytest
 
-from taizhang.core.import_questions import Fault, Question
+from taizhang.core.import_questions import Question
 from taizhang.domain.orgs.imports.masking import mask_text
 from taizhang.domain.orgs.imports.recording import record_views
 from taizhang.domain.orgs.imports.rules import check_views
-from taizhang.domain.orgs.imports.table_views import ADDED, DROPPED, Choice, ColumnView, Protection, TableView
+from taizhang.domain.orgs.imports.table_views import ADDED, DROPPED, CellNote, Choice, ColumnView, Protection, TableView
 from taizhang.domain.orgs.imports.telling_words import ask_about_telling_rows, find_telling_rows
-from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.cells import Merged, Sheet
 from taizhang.kernel.tables.corrections import correct_sheets
 from taizhang.kernel.tables.sheets import outline_tables
@@ -33,10 +32,6 @@ def view(amounts: ColumnView | None = None, **more) -> TableView:
     return TableView(table, columns, **{"states": dict.fromkeys((2, 3, 4), ADDED), **more})
 
 
-def is_number(cell) -> bool:
-    return isinstance(cell, float)
-
-
 def test_a_file_that_is_stored_whole_has_agreeing_totals_and_nothing_in_its_way():
     findings = check_views([view()], (), ())
     assert not findings.is_blocked and [total.agrees for total in findings.views[0].table.totals] == [True]
@@ -55,18 +50,9 @@ def test_a_cell_without_a_role_refuses_the_file():
     assert "收入!A3" in fault.refusal.sentence()
 
 
-def test_a_cell_that_its_type_does_not_give_back_is_marked_and_not_summed():
-    findings = check_views([view(ColumnView(gives_back=is_number))], (), ())
-    (checked,) = findings.views
-    assert not findings.is_blocked and checked.notes[3][1].misfit and list(checked.notes) == [3]
-    assert checked.table.totals[0].read == 7
-
-
-def test_such_a_cell_in_a_strict_column_is_one_fault():
-    strict = view(ColumnView(gives_back=is_number, strict=True))
-    assert [(fault.row, fault.column) for fault in check_views([strict], (), ()).faults] == [(3, "收入")]
-    own = Fault(3, "收入", Refused("It is no amount.", code="imports.word"))
-    assert check_views([strict], (), [own]).faults == [own]
+def test_a_cell_that_is_marked_as_a_misfit_is_not_summed():
+    findings = check_views([view(notes={3: {1: CellNote(misfit=True)}})], (), ())
+    assert not findings.is_blocked and findings.views[0].table.totals[0].read == 7
 
 
 def test_an_undecided_unit_is_a_question_that_leaving_the_column_out_answers():
