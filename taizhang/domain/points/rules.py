@@ -109,11 +109,6 @@ def load_book(year: int, holder: Holder, on: date | None = None) -> Book:
     return replace(latest, rules=tuple(rules.values()))
 
 
-def first_day(year: int) -> date:
-    """Return the day for which sums of a year are entered."""
-    return date(year, 1, 1)
-
-
 def _book(pack: PackFile, holder: Holder) -> Book:
     return (pack.organization_scheme if holder is Holder.ORGANIZATION else pack.member_scheme).book
 
