@@ -62,7 +62,7 @@ def test_the_cap_of_an_item_applies_when_the_ledger_is_read():
     balance = person_balance(member, 2018)
     part = next(part for part in balance.parts if part.rule == "L05")
     assert (part.raw, part.counted) == (14, 8)
-    behind = find_entries(person_id=member, year=2018, rule="L05")
+    behind = find_entries(person_id=member, year=2018).filter(rule="L05")
     assert sum(entry.amount for entry in behind) == part.raw
 
 
@@ -162,7 +162,7 @@ def test_pending_points_are_bounded_together_with_those_posted():
         post(awards=calculate_awards(pack, source(branch, on=date(2018, 5, day))), by=branch.reviewer)
     now = organization_balance(branch.id, 2018)
     more = [award for award in calculate_awards(pack, source(branch, on=date(2018, 5, 20))) if award.person_id is None]
-    assert (now.total, with_pending(now, more, 2018).total) == (24, 24)
+    assert (now.total, with_pending(now, more).total) == (24, 24)
 
 
 def test_a_year_without_a_pack_has_no_balance():

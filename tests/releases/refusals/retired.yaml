@@ -30,3 +30,8 @@ members.age: It is the code of a source of forms, and now of the same indicator.
 
 # No user or program could get this.
 measures.weight: Only tests called the function that raised it.
+
+# No page, endpoint or command could raise them.
+evidence.handed-in: It belonged to an action that nothing called.
+imports.misfit: Each importer refuses a cell that does not fit with a code of its own.
+points.ledger: Balances are calculated from the standing entries, which the database selects.

@@ -8,7 +8,6 @@ from itertools import pairwise
 from typing import Any
 from uuid import UUID
 
-from django.db import connection
 from django.db.models.functions import Length
 
 from taizhang.core.actions import Note, action, note
@@ -16,6 +15,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.inputs import list_inputs
+from taizhang.domain.orgs import advisory_locks
 from taizhang.domain.orgs.doubts import find_term_doubts
 from taizhang.domain.orgs.fields import ONE_DAY, require_past, set_fields
 from taizhang.domain.orgs.inputs import CODE, OrganizationDetails
@@ -31,7 +31,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import CreditCode
 from taizhang.kernel.ids import uuid7
 
-TREE_LOCK = 0x7472_6565  # one advisory lock per schema: changes of the tree follow one another
 PLACEMENT_COLUMNS = [
     field.attname for field in Placement._meta.concrete_fields if field.attname not in ("id", "starts_on")
 ]
@@ -44,8 +43,7 @@ CODE_PATTERN = re.compile(
 
 def lock_tree() -> None:
     """Wait for other changes of the tree; released when the act ends."""
-    with connection.cursor() as cursor:
-        cursor.execute("SELECT pg_advisory_xact_lock(%s, hashtext(current_schema()))", [TREE_LOCK])
+    advisory_locks.wait_for_lock(advisory_locks.Lock.TREE)
 
 
 def get_changeable_placement(organization: Organization, on: date) -> Placement:

@@ -1,4 +1,4 @@
-"""Receive, store, discard and serve files."""
+"""Receive, store, forget and serve files."""
 
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
@@ -56,6 +56,12 @@ def arrived(upload: Upload) -> Iterator[Arrived]:
         yield Arrived(fix_file_ending(name, kind), kind, sent, shown, notes)
 
 
+def hash_upload(upload: Upload) -> str:
+    """Calculate the `sha256` that a file would be stored with, to compare it with one that was sent before."""
+    with arrived(upload) as file:
+        return file.sent.sha256
+
+
 def _clean_file(sent: store.Blob, kind: FileKind, name: str, bench: Path) -> tuple[store.Blob, dict[str, Any]]:
     """Return what will be served and the removed metadata; text is served in UTF-8, as declared to browsers."""
     text = decode_text(sent.path.read_bytes()) if kind is TEXT_FILE else None
@@ -89,22 +95,6 @@ def keep(*, upload: Upload, organization: Organization, draft_id: UUID | None, l
         values = {"name": file.name, "media_type": file.kind.media_type, "size": file.sent.size, "exif": file.notes}
         evidence = existing or Evidence(organization=organization, draft_id=draft_id, **values)
         return _keep(evidence=evidence, file=file, label=label, by=by)
-
-
-@action
-def discard(*, evidence: Evidence, by: Actor) -> Evidence:
-    """Throw away a file that is not part of a record; the content goes with its last use."""
-    if evidence.activity_id is not None:
-        raise Refused(
-            N_("“{name}” belongs to a record that has been submitted."),
-            N_("Change the record instead."),
-            code="evidence.handed-in",
-            name=evidence.name,
-        )
-    Evidence.objects.filter(pk=evidence.pk).delete()
-    note(Note("evidence.discard", evidence, by, details={"sha256": evidence.sha256}))
-    forget(evidence.sha256, evidence.served_sha256)
-    return evidence
 
 
 @action

@@ -14,7 +14,6 @@ from taizhang.core.repetition import require_same
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.texts import clean_text
-from taizhang.domain.duties.locks import Lock, wait_for_lock
 from taizhang.domain.duties.packfile.checklists import CheckItem
 from taizhang.domain.duties.seals import require_visit_unsealed
 from taizhang.domain.inspections.models import Assignment, Conclusion, Observation, Picture, PictureKind, Seen, Visit
@@ -23,6 +22,7 @@ from taizhang.domain.inspections.visits.queries import find_visit_checklist
 from taizhang.domain.inspections.visits.rules import build_visit_note, find_barred_inspectors, require_made
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.evidence import Arrived, Upload, arrived, forget, store
@@ -83,7 +83,8 @@ def store_observations(
         try:
             row = _build_observation(inspector, entry, by)
             if entry.id in existing:
-                _require_same(existing[entry.id], row)
+                sent = {name: getattr(row, name) for name in ("visit_id", "person_id", "item", "seen", "words")}
+                require_same(existing[entry.id], sent, refusal=identifier_taken())
                 receipts.append(Receipt(entry.id, ReceiptStatus.KNOWN))
                 continue
             _require_asked(entry, items)
@@ -143,12 +144,6 @@ def _build_observation(inspector: Assignment, entry: ObservationEntry, by: Actor
     details = {"item": entry.item, "seen": entry.seen, "words": words}
     who = {"visit_id": inspector.visit_id, "person_id": inspector.person_id}
     return Observation(id=entry.id, **who, **details, made_at=entry.device_at, received_at=by.at)
-
-
-def _require_same(existing: Observation, row: Observation) -> None:
-    same = ("visit_id", "person_id", "item", "seen", "words")
-    if any(getattr(existing, name) != getattr(row, name) for name in same):
-        raise identifier_taken()
 
 
 def _require_asked(entry: ObservationEntry, items: Mapping[str, CheckItem]) -> None:
