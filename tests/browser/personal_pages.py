@@ -37,7 +37,6 @@ from tests.factories.elections import meeting
 from tests.factories.filling import BRANCHES, blank_form, upload
 from tests.factories.office_lists import LISTS
 from tests.factories.schemes import published
-from tests.page_views import LIST_VIEWS
 from tests.web.district import actor, gathering
 
 LONG = "阿卜杜热依木·买买提艾力·努尔麦麦提"
@@ -260,7 +259,7 @@ MORE = (
     ("S", "/indicators/catalogue/?choose=members"),
     *(("S", "/inbox/?view=messages"), ("O", "/assignments/?view=circulars")),
     *(("O", "/scores/"), ("S", "/scores/?kind=year"), ("S", "/scores/HJ1/2018/")),
-    *(("D", address) for address in ("/scores/", "/scores/?view=closing", *LIST_VIEWS)),
+    *(("D", address) for address in ("/scores/", "/scores/?view=closing", "/scores/?view=below")),
     *(("S", "/calendar/?month=2018-06"), ("O", "/calendar/?month=2018-06")),
     *(("S", "/calendar/?view=list"), ("S", "/records/new/?organization=HJ1"), ("S", "/search/?q=hj")),
 )

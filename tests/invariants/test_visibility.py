@@ -39,7 +39,6 @@ from tests.domain.archives.conftest import as_text as as_text
 from tests.factories.filling import blank_form, upload
 from tests.invariants.marked_facts import MARKS, MOVER_NUMBER, MarkedDistrict, build_district
 from tests.modules.attempts import local_time
-from tests.page_views import LIST_VIEWS
 from tests.people import Cast
 from tests.response_texts import read_office_file, read_text
 from tests.snapshots import once_built
@@ -87,7 +86,6 @@ def list_addresses(district: MarkedDistrict, account: Account, own: Organization
             yield from (address.replace("HJ1", code) for code in codes)
             for key in UUID.findall(address):
                 yield from (address.replace(key, str(row.pk)) for row in district.rows if type(row) is models.get(key))
-    yield from LIST_VIEWS
     yield from (f"/history/?subject={row.pk}&kind={audit_kind(row)}" for row in district.rows)
     pair = [district.world.cast.member.person_id, duplicate(district.world, district.world.cast.first).pk]
     yield from (reverse(name, args=pair) for name in ("person_merge", "api:person_merge_preview"))

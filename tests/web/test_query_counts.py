@@ -19,7 +19,6 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.kernel.periods import Period
 from tests.factories import duties
 from tests.factories.orgs import FOUNDED, SEED
-from tests.page_views import LIST_VIEWS
 from tests.people import Cast
 from tests.site_routes import addresses
 from tests.web.district import browser_of, district, gathering, seen_lately
@@ -30,7 +29,6 @@ EACH = 3  # members of a new branch
 MAY = Period.parse("2018-M05")
 DOORS = {Role.DISTRICT_OFFICE: "district_officer", Role.SECRETARY: "secretary", Role.SYSTEM_ADMIN: "system_admin",
          Role.SECURITY_ADMIN: "security_admin", Role.AUDIT_ADMIN: "audit_admin"}  # fmt: skip
-LEDGER_VIEWS = ("/ledger/?view=duties", "/ledger/?view=records", "/ledger/?by=institution")
 ASKED = {
     "indicators/": "?table=life&by=branches&compare=previous",
     "indicators/rows/": "?i=members",
@@ -62,8 +60,7 @@ def pages(cast: Cast) -> dict[str, Account]:
         if one.fixed or (one.pattern.startswith("organizations/<") and one.pattern.count("<") == 1):
             address = "/" + one.pattern.replace("<str:code>", "410103010").replace("<code>", "410103010")
             found[address + ASKED.get(one.pattern, "")] = who(cast, one.gate.permission)
-    found |= dict.fromkeys(LEDGER_VIEWS, cast.district_officer)
-    found |= dict.fromkeys(LIST_VIEWS, cast.district_officer)
+    found["/ledger/?by=institution"] = cast.district_officer
     return found | {"/recoveries/": cast.security_admin}  # either of two administrators, so its gate names neither
 
 

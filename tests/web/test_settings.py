@@ -8,7 +8,7 @@ from lxml import html
 from taizhang.domain.access.roles import Reach, Role
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.preferences.models import SavedFilter
-from taizhang.web.ui.page_views import PERMISSIONS
+from taizhang.web.ui.page_views import _views
 from tests.factories import duties
 from tests.site_routes import addresses
 from tests.web.cast import hold
@@ -34,9 +34,10 @@ def add_recorder_for_all(town) -> None:
 
 
 def test_the_tabs_ask_for_the_permissions_of_their_views():
-    gates = {f"/{route.pattern}": route.gate.permission for route in addresses() if "?view=" in route.name}
-    assert gates.items() >= PERMISSIONS.items()
-    assert {url for url in gates if url.startswith(("/settings/", "/filling/"))} == set(PERMISSIONS)
+    gates = {f"/{route.pattern}": route.gate.permission for route in addresses() if route.gate}
+    tabs = {view.url: view.permission for view in _views}
+    assert tabs == {url: gates[url] for url in tabs}
+    assert {url for url in gates if url.startswith(("/settings/?", "/filling/?", "/assignments/?"))} <= tabs.keys()
 
 
 def test_a_user_has_the_rows_of_the_subjects_that_they_may_open(town):

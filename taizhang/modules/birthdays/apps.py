@@ -17,7 +17,7 @@ class BirthdaysConfig(AppConfig):
         from taizhang.modules.birthdays import additions, asking, measures
         from taizhang.web.additions import FACTS, gathering_page, home_page, organization_page
         from taizhang.web.me.cards import register_lines
-        from taizhang.web.orgs.people.additions import PageView, roster_views
+        from taizhang.web.ui.page_views import PageView, register_view
 
         source = Source(measures.count_birthdays_held, measures.find_birthdays_held)
         register_figure("life.birthdays", source, call=measures.build_call)
@@ -26,5 +26,5 @@ class BirthdaysConfig(AppConfig):
         organization_page.register(self.label, additions.add_to_organization, order=70)
         register_lines(self.label, additions.list_own_lines, order=70)
         keeps = ("organization", "on")
-        roster_views.register(PageView(_("Political birthdays"), "birthdays:members", additions.VIEW, 10, keeps))
+        register_view(PageView(_("Political birthdays"), "/people/birthdays/", additions.VIEW, 10, keeps))
         asking.register()

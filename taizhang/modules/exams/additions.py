@@ -28,9 +28,10 @@ from taizhang.modules.exams.secrecy import find_key_moment
 from taizhang.modules.exams.sitting_lookups import HOLD, VIEW, find_visible_exams
 from taizhang.web.additions import Act, Addition, Lookup, Section, ToDo
 from taizhang.web.me.cards import Line, Sheet
-from taizhang.web.orgs.people.additions import PageView, learning_page, learning_views
+from taizhang.web.orgs.people.additions import learning_page
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.page_views import PageView, register_view
 from taizhang.web.ui.pages import PageRequest
 
 MAX_HOME_LINES = 2
@@ -47,9 +48,9 @@ class OpenExam:
     basis: str
 
 
-def register_view() -> None:
+def register_views() -> None:
     """Add the exams to the page of learning."""
-    learning_views.register(PageView(_("Exams"), "exams:exams", VIEW, 30, offer=_offer_exam))
+    register_view(PageView(_("Exams"), "/learning/exams/", VIEW, 30, offer=_offer_exam))
     learning_page.register("exams", _add_to_learning, order=20)
 
 

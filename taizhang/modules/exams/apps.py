@@ -29,5 +29,5 @@ class ExamsConfig(AppConfig):
         register_lines("exams", additions.list_own_lines, order=30)
         register_sheets("exams", additions.list_own_sheets)
         home_page.register("exams", additions.add_to_home, order=50, reads=HOME_TABLES)
-        additions.register_view()
+        additions.register_views()
         asking.register()

@@ -20,10 +20,11 @@ from taizhang.modules.learning.lists import HOURS
 from taizhang.modules.learning.lookups import INVITE, OFFER, TOTALS, VIEW, find_visible_courses
 from taizhang.modules.learning.models import Invitation, Session, Share
 from taizhang.web.additions import Act, Addition, Lookup, Section, ToDo
-from taizhang.web.orgs.people.additions import PageView, learning_page, learning_views
+from taizhang.web.orgs.people.additions import learning_page
 from taizhang.web.registers.homes import Home, register_home
 from taizhang.web.ui.desk import Desk, View
 from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.page_views import PageView, register_view
 from taizhang.web.ui.pages import PageRequest
 
 SHOWN = 2
@@ -61,8 +62,8 @@ class ComingCourse:
 def register_views() -> None:
     """Add hours and courses to the page of learning, which is also the one place of the register of trainings."""
     register_home(REGISTER, Home(_("Courses"), "/learning/courses/", "/learning/courses/new/", OFFER))
-    learning_views.register(PageView(HOURS, "learning:hours", TOTALS, 10))
-    learning_views.register(PageView(_("Courses"), "learning:courses", VIEW, 20, offer=_offer_course))
+    register_view(PageView(HOURS, "/learning/", TOTALS, 10))
+    register_view(PageView(_("Courses"), "/learning/courses/", VIEW, 20, offer=_offer_course))
     learning_page.register("courses", _add_to_learning, order=10)
 
 

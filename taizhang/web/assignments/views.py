@@ -29,7 +29,7 @@ from taizhang.web.assignments.forms import AdditionForm, AssignmentForm, Extensi
 from taizhang.web.assignments.lookups import ANSWER, GIVE, VIEW
 from taizhang.web.duties.reminders import list_calls, write_assignment_reminder
 from taizhang.web.duties.views.closings import close_duty, reopen_duty
-from taizhang.web.notices.lookups import SEND, list_issuers
+from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.orgs.context import day_context
 from taizhang.web.orgs.lookups import find_organization_in_reach
 from taizhang.web.ui.forms import parse_day
@@ -55,7 +55,6 @@ class Cost:
 def assignment_list(request: PageRequest) -> HttpResponseBase:
     """List the assignments of every origin."""
     context = {**day_context(request), "may_give": policy.may(request.account, GIVE, on=request.today)}
-    context["may_send"] = policy.may(request.account, SEND, on=request.today)
     context["own_ids"] = lookups.list_own_ids(request)
     listing = lists.build_assignment_listing(request)
     chosen = lists.AssignmentFilter.from_query(request.GET)

@@ -137,7 +137,6 @@ def render_records(request: PageRequest, context: Mapping[str, Any]) -> HttpResp
         "duties/ledger/records.html",
         summary=lambda found: _by_month(found, chosen, request.on),
         cached=True,
-        view=RECORDS,
         chips=STATE_CHIPS,
         sources=find_own_subtree(request.account, request.today),
     )

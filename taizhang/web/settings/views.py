@@ -51,7 +51,7 @@ def overview(request: PageRequest) -> HttpResponse:
     }
     request.on = request.today  # What is due is due today.
     rows = []
-    for view in list_views(request, request.path):
+    for view in list_views(request, "/settings/?view="):
         icon, describe = subjects[view.url.partition("=")[2]]
         rows.append((view, icon, describe(request)))
     due = sum(bool(status.due) for _view, _icon, status in rows)

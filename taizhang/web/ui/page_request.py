@@ -25,7 +25,7 @@ class PageRequest(HttpRequest):
     permission: Permission | None  # what the page's gate asked for
     no_store: bool  # the answer holds personal details, of which no browser may keep a copy
     looked_at: set[UUID]  # records with such details that were noted as seen
-    page_view: str  # exists only on lists and on pages with views; see `join_views` and `Listing.view`
+    page_view: str  # exists only on pages with views; see `join_views`
     counts_note: str  # exists only if the page shows counts that are not current; see `recent_counts`
     ignores_locks: bool  # exists only if the address asks for the entries that came after a lock
     lock_note: str  # exists only if a locked period is shown otherwise than it was locked

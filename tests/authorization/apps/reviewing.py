@@ -52,7 +52,7 @@ def _called(at: Organization, year: int) -> ReviewMeeting:
 
 
 rows("public", "reviewing:panel", "reviewing:casting", "reviewing:thanks")
-rows("scores.view", "reviewing:meetings")
+rows("scores.view", "reviewing:meetings", "reviewing:meetings?view=meetings")
 rows("scores.mark", "reviewing:new_meeting")
 rows("scores.view", "reviewing:meeting", "reviewing:results", keys=meeting)
 rows("scores.view", "reviewing:report", keys=report)

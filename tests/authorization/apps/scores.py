@@ -81,6 +81,8 @@ def _result(world: World, at: Organization) -> Result:
 
 
 rows("scores.view", "scores:mine", "scores:ways", "scores:group")
+rows("scores.view", *(f"scores:mine?view={view}" for view in ("below", "closing", "assessments")))
+rows("scores.view", *(f"scores:mine?view={view}" for view in ("marks", "objections", "results")))
 rows("scores.view", "scores:assessment", keys=assessment)
 rows("scores.view", "scores:objection", keys=objection)
 rows("scores.view", "scores:mark", keys=mark)

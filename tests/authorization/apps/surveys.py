@@ -49,7 +49,7 @@ def new(at: Organization) -> dict[str, Any]:
 
 
 rows("public", "surveys:answering", "surveys:wishing", keys=link)
-rows("surveys.view", "api:surveys")
+rows("surveys.view", "reviewing:meetings?view=surveys", "api:surveys")
 rows("surveys.view", "surveys:survey", "surveys:cases", "api:survey", keys=survey)
 rows("surveys.hold", "surveys:new")
 rows("surveys.hold", *(f"surveys:{name}" for name in HELD), keys=survey)

@@ -53,7 +53,6 @@ from taizhang.modules.exams.sitting_lookups import (
     find_visible_exams,
     is_own_exam,
 )
-from taizhang.web.orgs.people.additions import learning_views
 from taizhang.web.ui.editing import edits, merge_form
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.lists.filters import Filter, condition
@@ -97,7 +96,7 @@ class ExamFilter(Filter):
 @page(VIEW)
 def exam_list(request: PageRequest) -> HttpResponseBase:
     """List the exams for the members within reach."""
-    context = {"views": learning_views.list_tabs(request), "keeps_banks": _keeps_banks(request)}
+    context = {"keeps_banks": _keeps_banks(request)}
     return render_list(
         request, EXAM_LISTING, ExamFilter.from_query(request.GET), find_visible_exams(request), context=context
     )

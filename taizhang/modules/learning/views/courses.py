@@ -42,7 +42,6 @@ from taizhang.modules.learning.lookups import (
 from taizhang.modules.learning.models import Course, PlacedCourse, Session
 from taizhang.modules.learning.seating import Pool, Seating, has_lapsed
 from taizhang.web.orgs.lookups import find_organization_in_reach
-from taizhang.web.orgs.people.additions import learning_views
 from taizhang.web.registers.figures import list_figures
 from taizhang.web.registers.homes import find_adoption_url
 from taizhang.web.registers.lookups import find_visible_entries, note_look
@@ -60,7 +59,7 @@ def course_list(request: PageRequest) -> HttpResponseBase:
     """List the courses of one's own office, of those below and of those above, and the other trainings."""
     listing = Listing(gettext("Courses"), COURSE_TABLE, "learning/courses.html")
     rows = find_visible_courses(request).filter(entry__removed_at=None)
-    context = {"views": learning_views.list_tabs(request), **_describe_register(request)}
+    context = _describe_register(request)
     return render_list(request, listing, CourseFilter.from_query(request.GET), rows, context=context)
 
 

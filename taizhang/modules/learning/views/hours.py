@@ -37,7 +37,7 @@ from taizhang.modules.learning.totals import Totals
 from taizhang.web.additions import read_lines
 from taizhang.web.duties.labels import short_names
 from taizhang.web.orgs.context import has_permission_over
-from taizhang.web.orgs.people.additions import learning_page, learning_views
+from taizhang.web.orgs.people.additions import learning_page
 from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.orgs.people.past_members import find_person_as_of, show_member_as_locked
 from taizhang.web.ui.http import see_other, show_message
@@ -56,7 +56,7 @@ def hours(request: PageRequest) -> HttpResponseBase:
     rule = find_hours_rule(tree_day(request))
     place = find_organization(request, code) if code else find_highest_organization(request)
     if rule is None or place is None:
-        return render_page(request, "learning/no_rule.html", {"views": learning_views.list_tabs(request)})
+        return render_page(request, "learning/no_rule.html", {"is_view": True})
     words = plain_words(request.GET.get("q", ""))
     title = gettext("Hours of study: %(name)s") % {"name": place.short_name}
     locked_on = show_as_locked(request, place, Period.of_year(tree_day(request).year))
@@ -151,10 +151,10 @@ def _render_member(
 
 
 def _describe_page(request: PageRequest, place: Placement) -> dict[str, Any]:
-    """Return the tabs, and the courses and exams that are under way unless the page is about an earlier day."""
+    """Return the place, and the courses and exams that are under way unless the page is about an earlier day."""
     is_current = tree_day(request) == request.today and "format" not in request.GET
     under_way = read_lines(learning_page.collect(request, place)) if is_current else []
-    return {"place": place, "views": learning_views.list_tabs(request), "under_way": under_way}
+    return {"place": place, "under_way": under_way}
 
 
 def _describe_rule(request: PageRequest, rule: HoursRule) -> dict[str, Any]:

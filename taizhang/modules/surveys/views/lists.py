@@ -46,7 +46,8 @@ class SurveyFilter(Filter):
     stage: str = condition(_("State"), "ballot__stage", default="", options=lambda: list(STAGE_LABELS.items()))
 
 
-def render_surveys(request: PageRequest) -> HttpResponseBase:
+@page(VIEW)
+def survey_list(request: PageRequest) -> HttpResponseBase:
     """List the surveys within reach, the latest first; they cannot be sorted by their results."""
     table = Table(
         (
@@ -63,7 +64,7 @@ def render_surveys(request: PageRequest) -> HttpResponseBase:
         state="stage",
     )
     context = {"start": find_start(request)}
-    listing = Listing(_("Surveys"), table, "surveys/list.html", chips=("stage",), view=SURVEYS)
+    listing = Listing(_("Surveys"), table, "surveys/list.html", chips=("stage",))
     return render_list(
         request, listing, SurveyFilter.from_query(request.GET), find_surveys(request, VIEW), context=context
     )
@@ -93,7 +94,7 @@ def find_start(request: PageRequest) -> Act | None:
 def build_rating_part() -> RatingPart:
     """Build the part that surveys have on the page of ratings."""
     empty = _("No survey has been prepared yet.")
-    return RatingPart(_("Surveys"), "heart", VIEW, empty, list_latest_surveys, find_start, render_surveys)
+    return RatingPart(_("Surveys"), "heart", VIEW, empty, list_latest_surveys, find_start, survey_list)
 
 
 @page(VIEW)

@@ -90,10 +90,11 @@ class OfficeNames(dict[UUID, str]):
 
 def render_meetings(request: PageRequest) -> HttpResponseBase:
     """List the review meetings in the user's scope, latest year first."""
+    request.page_view = MEETINGS  # A filter without ?view= means this list too.
     chosen = MeetingFilter.from_query(request.GET)
     years = find_visible_meetings(request).order_by("-year").values_list("year", flat=True).distinct()
     template = "assessments/review_meetings/meetings.html"
-    listing = Listing(_("Review meetings"), _table(OfficeNames(request)), template, chips=("stage",), view=MEETINGS)
+    listing = Listing(_("Review meetings"), _table(OfficeNames(request)), template, chips=("stage",))
     options = {"year": [(str(year), str(year)) for year in years]}
     context = {"stages": STAGE_LABELS, "start": find_start(request)}
     return render_list(request, listing, chosen, _find_counted(request), options=options, context=context)

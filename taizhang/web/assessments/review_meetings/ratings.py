@@ -12,6 +12,7 @@ from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import Act, ToDo
 from taizhang.web.assessments.review_meetings import lists
 from taizhang.web.assessments.review_meetings.lookups import VIEW
+from taizhang.web.ui.page_views import View
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 MOST_LINES = 6  # of a part; its list has the others
@@ -27,7 +28,7 @@ class RatingPart:
     empty: StrPromise  # what the card says without rows
     list_latest: Callable[[PageRequest, int], Iterable[ToDo]]  # at most so many; `when` holds the state
     find_start: Callable[[PageRequest], Act | None]  # the form for a new one, if the user may use it
-    render_list: Callable[[PageRequest], HttpResponseBase]
+    list_view: View  # the page of its whole list
 
 
 _parts = {
@@ -38,7 +39,7 @@ _parts = {
         _("No review meetings have been called yet."),
         lists.list_latest_meetings,
         lists.find_start,
-        lists.render_meetings,
+        page(VIEW)(lists.render_meetings),
     )
 }
 
@@ -48,17 +49,21 @@ def register_rating_part(view: str, part: RatingPart) -> None:
     _parts[view] = part
 
 
+def get_list_views() -> dict[str, View]:
+    """Return the lists of the parts, by their values of ?view=."""
+    return {view: part.list_view for view, part in _parts.items()}
+
+
 @page(VIEW)
 def ratings(request: PageRequest) -> HttpResponseBase:
-    """Show the latest rows of each part, or the list of one. A filter without a view is that of the meetings."""
+    """Show the latest rows of each part. A filter without a view is that of the meetings."""
+    if request.GET.keys() - {"on", "view"}:
+        return lists.render_meetings(request)
     permissions = policy.permissions(request.account, request.today)
-    parts = {view: part for view, part in _parts.items() if part.permission in permissions}
-    view = request.GET.get("view", lists.MEETINGS if request.GET.keys() - {"on"} else "")
-    if view in parts:
-        return parts[view].render_list(request)
     cards = [
         (view, part, list(part.list_latest(request, MOST_LINES)), part.find_start(request))
-        for view, part in parts.items()
+        for view, part in _parts.items()
+        if part.permission in permissions
     ]
     context = {"cards": cards, "mine": lists.list_reports_to_write(request)}
     return render_page(request, "assessments/review_meetings/ratings.html", context)

@@ -4,10 +4,11 @@ from django.urls import path
 
 from taizhang.web.assessments.review_meetings import lists, ratings
 from taizhang.web.assessments.review_meetings.views import ballots, meetings, reports
+from taizhang.web.ui.page_views import join_views
 
 app_name = "reviewing"
 urlpatterns = [
-    path("review-meetings/", ratings.ratings, name="meetings"),
+    path("review-meetings/", join_views(ratings.ratings, ratings.get_list_views()), name="meetings"),
     path("review-meetings/new/", meetings.new_meeting, name="new_meeting"),
     path("review-meetings/<uuid:key>/", meetings.meeting, name="meeting"),
     path("review-meetings/<uuid:key>/opening/", meetings.opening, name="opening"),

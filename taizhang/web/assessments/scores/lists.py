@@ -11,7 +11,6 @@ from taizhang.domain.assessments.scores import list_marked_measures
 from taizhang.domain.orgs.search import matches_words
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores import labels
-from taizhang.web.assessments.scores.navigation import OBJECTIONS
 from taizhang.web.ui.formats import format_period as written
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.lists.tables import ASKED, Column, Table
@@ -45,7 +44,6 @@ OBJECTION_LISTING = Listing(
         phone=("period", "text"),
     ),
     "assessments/scores/objections.html",
-    view=OBJECTIONS,
     chips=("state",),
     urgent=(Q(**STATES["waits"]),),
 )

@@ -2,6 +2,7 @@
 
 from django.urls import path
 
+from taizhang.web.assessments.scores import navigation
 from taizhang.web.assessments.scores.views import (
     assessments,
     improvements,
@@ -13,10 +14,20 @@ from taizhang.web.assessments.scores.views import (
     results,
     scores,
 )
+from taizhang.web.ui.page_views import join_views
+
+VIEWS = {
+    navigation.BELOW: page.scores_below,
+    navigation.CLOSING: page.closing_page,
+    navigation.ASSESSMENTS: assessments.assessment_list,
+    navigation.MARKS: marks.mark_list,
+    navigation.OBJECTIONS: objections.objection_list,
+    navigation.RESULTS: results.result_list,
+}
 
 app_name = "scores"
 urlpatterns = [
-    path("scores/", page.assessment_page, name="mine"),
+    path("scores/", join_views(page.assessment_page, VIEWS), name="mine"),
     path("scores/ways/", improvements.score_improvements, name="ways"),
     path("scores/group/", scores.group_position, name="group"),
     path("scores/closing/", page.assessment_create, name="closing"),

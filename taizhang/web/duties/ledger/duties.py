@@ -23,12 +23,11 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, full_duty_name, institution_choices
-from taizhang.web.duties.ledger.head import Head
+from taizhang.web.duties.ledger.head import VIEW, Head
 from taizhang.web.duties.ledger.states import describe_record, find_record_id, with_state
 from taizhang.web.duties.lists import (
     ALL,
     DECISION,
-    DUTIES,
     SHOWN,
     DutyFilter,
     count_states,
@@ -43,12 +42,14 @@ from taizhang.web.ui.lists.filters import Options
 from taizhang.web.ui.lists.tables import ALWAYS, ASKED, Column, Count, Table
 from taizhang.web.ui.lists.views import FILE_FORMATS, Listing, render_list
 from taizhang.web.ui.locked_periods import show_as_locked
-from taizhang.web.ui.pages import PageRequest, tree_day
+from taizhang.web.ui.pages import PageRequest, page, tree_day
 from taizhang.web.ui.readers import find_own_subtree
 
 
-def render_duties(request: PageRequest, head: Head) -> HttpResponseBase:
+@page(VIEW)
+def duty_list(request: PageRequest) -> HttpResponseBase:
     """List the duties that are due in a period; where records are missing, also whom to remind."""
+    head = Head(request)
     chosen = DutyFilter.from_query(request.GET)
     path = find_chosen_path(request, chosen)
     days = chosen.find_days(request.on)
@@ -56,7 +57,7 @@ def render_duties(request: PageRequest, head: Head) -> HttpResponseBase:
     is_long = head.place is not None and head.place.kind not in BRANCHES
     locked_on = show_as_locked(request, head.place, days if chosen.period or chosen.until else None)
     reminds = is_long and chosen.state in REMINDED_STATES and request.on == request.today
-    listing = Listing(_("Duties"), _build_table(request, rules, reminds), "duties/ledger/duties.html", view=DUTIES)
+    listing = Listing(_("Duties"), _build_table(request, rules, reminds), "duties/ledger/duties.html")
     if request.GET.get("format") not in FILE_FORMATS:
         listing = _add_counts(request, replace(listing, cached=is_long), chosen, path)
     context = {"head": head, "asked": chosen, "days": days, "rules": rules, "locked_on": locked_on}

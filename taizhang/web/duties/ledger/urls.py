@@ -2,11 +2,17 @@
 
 from django.urls import path
 
-from taizhang.web.duties.ledger import people, views
+from taizhang.web.duties.ledger import duties, people, views
+from taizhang.web.duties.ledger.head import GRID
+from taizhang.web.duties.lists import DUTIES
+from taizhang.web.records.lists import RECORDS
+from taizhang.web.ui.page_views import join_views
+
+VIEWS = {GRID: views.grid, DUTIES: duties.duty_list, RECORDS: views.record_list}
 
 app_name = "ledger"
 urlpatterns = [
-    path("ledger/", views.ledger, name="ledger"),
+    path("ledger/", join_views(views.ledger, VIEWS), name="ledger"),
     path("ledger/workbook/", views.workbook, name="workbook"),
     path("ledger/not-applicable/", views.not_applicable, name="not_applicable"),
     path("organizations/<str:code>/ledger/", views.of_organization, name="organization"),

@@ -9,13 +9,11 @@ from taizhang.core.language import active_language
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.facts import get_organization_facts
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.duties.ledger.duties import render_duties
 from taizhang.web.duties.ledger.grid.scope import GridFilter, GridScope
 from taizhang.web.duties.ledger.grid.views import render_grid
 from taizhang.web.duties.ledger.head import VIEW, Head
 from taizhang.web.duties.ledger.workbook import WorkbookFilter, export_ledger
-from taizhang.web.duties.lists import DUTIES
-from taizhang.web.records.lists import RECORDS, render_records
+from taizhang.web.records.lists import render_records
 from taizhang.web.ui.lists.paging import slice_rows
 from taizhang.web.ui.lists.views import FILE_FORMATS
 from taizhang.web.ui.pages import PageRequest, page, render_page, tree_day
@@ -24,21 +22,26 @@ from taizhang.web.ui.templating import change_query
 
 @page(VIEW)
 def ledger(request: PageRequest) -> HttpResponseBase:
-    """Show the view that the address names. Without one, a file holds the whole ledger, and a page is the grid."""
+    """Answer an address without a view: a file holds the whole ledger, and a page is the grid."""
     head = Head(request)
-    view = request.GET.get("view", "")
-    if view == DUTIES:
-        return render_duties(request, head)
-    if view == RECORDS:
-        return render_records(request, {"head": head})
-    if view:
-        return render_grid(request, head)
     asked = WorkbookFilter.from_query(request.GET)
     if request.GET.get("format") in FILE_FORMATS:
         return export_ledger(request, head, asked)
     if asked.selects_rows:
         return HttpResponseRedirect(asked.build_list_url(request.on))
     return render_grid(request, head)
+
+
+@page(VIEW)
+def grid(request: PageRequest) -> HttpResponseBase:
+    """Show the grid, or export it."""
+    return render_grid(request, Head(request))
+
+
+@page(VIEW)
+def record_list(request: PageRequest) -> HttpResponseBase:
+    """List the records."""
+    return render_records(request, {"head": Head(request)})
 
 
 @page(VIEW)

@@ -81,7 +81,7 @@ def describe_audience(circular: Circular) -> str:
 def circular_list(request: PageRequest) -> HttpResponseBase:
     """List the circulars of offices in scope, and how many beside last year."""
     rows = within(request, Circular.objects.select_related("recall"), SEND)
-    context = {"may_send": True, "counts": count_by_issuer(request, list_issuers(request))}
+    context = {"counts": count_by_issuer(request, list_issuers(request))}
     return render_list(request, CIRCULAR_LISTING, CircularFilter.from_query(request.GET), rows, context=context)
 
 

@@ -16,7 +16,7 @@ from taizhang.domain.orgs.homes import annotate_last_place
 from taizhang.domain.orgs.models.person import Ending
 from taizhang.domain.orgs.search import matches_words
 from taizhang.web.orgs.people.labels import ENDING_FILTER_CHOICES, ENDING_LABELS
-from taizhang.web.orgs.people.tabs import FORMER, list_roster_tabs
+from taizhang.web.orgs.people.tabs import list_roster_tabs
 from taizhang.web.ui.lists.filters import Filter, condition
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.lists.views import Listing, render_list
@@ -44,7 +44,7 @@ def former_members(request: PageRequest) -> HttpResponseBase:
     listing = Listing(_("Former members"), _build_table(), "orgs/people/former.html")
     context = {
         "may_edit": policy.may(request.account, Permission.PEOPLE_EDIT, on=request.today),
-        "views": list_roster_tabs(request, FORMER),
+        "views": list_roster_tabs(request),
     }
     filters = FormerMemberFilter.from_query(request.GET)
     return render_list(request, listing, filters, _find_rows(request), context=context)

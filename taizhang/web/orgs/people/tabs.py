@@ -1,4 +1,4 @@
-"""List the tabs of the roster: its own views, and those that modules add."""
+"""List the tabs of the roster: the branch and the register, whose addresses depend on the user, and its other views."""
 
 from typing import Any
 
@@ -8,17 +8,16 @@ from django.utils.translation import gettext
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission, Role
 from taizhang.web.orgs.lookups import find_recorded_branch
-from taizhang.web.orgs.people.additions import roster_views
+from taizhang.web.ui.page_views import build_view_tabs
 from taizhang.web.ui.pages import PageRequest
 
 KEEP = Permission.RECORDS_WRITE  # only those who keep a branch's own records hold it
 BRANCH = "branch"  # a value of ?view=
 REGISTER = "register"  # a value of ?view=
-FORMER = "former"
 
 
 def list_roster_tabs(request: PageRequest, current: str = "") -> list[dict[str, Any]]:
-    """List the tabs; `current` names the view that is open, unless a module has added it."""
+    """List the tabs; `current` names the view that is open, if it is the branch or the register."""
     kept = {name: request.GET[name] for name in ("organization", "on") if request.GET.get(name)}
     if _keeps_branch(request):
         own = [
@@ -32,8 +31,7 @@ def list_roster_tabs(request: PageRequest, current: str = "") -> list[dict[str, 
             {"label": label, "url": reverse("people", query=query), "current": view == current}
             for view, label, query in own
         ),
-        *roster_views.list_tabs(request),
-        {"label": gettext("Former members"), "url": reverse("people_former"), "current": current == FORMER},
+        *build_view_tabs(request, "/people/"),
     ]
 
 

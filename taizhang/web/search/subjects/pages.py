@@ -46,7 +46,6 @@ PAGES = {
     "/people/new/": (_("Register a member"), Permission.PEOPLE_EDIT),
     "/organizations/new/": (_("Found an organisation"), Permission.ORGS_EDIT),
     "/visits/new/": (_("Plan a visit"), Permission.VISITS_PLAN),
-    "/assignments/?view=circulars": (_("Circulars"), Permission.NOTICES_SEND),
     "/assignments/new/": (_("Create an assignment"), Permission.ASSIGNMENTS_GIVE),
     "/circulars/new/": (_("Send a circular"), Permission.NOTICES_SEND),
     "/cases/new/": (_("Complain or make a suggestion"), None),
@@ -76,7 +75,8 @@ def list_pages(request: PageRequest) -> dict[str, FurtherPage]:
     permissions = policy.permissions(request.account, request.today)
     listed = navigation.list_pages(request.account, on=request.today)
     menu = [FurtherPage(page.url, page.title, None, words.get(page.url, ())) for page in listed]
-    menu += [FurtherPage(view.url, str(view.label), None, words.get(view.url, ())) for view in list_views(request)]
+    views = [view for view in list_views(request) if "?view=" in view.url]  # Other addresses are pages of their own.
+    menu += [FurtherPage(view.url, str(view.label), None, words.get(view.url, ())) for view in views]
     further = [page for page in further_pages if page.permission is None or page.permission in permissions]
     if Permission.DUTIES_VIEW in permissions:
         further += _list_programme_pages(request.today)

@@ -168,7 +168,6 @@ class Listing:
     urgent: Urgency = ()
     select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
     sources: Sources = ()  # of the cached counts, as for `cached_as`
-    view: str = ""  # the value of ?view= that shows this list, if its page has several
 
     def narrow(self, rows: QuerySet[Any], asked: Filter) -> QuerySet[Any]:
         """Return the rows that a filter leaves."""
@@ -212,7 +211,6 @@ def render_list(
     The template receives title, columns, lines, sort, filters, next, previous, tools. Opened without any condition it
     redirects to the user's default filter.
     """
-    request.page_view = listing.view or getattr(request, "page_view", "")
     order = listing.table.ordering(asked.sort)
     found = as_statement(rows).then(_narrow, listing.select, asked)
     output_format = request.GET.get("format", "")

@@ -40,7 +40,6 @@ from taizhang.web.assessments.scores.lookups import (
     readable_result,
     visible_assessments,
 )
-from taizhang.web.assessments.scores.navigation import ASSESSMENTS
 from taizhang.web.assessments.scores.pending import Pending, describe_pending, reads_duties
 from taizhang.web.assessments.scores.shares import describe_full_grades
 from taizhang.web.assessments.scores.statistics import grade_distribution
@@ -75,11 +74,12 @@ class AssessmentFilter(Filter):
     period: str = condition(_("Period"), "period", default="", type="hidden")
 
 
-def render_assessments(request: PageRequest) -> HttpResponseBase:
+@page(VIEW)
+def assessment_list(request: PageRequest) -> HttpResponseBase:
     """List the assessments that judge in the user's scope, latest period first."""
     chosen = AssessmentFilter.from_query(request.GET)
     template = "assessments/scores/assessments.html"
-    listing = Listing(_("Assessments"), _assessment_table(), template, chips=("stage",), view=ASSESSMENTS)
+    listing = Listing(_("Assessments"), _assessment_table(), template, chips=("stage",))
     rows = visible_assessments(request)
     options = {"period": [(chosen.period, written(chosen.period))]}
     return render_list(request, listing, chosen, rows, options=options, context={"words": labels})

@@ -49,6 +49,7 @@ class SubtreeFilter(Filter):
 def render_scores_below(choice: Choice, context: dict[str, Any]) -> HttpResponseBase:
     """Render the assessment page with the scores below the chosen organisation, or export these."""
     request = choice.request
+    request.page_view = BELOW  # An office's page shows this list also without ?view=.
     version = find_scheme_version(choice.period, choice.scheme)
     scheme = load_scheme(version) if version else None
     with recent_counts(request):
@@ -61,7 +62,7 @@ def render_scores_below(choice: Choice, context: dict[str, Any]) -> HttpResponse
         below |= {"spread": grade_distribution(scheme, summary.grades), "chart": trend_chart(summary.trend)}
         below["shared"] = any(band.share for band in scheme.bands)
     name = _("Scores of organisations below")
-    listing = Listing(name, _table(summary, scheme), "assessments/scores/page.html", view=BELOW)
+    listing = Listing(name, _table(summary, scheme), "assessments/scores/page.html")
     options = {
         "organization": [(choice.place.organization.code, choice.place.short_name)],
         "period": [(str(choice.period), format_period(choice.period))],

@@ -46,7 +46,8 @@ from taizhang.web.ui.shortcuts import catch_refusal, render_form
 PREFILLED = ("organization", "measure", "period")
 
 
-def render_marks(request: PageRequest) -> HttpResponseBase:
+@page(VIEW)
+def mark_list(request: PageRequest) -> HttpResponseBase:
     """List the marks given to organisations in scope, latest first."""
     chosen = MarkFilter.from_query(request.GET)
     rows = (within_or_past if chosen.organization else within)(request, placed_marks(), VIEW)
@@ -58,7 +59,7 @@ def render_marks(request: PageRequest) -> HttpResponseBase:
         rows = rows.under(place.path)
         options["organization"] = [(chosen.organization, place.short_name)]
     names = dict(options["measure"])
-    listing = Listing(_("Marks given"), build_mark_table(names), "assessments/scores/marks.html", view=MARKS)
+    listing = Listing(_("Marks given"), build_mark_table(names), "assessments/scores/marks.html")
     may_mark = policy.may(request.account, MARK_PERMISSION, on=request.today)
     context = {"may_mark": may_mark, "head": build_list_head(request, MARKS, chosen.period)}
     return render_list(request, listing, chosen, rows, options=options, context=context)

@@ -41,7 +41,8 @@ OBJECT = Permission.SCORES_OBJECT
 ANSWER = Permission.SCORES_ANSWER
 
 
-def render_objections(request: PageRequest) -> HttpResponseBase:
+@page(VIEW)
+def objection_list(request: PageRequest) -> HttpResponseBase:
     """List the objections of organisations in scope, latest first."""
     chosen = ObjectionFilter.from_query(request.GET)
     narrow = within_or_past if chosen.organization else within

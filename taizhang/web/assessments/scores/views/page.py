@@ -22,49 +22,45 @@ from taizhang.web.assessments.scores.choice import Choice, read_choice
 from taizhang.web.assessments.scores.head import build_head, list_assessments
 from taizhang.web.assessments.scores.lookups import VIEW, find_assessment
 from taizhang.web.assessments.scores.navigation import (
-    ASSESSMENTS,
     BELOW,
     CLOSING,
-    MARKS,
-    OBJECTIONS,
-    RESULTS,
     overlay_code,
 )
 from taizhang.web.assessments.scores.views.assessments import (
     CLOSE,
     describe_assessment,
-    render_assessments,
     render_confirmation,
     scheme_title,
 )
 from taizhang.web.assessments.scores.views.below import render_scores_below
 from taizhang.web.assessments.scores.views.closing import describe_closing, find_closable_periods
-from taizhang.web.assessments.scores.views.marks import render_marks
-from taizhang.web.assessments.scores.views.objections import render_objections
-from taizhang.web.assessments.scores.views.results import render_results
 from taizhang.web.assessments.scores.views.scores import describe_own_score
 from taizhang.web.duties.lookups import find_chosen_or_past, find_chosen_organization
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
-LISTS = {MARKS: render_marks, OBJECTIONS: render_objections, RESULTS: render_results, ASSESSMENTS: render_assessments}
 TEMPLATE = "assessments/scores/page.html"
 
 
 @page(VIEW)
 def assessment_page(request: PageRequest) -> HttpResponseBase:
-    """Show the assessment of a period for an organisation, or the list that ?view= names."""
-    view = request.GET.get("view", "")
-    if view in LISTS:
-        return LISTS[view](request)
+    """Show the assessment of a period for an organisation."""
+    return _render_present_step(read_choice(request))
+
+
+@page(VIEW)
+def scores_below(request: PageRequest) -> HttpResponseBase:
+    """Show the same page with the scores of the organisations below."""
     choice = read_choice(request)
-    if view == BELOW:
-        return render_scores_below(choice, _build_context(choice, BELOW))
-    if view == CLOSING and choice.may(CLOSE):
-        return _render_open_period(_choose_closable(choice), CLOSING)
-    assessment = _find_assessment(choice)
-    return _render_assessment(choice, assessment) if assessment else _render_open_period(choice)
+    return render_scores_below(choice, _build_context(choice, BELOW))
+
+
+@page(VIEW)
+def closing_page(request: PageRequest) -> HttpResponseBase:
+    """Show the numbers with which a period would be closed, if the user may close it."""
+    choice = read_choice(request)
+    return _render_open_period(_choose_closable(choice), CLOSING) if choice.may(CLOSE) else _render_present_step(choice)
 
 
 @page(VIEW)
@@ -120,6 +116,11 @@ def _choose_closable(choice: Choice) -> Choice:
         return choice
     period, versions = next(iter(closable.items()))
     return replace(choice, period=period, scheme=overlay_code(versions[0]))
+
+
+def _render_present_step(choice: Choice) -> HttpResponseBase:
+    assessment = _find_assessment(choice)
+    return _render_assessment(choice, assessment) if assessment else _render_open_period(choice)
 
 
 def _render_assessment(choice: Choice, assessment: Assessment) -> HttpResponseBase:

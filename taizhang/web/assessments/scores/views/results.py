@@ -99,12 +99,13 @@ class UsesByResult(dict[UUID, list[Use]]):
         return semicolon.join(f"{labels.PURPOSES[use.purpose]}{colon}{use.what}" for use in self.get(row.pk, ()))
 
 
-def render_results(request: PageRequest) -> HttpResponseBase:
+@page(VIEW)
+def result_list(request: PageRequest) -> HttpResponseBase:
     """List the published results of organisations in scope, latest period first."""
     chosen = ResultFilter.from_query(request.GET)
     ranked = may_rank(request) and _standing_in_reach(request, chosen).filter(rank__isnull=False).exists()
     columns = _result_table(UsesByResult(), ranked)
-    listing = Listing(_("Results and their use"), columns, "assessments/scores/results.html", view=RESULTS)
+    listing = Listing(_("Results and their use"), columns, "assessments/scores/results.html")
     closed = list_used_schemes()
     options = {
         "period": [(chosen.period, written(chosen.period))],
