@@ -23,7 +23,7 @@
     - {zh: "匿名提交的，凭回执上的编号和查询码查看答复。", en: "If you sent your case anonymously, use the number and the code on your receipt to see the answer."}
 
 - code: notices
-  pages: [/notices/, /me/digest/, /me/contact/]
+  pages: ["/inbox/?view=messages", /notices/, /me/digest/, /me/contact/]
   posts: [secretary, member, office]
   question: {zh: "系统发送哪些消息？何时发送？", en: "Which messages will I get, and when?"}
   answer:
@@ -31,7 +31,7 @@
     en: Everything that concerns you is in [/inbox/]. You get at most one digest a week; that of an office's staff and leaders includes its main problems. At night and on holidays, only warnings about the security of your account are sent. A published table says what is urgent, so nobody decides this on the spot. Only you know whether you have read a message.
 
 - code: circulars
-  pages: [/circulars/]
+  pages: ["/assignments/?view=circulars", /circulars/]
   posts: [office, district_office]
   question: {zh: "如何向下级发送通知？", en: "How do I send a circular to the organisations below?"}
   answer:

@@ -1,6 +1,6 @@
 # What is owed, and what follows. How these files are read: taizhang/web/help/topics.py
 - code: duties
-  pages: [/duties/]
+  pages: ["/ledger/?view=duties", /duties/]
   posts: [secretary, recorder, leader]
   question: {zh: "任务如何产生？依据是什么？", en: "Where do duties come from, and why do I have to do them?"}
   answer:

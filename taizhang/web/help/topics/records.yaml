@@ -1,6 +1,6 @@
 # Recording gatherings. How these files are read: taizhang/web/help/topics.py
 - code: record
-  pages: [/records/new/, /records/]
+  pages: ["/ledger/?view=records", /records/new/, /records/]
   posts: [secretary, recorder]
   question: {zh: "如何登记组织生活？", en: "How do I record a gathering?"}
   answer:

@@ -1,6 +1,6 @@
 # Surveys. How these files are read: taizhang/web/help/topics.py
 - code: surveys
-  pages: [/surveys/, /survey/]
+  pages: ["/review-meetings/?view=surveys", /surveys/, /survey/]
   posts: [secretary, office, district_office]
   question: {zh: "如何组织群众或党员对支部进行满意度测评？", en: "How do we ask residents or members to judge our work?"}
   answer:
