@@ -34,6 +34,7 @@ def test_a_form_that_turns_the_reading_is_refused_in_a_sentence(sign_in, sign):
     assert not SavedFilter.objects.exists()
     assert answer.status_code == 422  # no way back by itself: the browser keeps what was typed
     assert f"U+{ord(sign):04X}。请返回上一页，已填写的内容仍在。" in answer.content.decode()
+    assert "名称" not in answer.text.partition("<main")[2]  # The name might as well be that of a person.
 
 
 @pytest.mark.parametrize("sign", ["\u200b", "\ufeff", "\u2060", "\u200e"])

@@ -44,7 +44,7 @@ def field_label(name: str) -> Word:
 
 def label_detail(name: str) -> Word:
     """Return the label of a detail of a person, whose name has another word in Chinese than an organisation's."""
-    return Word(list_labels(PersonDetails)[name])
+    return Word(list_labels(PersonDetails).get(name) or field_label(name))
 
 
 def require_of_age(name: str, born_on: date | None, on: date) -> None:
@@ -101,8 +101,8 @@ def set_fields(row: models.Model, values: Mapping[str, Any], allowed: Iterable[s
                 N_("“{field}” cannot be changed here."),
                 N_("You can change: {allowed}."),
                 code="orgs.unknown-field",
-                field=field_label(name),
-                allowed=[field_label(each) for each in allowed],
+                field=_label_column(row, name),
+                allowed=[_label_column(row, each) for each in allowed],
             )
         value = clean_field(row, name, value)
         if getattr(row, name) != value:
@@ -122,9 +122,13 @@ def clean_field(row: models.Model, name: str, value: Any) -> Any:
         raise Refused(
             N_("“{field}” is not valid: {complaint}"),
             code="orgs.wrong-value",
-            field=field_label(name),
+            field=_label_column(row, name),
             complaint=join_sentences(*error.messages),
         ) from None
+
+
+def _label_column(row: models.Model, name: str) -> Word:
+    return label_detail(name) if isinstance(row, Person) else field_label(name)
 
 
 def _impossible_day(day: date, first: date, last: date) -> Refused:

@@ -22,7 +22,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import find_pack
-from taizhang.domain.orgs.fields import FIELD_LABELS
+from taizhang.domain.orgs.fields import FIELD_LABELS, label_detail
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ground
@@ -156,7 +156,7 @@ def _format_detail(name: str, value: Any) -> str:
     if name in detail_formatters() and isinstance(value, str):
         return detail_formatters()[name](value)
     if name == "changed" and isinstance(value, list):
-        return gettext(", ").join(gettext(FIELD_LABELS.get(str(one), str(one))) for one in value)
+        return gettext(", ").join(gettext(label_detail(str(one))) for one in value)
     if name == "is_workday":
         return gettext("a working day") if value else gettext("a day off")
     return str(value)
@@ -193,7 +193,7 @@ def detail_formatters() -> dict[str, Callable[[str], str]]:
         "ground": _ground,
         "ending": lambda code: str(ENDING_LABELS.get(code, code)),
         "occurrence": format_period,
-        "what": lambda code: gettext(FIELD_LABELS.get(code, code)),
+        "what": lambda code: gettext(label_detail(code)),
         "on": lambda text: format_day(date.fromisoformat(text)),
     }
 
@@ -274,6 +274,8 @@ class ChangeFormatter:
 
     def __init__(self, request: PageRequest, entries: Sequence[AuditEntry], *, detailed: bool = True) -> None:
         self.detailed = detailed
+        # A history also tells what happened around its subject, but lists only the changes of the subject itself.
+        self._subject_kind = next((entry.subject_kind for entry in entries if any(list_raw_changes(entry))), "")
         values = [change for entry in entries for change in list_raw_changes(entry)] if detailed else []
         named_values = [(change.name, value) for change in values for value in (change.before, change.after)]
         pack = find_pack(request.on)
@@ -291,7 +293,7 @@ class ChangeFormatter:
 
     def label(self, name: str) -> str:
         """Return the label of an item."""
-        return item_label(name)
+        return item_label(name, self._subject_kind)
 
     def changes(self, entry: AuditEntry) -> list[Change]:
         """List what an entry changed, where its sentence does not say so already."""
@@ -326,8 +328,10 @@ class ChangeFormatter:
         )
 
 
-def item_label(name: str) -> str:
-    """Return the label of an item."""
+def item_label(name: str, subject_kind: str) -> str:
+    """Return the label of an item of some kind of subject."""
+    if subject_kind == "person" and name in FIELD_LABELS:
+        return gettext(label_detail(name))
     if name in RECORD_FIELD_LABELS:
         return str(RECORD_FIELD_LABELS[name])
     return gettext(FIELD_LABELS.get(name) or MORE_LABELS.get(name) or name)

@@ -109,7 +109,9 @@ def _refuse_turned(data: QueryDict) -> None:
         for name, texts in data.lists():
             for text in texts:
                 if not NUMBER.fullmatch(strip_hidden_characters(text)):
-                    refuse_hidden_characters(text, field_label(name) if name in FIELD_LABELS else "")
+                    # Chinese has one word for the name of a person and another for that of a thing.
+                    has_label = name in FIELD_LABELS and name != "name"
+                    refuse_hidden_characters(text, field_label(name) if has_label else "")
     except Refused as found:
         remedy = N_("Go back: what you typed is still there. Type this part by hand instead of pasting it.")
         raise Refused(found.rule, remedy, code=UNREADABLE_FORM, **found.values) from None

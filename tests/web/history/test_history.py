@@ -4,14 +4,16 @@ from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
 import pytest
+from django.utils.translation import gettext
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.memberships import transfer_member
 from taizhang.domain.orgs.actions.organizations import update_description
-from taizhang.domain.orgs.actions.people import reveal_protected_field
+from taizhang.domain.orgs.actions.people import reveal_protected_field, update_person
 from taizhang.domain.orgs.actions.placements import move_organization, rename_organization
 from taizhang.domain.orgs.models import Person
+from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.web.access.verbs import VERBS
 from taizhang.web.history.entries import SENTENCES, describe_entry
@@ -78,6 +80,18 @@ def test_a_person_s_history_tells_who_looked_and_what_moved(signed_in, cast):
     for words in ("查看HJ1党员3的电话明文", "通知开会", "HJ1党员3转移组织关系", "搬家"):
         assert words in page
     assert "查看HJ1党员3" not in signed_in("secretary").get(HJ1).content.decode()
+
+
+def test_the_name_of_a_member_has_the_label_of_a_person_s_name(signed_in, cast):
+    person = Person.objects.get(name="HJ1党员3")
+    by = actor(cast.street_officer, NOON)
+    update_person(person=person, changes={"name": "王小明"}, because="录入有误", by=by)
+    for query in ("", "?on=2018-05-21"):
+        page = signed_in("secretary").get(f"/people/{person.pk}/history/{query}").text.partition("<main")[2]
+        assert "更正王小明的姓名" in page and "名称" not in page
+    with pytest.raises(Refused) as refusal:
+        update_person(person=person, changes={"name": "王" * 300}, because="录入有误", by=by)
+    assert "姓名" in refusal.value.sentence(gettext)
 
 
 def test_the_history_of_anything_is_judged_by_what_it_is(signed_in, cast):

@@ -23,7 +23,7 @@ from taizhang.domain.orgs.disclosure import require_daily_allowance, reveal_fiel
 from taizhang.domain.orgs.doubts import check_entered_days, find_person_doubts, refuse_days_before_birth
 from taizhang.domain.orgs.endings import find_departures, refuse_return
 from taizhang.domain.orgs.fields import (
-    field_label,
+    label_detail,
     require_of_age,
     require_past,
     require_reason,
@@ -91,7 +91,7 @@ def check_person(person: Person, today: date) -> None:
 
 def _check_texts(person: Person) -> None:
     for name, item in TEXT_FIELDS.items():
-        refuse_hidden_characters(getattr(person, name), field_label(name))
+        refuse_hidden_characters(getattr(person, name), label_detail(name))
         item.check(getattr(person, name), "orgs.too-long")
     for name, choice in CHOICE_FIELDS.items():
         choice.check(getattr(person, name), "orgs.wrong-value")
@@ -389,7 +389,7 @@ def reveal_protected_field(*, person: Person, what: ProtectedField, because: str
     because = require_reason(because)
     if what not in PROTECTED_FIELDS:
         raise Refused(
-            N_("There is no protected information called “{what}”."), code="orgs.no-secret", what=field_label(what)
+            N_("There is no protected information called “{what}”."), code="orgs.no-secret", what=label_detail(what)
         )
     require_daily_allowance([person.pk], by)
     details = {"what": what, "because": because}

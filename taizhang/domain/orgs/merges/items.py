@@ -7,7 +7,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.orgs.actions.people import check_person
 from taizhang.domain.orgs.details import MONTH_FLAGS, PLAIN_DETAILS
-from taizhang.domain.orgs.fields import FIELD_LABELS
+from taizhang.domain.orgs.fields import label_detail
 from taizhang.domain.orgs.merges.merge import Merge, word_openly
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.plain_detail import read_known_day
@@ -86,7 +86,7 @@ def _read(person: Person, item: str) -> Any:
 
 def _report(merge: Merge, item: str, kept: Person, dropped: Person) -> None:
     sentence = N_("%(what)s: “%(kept)s” is kept, and “%(dropped)s” is dropped.")
-    what = gettext(FIELD_LABELS.get(item, item))
+    what = gettext(label_detail(item))
     merge.report(word_openly(sentence, what=what, kept=_show(kept, item), dropped=_show(dropped, item)))
 
 

@@ -47,7 +47,10 @@ def entry(request: PageRequest, number: int) -> HttpResponse:
     )
     audit_entry = first_or_refuse(AuditEntry.objects.filter(number=number), refusal)
     seal(request, [audit_entry])
-    details = [(item_label(name), _format_detail(name, value)) for name, value in sorted(audit_entry.details.items())]
+    details = [
+        (item_label(name, audit_entry.subject_kind), _format_detail(name, value))
+        for name, value in sorted(audit_entry.details.items())
+    ]
     has_history = audit_entry.subject_id is not None and audit_entry.subject_kind in SUBJECT_KINDS
     context = {"entry": audit_entry, "what": saying(audit_entry.verb), "details": details, "has_history": has_history}
     return render_page(request, "access/audit_entry.html", context)
