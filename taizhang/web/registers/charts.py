@@ -100,7 +100,7 @@ class Chart:
         """The bars for ECharts, in one unit; the plan is an outline around them."""
         amounts = list(self.periods.values())
         size = Decimal(1)
-        unit = "%" * self.is_average
+        unit = "%" if self.is_average else ""
         if find_quantity(self.field) is Quantity.YUAN:
             size = Decimal(self.scale.size)
             unit = self.scale.name(gettext("yuan"))

@@ -64,7 +64,7 @@ def _write_moment(stored: str) -> Formatted | str:
     moment = datetime.fromisoformat(stored)
     if moment < FIRST_MOMENT:
         return stored.replace("T", " ")
-    return Formatted(moment, FORMATS["moment"] + SECONDS * bool(moment.second))
+    return Formatted(moment, FORMATS["moment"] + (SECONDS if moment.second else ""))
 
 
 def _write_duration(hours: Any) -> Formatted | str | None:
@@ -73,4 +73,4 @@ def _write_duration(hours: Any) -> Formatted | str | None:
     if hours < 0:  # a spreadsheet shows no negative time
         return write_hours(hours)
     seconds = round(hours * HOUR)
-    return Formatted(timedelta(seconds=seconds), HOURS + SECONDS * bool(seconds % 60))
+    return Formatted(timedelta(seconds=seconds), HOURS + (SECONDS if seconds % 60 else ""))

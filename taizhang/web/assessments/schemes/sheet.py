@@ -182,7 +182,8 @@ class Sheet:
 
     def _add_row(self, line: SchemeLine) -> SheetRow:
         has_name = line.kind not in ("", "institution", "use", *ENTRY_KEYS)
-        keys = [key for key in (*line.keys, *NAME_KEYS * has_name) if get_language() == "en" or not key.endswith(".en")]
+        name_keys = NAME_KEYS if has_name else ()
+        keys = [key for key in (*line.keys, *name_keys) if get_language() == "en" or not key.endswith(".en")]
         inputs = [self._build_input(line, key) for key in keys]
         self.rows[line.identity] = row = SheetRow(line, [one for one in inputs if one.path not in self._paths])
         self._paths.update(one.path for one in inputs)  # the pack's weights may stand in several trees
