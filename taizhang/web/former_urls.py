@@ -14,6 +14,7 @@ urlpatterns = [
     moved("records/", "/ledger/?view=records"),
     moved("summary/", "/indicators/?table=summary&layout=lines"),
     moved("records/<uuid:key>/printouts/activity-day-sheet.<slug:ending>", "/records/{key}/printouts/minutes.{ending}"),
+    moved("records/<uuid:key>/print/", "/records/{key}/"),  # Its minutes are refused to those who may see no names.
     moved("reports/templates/activity-day-sheet/", "/reports/templates/minutes/"),
     moved("reports/templates/activity-day-sheet/words.docx", "/reports/templates/minutes/words.docx"),
     # Inspections

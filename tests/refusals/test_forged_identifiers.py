@@ -141,7 +141,7 @@ def test_the_identifier_of_another_branchs_record_overwrites_nothing(cast):
 
 ELSEWHERE = (
     ("other_secretary", "GET", "/records/{record}/"),
-    ("other_secretary", "GET", "/records/{record}/print/"),
+    ("other_secretary", "GET", "/records/{record}/printouts/minutes.pdf"),
     ("other_secretary", "GET", "/records/{record}/revision/"),
     ("other_secretary", "POST", "/records/{record}/withdrawal/"),
     ("other_secretary", "GET", "/records/{record}/evidence/{file}/"),

@@ -139,7 +139,7 @@ def test_administrators_find_no_noun_of_business(cast, admin):
     client = browser_of(getattr(cast, admin))
     for address in (
         f"/records/{activity.pk}/",
-        f"/records/{activity.pk}/print/",
+        f"/records/{activity.pk}/printouts/minutes.pdf",
         f"/reviews/{activity.submission_id}/",
         f"/duties/{duty.pk}/",
         f"/people/{cast.member.person_id}/",

@@ -15,7 +15,6 @@ urlpatterns = [
     path("records/drafts/<uuid:key>/removal/", drafts.draft_removal, name="draft_removal"),
     path("records/drafts/<uuid:key>/restoration/", drafts.draft_restoration, name="draft_restoration"),
     path("records/<uuid:key>/", records.record, name="record"),
-    path("records/<uuid:key>/print/", records.printed, name="print"),
     path("records/<uuid:key>/revision/", records.revision, name="revision"),
     path("records/<uuid:key>/withdrawal/", records.withdrawal, name="withdrawal"),
     path("records/<uuid:key>/evidence/<uuid:file_key>/", records.evidence_file, name="file"),

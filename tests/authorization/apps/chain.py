@@ -35,7 +35,7 @@ rows("records.write", "records:preview", query=lambda at: f"?organization={at.co
 rows("records.write", "records:drafts")
 rows("records.write", "records:draft", body=lambda at: {"organization": at.code, "title": "草稿"}, keys=nouns.draft)
 rows("nobody", "records:draft_removal", "records:draft_restoration", keys=nouns.draft)  # of another person
-rows("records.view", "records:record", "records:print", keys=nouns.activity)
+rows("records.view", "records:record", keys=nouns.activity)
 rows("records.view", "records:file", keys=nouns.evidence)
 rows("records.write", "records:revision", "records:withdrawal", keys=nouns.activity)
 

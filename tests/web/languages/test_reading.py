@@ -42,7 +42,7 @@ TYPED = re.compile(r"休|上班|按周")
 APART = {"/gallery/"}  # made of invented rows, for those who build; not served outside of development
 ALONE = {"/field/"}  # without the site around it: what works without a signal cannot ask for another language
 NOUNS = (
-    *("records:record", "records:print", "duties:duty", "reviews:review", "points:entry", "person", "history"),
+    *("records:record", "duties:duty", "reviews:review", "points:entry", "person", "history"),
     *("inspections:plan", "inspections:visit", "rounds:round", "rounds:draw", "recounts:visit", "oddities:oddity"),
     *("findings:finding", "findings:letter", "form", "form_answer", "form_answers", "my_case", "notices:circular"),
     *("scores:tree", "scores:assessment", "scores:objection", "scores:result", "reviewing:meeting", "reports:report"),

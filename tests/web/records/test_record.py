@@ -4,6 +4,7 @@ from datetime import date
 from hashlib import sha256
 from io import BytesIO
 
+import docx
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from PIL import Image
@@ -95,17 +96,16 @@ def test_a_record_is_withdrawn_by_its_branch_and_by_nobody_else(signed_in, cast,
     assert rich.submission.state == "withdrawn"
 
 
-def test_the_sheet_for_the_files_has_room_for_signatures(signed_in, cast, rich):
-    page = signed_in("secretary").get(f"/records/{rich.pk}/print/").content.decode()
-    assert "主持人（签字）" in page
-    assert "周建华" in page
+def test_the_minutes_end_with_room_for_signatures(signed_in, rich):
+    file = signed_in("secretary").get(f"/records/{rich.pk}/printouts/minutes.docx").content
+    lines = [paragraph.text for paragraph in docx.Document(BytesIO(file)).paragraphs if paragraph.text]
+    assert lines[-2:] == ["主持人（签字）：", "记录人（签字）："]
 
 
 def test_every_page_costs_a_fixed_number_of_queries(signed_in, cast, rich, django_assert_max_num_queries):
     client = signed_in("secretary")
     for address in (
         f"/records/{rich.pk}/",
-        f"/records/{rich.pk}/print/",
         f"/records/{rich.pk}/revision/",
         "/ledger/?view=records",
     ):

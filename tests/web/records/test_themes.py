@@ -24,9 +24,8 @@ def test_it_is_entered_shown_filtered_exported_and_counted(signed_in, cast):
     plain = gathering(cast, title="支委碰头")
     gathering(cast, title="清扫楼院", theme="service")
     assert secretary.post(NEW, sent).status_code == 303
-    for address in (f"/records/{sent['id']}/", f"/records/{sent['id']}/print/"):
-        page = secretary.get(address).content.decode()
-        assert "二七革命精神" in page and "120" in page
+    page = secretary.get(f"/records/{sent['id']}/").content.decode()
+    assert "二七革命精神" in page and "120" in page
     assert "None" not in secretary.get(f"/records/{plain.pk}/revision/", follow=True).content.decode()
     for query, theme, served in (("red=on", "二七革命精神", 120), ("theme=service", "志愿服务和结对帮扶", None)):
         book = openpyxl.load_workbook(BytesIO(secretary.get(f"/ledger/?view=records&{query}&format=xlsx").getvalue()))

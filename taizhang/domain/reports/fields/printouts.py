@@ -41,6 +41,7 @@ NOT_EXPECTED = {
     "left_out": "不计入应到会人数",
 }
 ROLL_LABELS = (*PRESENCE_LABELS.values(), *NOT_EXPECTED.values())
+SIGNATURE_LINES = (Roll("主持人（签字）", (), ()), Roll("记录人（签字）", (), ()))  # They are filled in by hand.
 
 
 def get_gathering(scope: Scope) -> GatheringRows:

@@ -128,14 +128,6 @@ def record(request: PageRequest, key: UUID) -> HttpResponse:
     )
 
 
-@page(signed_in=True)
-def printed(request: PageRequest, key: UUID) -> HttpResponse:
-    """Show the record to print, sign and file."""
-    activity = find_readable_record(request, key)
-    detail = RecordDetail(request, activity)
-    return render_page(request, "records/print.html", {"told": detail, "activity": activity, "words": labels})
-
-
 @page(Permission.RECORDS_WRITE, methods=("POST",))
 def withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Take a record back before it is decided on; it can be handed in again."""

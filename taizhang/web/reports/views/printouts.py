@@ -12,7 +12,8 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Membership, Placement
-from taizhang.domain.reports.documents import DocumentKind, compose_printout, find_kinds
+from taizhang.domain.reports.documents import MINUTES_KIND, DocumentKind, compose_printout, find_kinds
+from taizhang.domain.reports.fields.printouts import SIGNATURE_LINES
 from taizhang.domain.reports.fields.scope import Subject
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.period_kind import Kind as Length
@@ -123,6 +124,8 @@ def gathering_printout(request: PageRequest, key: UUID, kind: str, ending: str) 
     document = compose_printout(
         document_kind, activity.organization, year, request.on, activity.pk, user=find_viewer(request)
     )
+    if kind == MINUTES_KIND:
+        document = replace(document, rolls=(*document.rolls, *SIGNATURE_LINES))
     name = "" if activity.title in document.title else f"{activity.title}{document_kind.name.zh}"
     return document_response(request, document, ending, name)
 
