@@ -22,8 +22,8 @@ SUGGESTIONS: Mapping[Role | None, tuple[StrPromise, StrPromise, str]] = {
         "pack",
     ),
     Role.SECRETARY: (
-        _("Record a meeting in two taps"),
-        _("Press “Record” beside the meeting that is due, and submit it."),
+        _("Record a meeting in one minute"),
+        _("Press “Record” beside the meeting that is due, enter its topic, and submit it."),
         "record",
     ),
     Role.OFFICE: (

@@ -155,7 +155,7 @@ def test_the_demo_features_one_person_of_a_role_and_folds_the_others(tree, setti
     hold(someone("demo2", "钱芳", demo=True), Role.SECRETARY, tree.east_first)
     someone("demo3", "孙平", demo=True)
     cards, folded = Client().get("/accounts/login/").text.split("tz-demo-cards")[1].split("<details", 1)
-    assert [name in cards for name in ("赵静", "两步完成会议登记", "孙平", "钱芳")] == [True, True, True, False]
+    assert [name in cards for name in ("赵静", "一分钟完成会议登记", "孙平", "钱芳")] == [True, True, True, False]
     assert "钱芳" in folded
 
 
