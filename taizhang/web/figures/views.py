@@ -1,5 +1,7 @@
 """List the records behind a figure of the overview, and compare the figures with those of the article."""
 
+from functools import partial
+
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 
@@ -12,7 +14,7 @@ from taizhang.domain.reports.figures import figure as calculate_figure
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.figures.lists import build_row_listing, row_url
 from taizhang.web.orgs.context import day_context, find_readable_place
-from taizhang.web.programme.figures import find_counted_path
+from taizhang.web.programme.figures import find_counted_path, write_figure_sentence
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.ui.http import see_other
 from taizhang.web.ui.lists.filters import Filter
@@ -58,6 +60,7 @@ def figure_rows(request: PageRequest, figure: str) -> HttpResponseBase:
     if isinstance(found, PlacedQuerySet) and not found.is_placed:
         found = found.placed(request.on)
     context = {**day_context(request), "place": place, "figure": figure, "address": row_url, "hidden": 0}
+    context["write_sentence"] = partial(write_figure_sentence, place, request.on, figure)  # An export needs none.
     if found.model is Entry:  # They may name people, and are listed only where their register lists them.
         count = found.count()
         found = found.filter(pk__in=find_readable_entries(request).values("pk"))

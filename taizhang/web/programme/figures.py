@@ -1,6 +1,6 @@
 """Write the figures of the source article as sentences, for any office and day."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from itertools import islice, pairwise
 from typing import Any, NamedTuple
@@ -8,9 +8,11 @@ from typing import Any, NamedTuple
 from taizhang.core.language import in_words
 from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reports.figure_source import Source
 from taizhang.domain.reports.figures import (
     FIGURE_NAME,
     Figure,
+    OverviewSentence,
     figure,
     find_sources,
     overview_sections,
@@ -35,15 +37,16 @@ def list_figure_sections(place: Placement, on: date, first: str = "") -> Iterato
     codes = list(overview_sections())
     for code, following in pairwise([*codes[codes.index(first) if first in codes else 0 :], ""]):
         section = overview_sections()[code]
-        sentences = section.told(place.kind, sources)
-        names = {name for sentence in sentences for name in sentence.figures}
-        figures = {
-            printed.id: figure(printed, sources[printed.id], on, find_counted_path(place))
-            for printed in printed_figures()
-            if printed.id in names
-        }
-        if texts := [text for sentence in sentences if (text := sentence.choose_text(figures))]:
-            yield FigureSection(in_words(section.name), [_split(in_words(text), figures) for text in texts], following)
+        if sentences := _write_sentences(section.told(place.kind, sources), sources, place, on):
+            yield FigureSection(in_words(section.name), sentences, following)
+
+
+def write_figure_sentence(place: Placement, on: date, figure_id: str) -> list[str | Figure]:
+    """Write the first sentence that states a figure of an organisation; empty if none does."""
+    sources = find_sources(on)
+    told = [sentence for section in overview_sections().values() for sentence in section.told(place.kind, sources)]
+    stating = [sentence for sentence in told if figure_id in sentence.figures]
+    return next(iter(_write_sentences(stating[:1], sources, place, on)), [])
 
 
 def list_asked_sections(request: PageRequest, place: Placement, on: date) -> list[FigureSection]:
@@ -56,6 +59,18 @@ def list_asked_sections(request: PageRequest, place: Placement, on: date) -> lis
 def find_counted_path(place: Placement) -> str:
     """Return the path to count below: everything, for the top of the tree."""
     return place.path if place.parent_id else ROOT
+
+
+def _write_sentences(
+    sentences: Sequence[OverviewSentence], sources: Mapping[str, Source], place: Placement, on: date
+) -> list[list[str | Figure]]:
+    names = {name for sentence in sentences for name in sentence.figures}
+    figures = {
+        printed.id: figure(printed, sources[printed.id], on, find_counted_path(place))
+        for printed in printed_figures()
+        if printed.id in names
+    }
+    return [_split(in_words(text), figures) for sentence in sentences if (text := sentence.choose_text(figures))]
 
 
 def _split(sentence: str, figures: dict[str, Figure]) -> list[str | Figure]:

@@ -75,6 +75,11 @@ def test_a_secretary_sees_his_branch_and_no_sentence_about_the_district(cast):
     assert browser_of(cast.secretary).get("/figures/life.records/?organization=410103").status_code == 404
 
 
+def test_the_rows_of_a_figure_stand_under_the_sentence_that_states_it(cast):
+    page = browser_of(cast.district_officer).get("/figures/life.institutions/").text
+    assert "<h1><mark>19</mark>项组织生活制度实行项目化、台账式、积分制管理。</h1>" in page
+
+
 def test_a_name_that_is_no_figure_is_refused_with_its_line(tmp_path):
     file = tmp_path / "overview.yaml"
     text = '{zh: "共{life.recordz}场", en: none}'
