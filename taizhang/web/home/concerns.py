@@ -21,9 +21,9 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period
 from taizhang.web.additions import Act
-from taizhang.web.home.progress import FIRST_DAYS
 from taizhang.web.indicators.insights import Piece, ShownInsight, find_when_asked, present_insight
 from taizhang.web.orgs.acts import offer_visit, select_act_columns
+from taizhang.web.programme.progress import FIRST_DAYS
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer

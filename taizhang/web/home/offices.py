@@ -23,7 +23,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.home.concerns import find_concerns
 from taizhang.web.home.next_steps import has_approved_record, has_no_duties, next_steps
-from taizhang.web.home.progress import FIRST_DAYS, MonthProgress, Part
+from taizhang.web.programme.progress import FIRST_DAYS, MonthProgress, Part
 from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer

@@ -16,8 +16,8 @@ from taizhang.domain.records.entry import DecisionEntry
 from taizhang.kernel.periods import Period
 from taizhang.web.duties.ledger.grid.marks import Mark
 from taizhang.web.home.months import Cell, lay_out
-from taizhang.web.home.progress import shorten_names
 from taizhang.web.orgs.acts import build_phone_url
+from taizhang.web.programme.progress import shorten_names
 from tests.domain.duties.counting import completions
 from tests.factories import inspections
 from tests.web.district import actor, gathering
