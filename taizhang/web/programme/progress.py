@@ -1,26 +1,35 @@
-"""Derive from an office's progress the heading, the key numbers and the chart of its home."""
+"""Count an office's month for its home and for the overview: the heading, the key numbers, the lights and the bars."""
 
 from collections import Counter
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import date
 from typing import NamedTuple
-from urllib.parse import urlencode
+from urllib.parse import quote, urlencode
+from uuid import UUID
 
+from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext, pgettext
 
+from taizhang.core.cache import cached
 from taizhang.core.language import active_language, in_words
-from taizhang.domain.duties.indicators.progress import Parts, Progress
+from taizhang.domain.access.staffing import count_columns
+from taizhang.domain.duties import queries
+from taizhang.domain.duties.indicators.progress import Parts, Progress, count_parts
 from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.indicators.areas import format_area
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.finders.gaps import find_main
-from taizhang.domain.orgs.kinds import Kind
+from taizhang.domain.orgs.kinds import TREE_TABLES, Kind
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import BY_NAME
 from taizhang.kernel import trees
-from taizhang.kernel.measures import Measure
+from taizhang.kernel.measures import Light, Measure
 from taizhang.kernel.periods import Period, join_periods
 from taizhang.web.indicators.addresses import ROWS_PATH, TABLE_PATH
 from taizhang.web.ui.pages import PageRequest
+from taizhang.web.ui.readers import find_viewer
 
 MOST_COLUMNS = 30
 MOST_FULL_NAMES = 9  # With more columns, the names lose the endings that they share.
@@ -150,6 +159,23 @@ class MonthProgress:
         return Column(unit.name, label, tally, self.build_url(organization=unit.code), unrecorded_url)
 
 
+def count_progress(request: PageRequest, place: Placement, rules: PackRules, month: Period) -> MonthProgress:
+    """Count the duties of a month at and below a place."""
+    office = Part(place.path, place.kind, place.short_name, place.organization.code)
+    units, _total = _survey(place.organization_id, place.path, request.on, queries.find_published_day(request.on))
+    return MonthProgress(request, month, count_parts(find_viewer(request), place, month), rules, office, units)
+
+
+def describe_lights(place: Placement, on: date) -> list[tuple[str, int, str]]:
+    """Return each colour, how many organisations at and below a place are shown with it, and their list's address."""
+    seen = queries.find_published_day(on)
+    counts = Counter(line.light for line in queries.calculate_lights([place.path], seen).values())
+    _children, total = _survey(place.organization_id, place.path, on, seen)
+    counts[Light.GREEN] += total - counts.total()  # those without duties
+    listed = f"/organizations/?street={quote(place.organization.code)}&light="
+    return [(light.value, counts[light], listed + light.value) for light in Light]
+
+
 def shorten_names(names: Sequence[str]) -> list[str]:
     """Take from each of many names its commonest ending, such as the word for a street, unless two become alike."""
     counts = Counter(ending for name in names for ending in _list_endings(name))
@@ -160,6 +186,16 @@ def shorten_names(names: Sequence[str]) -> list[str]:
 
     short = list(map(shorten, names))
     return short if len(names) > MOST_FULL_NAMES and len(set(short)) == len(set(names)) else list(names)
+
+
+@cached(*TREE_TABLES)
+def _survey(organization_id: UUID, path: str, on: date, seen: date) -> tuple[list[Part], int]:
+    """Return those right under a place, by name, and how many were at or below it on the day `seen`; one query."""
+    places = Placement.objects.on(on).filter(Q(parent_id=organization_id) | Q(organization_id=organization_id))
+    total = count_columns({"total": Placement.objects.on(seen).under(path)})["total"]
+    columns = ("path", "kind", "short_name", "organization__code")
+    rows = list(places.order_by(*BY_NAME).values_list(*columns, total))
+    return [Part(*row[:-1]) for row in rows if row[0] != path], rows[0][-1] if rows else 0
 
 
 def _list_endings(name: str) -> list[str]:

@@ -65,7 +65,7 @@ def render_overview(request: PageRequest, place: Placement, template: str, more:
     with recent_counts(request):
         context |= {
             "board": load_board(numbers) if numbers.rules and not is_part else None,
-            "month": count_month(numbers) if view == "month" and numbers.rules else None,
+            "month": count_month(numbers) if view == "month" else None,
             "figure_day": figure_day,
             "figure_sections": list_asked_sections(request, place, figure_day) if view == "figures" else None,
         }

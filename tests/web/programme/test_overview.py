@@ -48,8 +48,8 @@ def test_a_leader_finds_the_month_on_the_overview_with_the_rows_behind_it(town):
     assert f"合计11{owed - 2}" in page.text
     assert "主题党日112" in page.text
     assert page.text == Overview(town.district_officer, address).text.replace("设置工作体系", "")
-    [street] = page.main.xpath(".//a[@class='tz-parted-name'][.='五里堡街道']/@href")
-    assert f"organization={town.street.code}&view=duties&period=2018-M05" in street
+    [street] = page.main.xpath(".//ul[@class='tz-units']/li/a[1][contains(., '五里堡街道')]/@href")
+    assert f"view=duties&period=2018-M05&organization={town.street.code}" in street
     assert "重点关注" in Overview(town.leader, "/?view=month").text
 
 
