@@ -57,7 +57,7 @@ def _build_overview(request: PageRequest, desk: Desk, rules: PackRules) -> dict[
         "running": running,
         "progress": ended if ended.parts.total.owed else running,
         "concerns": find_concerns(request, desk),
-        "lights": describe_lights(place, request.on),
+        "lights": describe_lights(request, place),
     }
 
 

@@ -41,7 +41,7 @@ def count_month(numbers: YearNumbers) -> Month | None:
     ]
     key = ("insights of the overview", place.path)
     problems, achievements = cached_for_user(request, key, partial(_find_insights, numbers), (place.path,))
-    return Month(progress, requirements, describe_lights(place, request.on), problems, achievements)
+    return Month(progress, requirements, describe_lights(request, place), problems, achievements)
 
 
 def _find_insights(numbers: YearNumbers) -> tuple[list[ShownInsight], list[ShownInsight]]:

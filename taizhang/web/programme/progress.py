@@ -30,6 +30,7 @@ from taizhang.kernel.periods import Period, join_periods
 from taizhang.web.indicators.addresses import ROWS_PATH, TABLE_PATH
 from taizhang.web.ui.pages import PageRequest
 from taizhang.web.ui.readers import find_viewer
+from taizhang.web.ui.templating import keep_day
 
 MOST_COLUMNS = 30
 MOST_FULL_NAMES = 9  # With more columns, the names lose the endings that they share.
@@ -166,14 +167,15 @@ def count_progress(request: PageRequest, place: Placement, rules: PackRules, mon
     return MonthProgress(request, month, count_parts(find_viewer(request), place, month), rules, office, units)
 
 
-def describe_lights(place: Placement, on: date) -> list[tuple[str, int, str]]:
+def describe_lights(request: PageRequest, place: Placement) -> list[tuple[str, int, str]]:
     """Return each colour, how many organisations at and below a place are shown with it, and their list's address."""
+    on = request.on
     seen = queries.find_published_day(on)
     counts = Counter(line.light for line in queries.calculate_lights([place.path], seen).values())
     _children, total = _survey(place.organization_id, place.path, on, seen)
     counts[Light.GREEN] += total - counts.total()  # those without duties
     listed = f"/organizations/?street={quote(place.organization.code)}&light="
-    return [(light.value, counts[light], listed + light.value) for light in Light]
+    return [(light.value, counts[light], listed + light.value + keep_day(request, "&")) for light in Light]
 
 
 def shorten_names(names: Sequence[str]) -> list[str]:
