@@ -15,14 +15,9 @@ def draw_slip_code(address: str, code: str) -> str:
     return address and draw_qr_code(f"{address}#{code}", fluid=True)
 
 
-def render_slips(
-    request: PageRequest, title: str, codes: Sequence[str], back: str, labels: Sequence[str] = ()
-) -> HttpResponse:
-    """Render the slips of a ballot, which cannot be shown again; slips without `labels` are all alike."""
+def render_slips(request: PageRequest, title: str, codes: Sequence[str], back: str) -> HttpResponse:
+    """Render the slips of a ballot, which cannot be shown again, and are all alike."""
     address = find_phone_address(request, reverse("ballots:code"))
-    slips = [
-        (label, code, draw_slip_code(address, code))
-        for label, code in zip(labels or [""] * len(codes), codes, strict=True)
-    ]
+    slips = [("", code, draw_slip_code(address, code)) for code in codes]
     context = {"subject": title, "slips": slips, "address": address, "back": back}
     return render_unstored(request, "ballots/slips.html", context)

@@ -46,6 +46,6 @@ def build_table_url(query: Query) -> str:
     return f"{TABLE_PATH}?{urlencode(query.list_parameters())}"
 
 
-def build_rows_url(place: Placement, number: Number, term: Term | None = None) -> str:
+def build_rows_url(place: Placement, number: Number) -> str:
     """Build one address as `RowAddresses` does. `place` is that of the calculation, whatever the number's area."""
-    return RowAddresses(place).build(number, term)
+    return RowAddresses(place).build(number)

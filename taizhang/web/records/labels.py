@@ -157,15 +157,6 @@ def due(duty: Duty, pack: PackFile | None, on: date) -> dict[str, str]:
     return {"when": label, "state": "soon" if duty.warn_on <= on else "open"}
 
 
-def months(first: date, last: date) -> str:
-    """Format a range of days: by a period's own name when it is one."""
-    for code in (f"{first.year}", f"{first.year}-M{first.month:02d}"):
-        period = Period.parse(code)
-        if (period.first, period.last) == (first, last):
-            return format_period(code)
-    return f"{_day(first)} – {_day(last)}"
-
-
 def _day(day: date) -> str:
     from taizhang.web.ui.formats import format_day as written
 

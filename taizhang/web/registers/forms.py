@@ -11,7 +11,6 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words, join_sentences
 from taizhang.domain.orgs.fields import LONGEST_REASON as LONGEST_REVEAL_REASON
-from taizhang.domain.registers.actions.entries import LONGEST_REASON
 from taizhang.domain.registers.actions.steps import NOTE
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, REFERENCES, FieldDefinition
@@ -230,12 +229,6 @@ class LogForm(ValuesForm):
     def is_wanted(self, name: str) -> bool:
         """Return whether a single row needs a field; rows that are pasted bring their own."""
         return name == "on" or self.definition.fields[name].required
-
-
-class ReasonForm(forms.Form):
-    """Why something is taken back."""
-
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
 
 
 class FileForm(forms.Form):

@@ -210,14 +210,14 @@ def parse_path(path: str) -> list[str | int]:
     return found
 
 
-def value_at(content: Content, path: str, otherwise: Any = None) -> Any:
-    """Return the value at a path."""
+def value_at(content: Content, path: str) -> Any:
+    """Return the value at a path; None if there is none."""
     found: Any = content
     for step in parse_path(path):
         try:
             found = found[step]
         except (KeyError, IndexError, TypeError):
-            return otherwise
+            return None
     return found
 
 

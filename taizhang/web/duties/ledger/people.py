@@ -92,7 +92,7 @@ def _ledger(request: PageRequest, person: Person, *, own: bool) -> HttpResponseB
         attendances = attendances.filter(activity__recorded_at__lt=end_of_day(request.on))
     running = request.today.year
     years = [{"label": str(n), "url": f"?year={n}", "current": n == year.first.year} for n in _years(running)]
-    context: dict[str, Any] = {"person": person, "own": own, "year": year.first.year, "words": labels, "years": years}
+    context: dict[str, Any] = {"person": person, "own": own, "words": labels, "years": years}
     context |= {"present": _count_attendances(attendances), **_points(request, person, year.year)}
     listing = Listing(
         gettext("My ledger") if own else f"{person.name} · {gettext('Ledger')}",

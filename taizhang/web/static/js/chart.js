@@ -44,8 +44,6 @@ const theme = () => ({
   timeAxis: axis(),
   line: { symbolSize: 7, lineStyle: { width: 2.5 } },
   bar: { barMaxWidth: 22, itemStyle: { borderRadius: [3, 3, 0, 0] }, label: { color: token("ink") } },
-  visualMap: { textStyle: { color: token("muted") }, inRange: { color: [token("bar-rest"), token("bar")] } },
-  geo: { itemStyle: { areaColor: token("bar-rest"), borderColor: token("card") }, label: { color: token("ink") } },
 });
 
 // "@done" and its like in an option name one of our tokens.
@@ -60,10 +58,6 @@ export async function enhance(figure) {
   const echarts = await load(figure.dataset.library);
   const source = JSON.parse(figure.querySelector("script").textContent);
   const canvas = figure.querySelector(".tz-chart-canvas");
-  if (figure.dataset.map) {
-    const shapes = await (await fetch(figure.dataset.mapUrl)).json();
-    echarts.registerMap(figure.dataset.map, shapes);
-  }
   canvas.hidden = false;
   figure.querySelector(".tz-chart-table")?.removeAttribute("open");
   let drawing = null;
