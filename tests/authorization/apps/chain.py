@@ -27,6 +27,7 @@ rows("records.write", "duties:closing", "duties:reopening", "duties:explanation"
 rows("duties.waive", "duties:explanation_answer", "duties:waiver", "duties:withdrawal", keys=nouns.duty)
 
 rows("records.view", "ledger:ledger", "ledger:workbook", "ledger:not_applicable")
+rows("records.view", *(f"ledger:ledger?view={view}" for view in ("grid", "duties", "records")))
 rows("records.view", "ledger:organization", keys=nouns.code)
 rows("records.view", "ledger:person", keys=nouns.person)
 rows("records.write", "records:new", query=lambda at: f"?organization={at.code}")
@@ -34,7 +35,7 @@ rows("records.write", "records:preview", query=lambda at: f"?organization={at.co
 rows("records.write", "records:drafts")
 rows("records.write", "records:draft", body=lambda at: {"organization": at.code, "title": "草稿"}, keys=nouns.draft)
 rows("nobody", "records:draft_removal", "records:draft_restoration", keys=nouns.draft)  # of another person
-rows("records.view", "records:record", "records:print", keys=nouns.activity)
+rows("records.view", "records:record", keys=nouns.activity)
 rows("records.view", "records:file", keys=nouns.evidence)
 rows("records.write", "records:revision", "records:withdrawal", keys=nouns.activity)
 
