@@ -6,7 +6,7 @@ period: month
 valid_from: 2018-01-01
 title: {zh: 月度考核办法, en: Monthly assessment scheme (default)}
 note:
-  zh: 按制度清单中各项制度的权重计分，逾期补录或补开的减半计分，到会率偏低的扣分。各项标准和等次线是建议，由主管部门确定。
+  zh: 按制度清单中各项制度的权重计分，逾期补录或超过宽限期补开的减半计分，到会率偏低的扣分。各项标准和等次线是建议，由主管部门确定。
   en: >-
     The requirements count by the weights of the rule pack. A late entry earns half, and low attendance costs points. The
     standards and the lines of the grades are proposals.
@@ -27,7 +27,7 @@ trees:
       adjusted:
         code: ledger
         name: {zh: 台账, en: Ledger}
-        clause: 按制度清单权重计分，不适用的不计；逾期补录或补开的减半计分，记录存疑的经复核确认后计分
+        clause: 按制度清单权重计分，不适用的不计；逾期补录或超过宽限期补开的减半计分，记录存疑的经复核确认后计分
         institutions: pack
         late: 50
       deductions:
@@ -48,7 +48,7 @@ committees:
     - weight: 70
       code: below
       name: {zh: 下级党组织任务完成, en: Duties met by the organisations below}
-      clause: 下级各党组织应完成任务的完成比例；逾期补录或补开的减半计分，记录存疑的经复核确认后计分
+      clause: 下级各党组织应完成任务的完成比例；逾期补录或超过宽限期补开的减半计分，记录存疑的经复核确认后计分
       read: rate
       measure: duties_below
       late: 50

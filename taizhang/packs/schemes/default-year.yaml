@@ -34,7 +34,7 @@ parts:
   ledger:
     code: ledger
     name: {zh: 台账, en: Ledger}
-    clause: 按制度清单权重计分，不适用的不计；逾期补录或补开的减半计分，记录存疑的经复核确认后计分
+    clause: 按制度清单权重计分，不适用的不计；逾期补录或超过宽限期补开的减半计分，记录存疑的经复核确认后计分
     institutions: pack
     late: 50
   committee:
@@ -45,7 +45,7 @@ parts:
       - weight: 60
         code: below
         name: {zh: 下级党组织任务完成, en: Duties met by the organisations below}
-        clause: 下级各党组织应完成任务的完成比例；逾期补录或补开的减半计分，记录存疑的经复核确认后计分
+        clause: 下级各党组织应完成任务的完成比例；逾期补录或超过宽限期补开的减半计分，记录存疑的经复核确认后计分
         read: rate
         measure: duties_below
         late: 50

@@ -24,7 +24,7 @@ class Table(dict):
 def test_late_and_doubted_duties_are_named_with_their_credit():
     score = evaluate(DUTIES, Table({"duty:L05": (5, 6), "duty:L05:shown": (4, 6), "duty:L05:recorded": (2, 6)}), YEAR)
     assert summarize(score, "zh") == (
-        "得50.00分：应完成6项，已完成5项；逾期补录或补开的2项按50%计；记录存疑的1项未经复核确认，不计分。"
+        "得50.00分：应完成6项，已完成5项；逾期补录或超过宽限期补开的2项按50%计；记录存疑的1项未经复核确认，不计分。"
     )
     assert "2 recorded or held too late, at 50%" in sentence(score, "en")
 

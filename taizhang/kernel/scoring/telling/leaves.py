@@ -96,7 +96,8 @@ def describe_credit(node: ByRate, score: Score) -> Iterator[Texts]:
         return
     met, plausible, recorded = (measure.numerator if measure else 0 for measure in score.read)
     if late := plausible - recorded:
-        yield f"逾期补录或补开的{late}项按{node.late}%计", f"{late} recorded or held too late, at {node.late}%"
+        chinese = f"逾期补录或超过宽限期补开的{late}项按{node.late}%计"
+        yield chinese, f"{late} recorded or held too late, at {node.late}%"
     if doubted := met - plausible:
         yield f"记录存疑的{doubted}项未经复核确认，不计分", f"nothing for {doubted} with an unconfirmed doubtful record"
 
