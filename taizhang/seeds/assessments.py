@@ -28,7 +28,7 @@ from taizhang.domain.assessments.actions.review_reports import (
     find_voting_seat,
     submit_self_report,
 )
-from taizhang.domain.assessments.actions.schemes import DEFAULT_SCHEMES, publish_scheme
+from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.models import Assessment, Mark, ReviewGrade, ReviewMeeting
 from taizhang.domain.assessments.schemefile.file import from_content, load_scheme
 from taizhang.domain.duties.packs import find_pack
@@ -94,7 +94,7 @@ BALLOTS = (
 
 def publish_all(*, by: Actor) -> None:
     """Publish the scheme of a month, of a quarter and of a year."""
-    for name in DEFAULT_SCHEMES:
+    for name in QUOTES:
         shipped: dict[str, Any] = dict(load_scheme(SCHEMES / f"{name}.yaml", rules=find_pack).content)
         documents = {"article": ARTICLE, **shipped["documents"]}
         source = {"document": "article", "quote": QUOTES[name]}

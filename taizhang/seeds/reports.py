@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time, timedelta
 from functools import partial
-from itertools import groupby, islice, zip_longest
+from itertools import groupby, islice
 from random import Random
 from typing import NamedTuple
 
@@ -81,7 +81,7 @@ def list_stages(beside_january: Sequence[Step]) -> Iterator[Stage]:
     So these are written beside the bulletins. `beside_january` precedes the first requirement, which it could end.
     """
     months = _list_months(Organization.objects.get(code="410103"))
-    for documents, following in zip_longest(months, months[1:], fillvalue=[]):
+    for documents, following in zip(months, [*months[1:], []], strict=True):
         # The next reports read those at the start of this month, and its key items.
         cut = 1 + max(place for place, document in enumerate(documents) if document.kind in OPENING_KINDS)
         yield [_list_in_turn(documents[:cut])]
