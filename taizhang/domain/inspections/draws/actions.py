@@ -53,9 +53,9 @@ def run_draw(*, draw: Draw, public: str, by: Actor) -> DrawResult:
     public = require_text("public", public)
     round = lock_round(draw.round)
     draw = Draw.objects.select_related("round__plan__organization").get(pk=draw.pk)
-    drawn: DrawResult | None = draw.drawn
-    if drawn is not None:
-        return require_same(drawn, {"public": public}, refusal=_already_drawn_error(drawn))
+    earlier: DrawResult | None = draw.drawn
+    if earlier is not None:
+        return require_same(earlier, {"public": public}, refusal=_already_drawn_error(earlier))
     _require_latest(draw)
     _require_time(draw, by)
     if round.last_on < by.on:
