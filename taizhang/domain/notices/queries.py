@@ -5,12 +5,12 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Exists, OuterRef
+from django.db.models import Count, Exists, OuterRef, Q, QuerySet
 from django.utils import translation
 from django.utils.formats import date_format
 from django.utils.translation import gettext
 
-from taizhang.core.statements import prepare_all
+from taizhang.core.statements import prepare, prepare_all
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.notices.models.notice import Notice, NoticeQuerySet
@@ -21,6 +21,16 @@ from taizhang.kernel.errors import N_, Refused, Word
 def count_unread(person_id: UUID) -> int:
     """Count the notices that a person has not opened."""
     return prepare_all(Notice).then(NoticeQuerySet.of, person_id).then(NoticeQuerySet.unread).count()
+
+
+def count_unread_by_kind(person_id: UUID) -> dict[str, int]:
+    """Count them for each kind of which the person has any notice, opened or not."""
+    return dict(prepare(_select_unread_by_kind, person_id).fetch_tuples())
+
+
+def _select_unread_by_kind(person_id: UUID) -> QuerySet[Any, Any]:
+    kinds = Notice.objects.of(person_id).order_by().values("kind")
+    return kinds.annotate(unread=Count("pk", filter=Q(read_at=None))).values_list("kind", "unread")
 
 
 def open_notice(*, key: UUID, person_id: UUID, now: datetime) -> Notice:

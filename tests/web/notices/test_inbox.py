@@ -34,6 +34,14 @@ def test_an_empty_inbox_says_so(secretary):
     assert "暂无消息" in text_of(secretary.get(LIST))
 
 
+def test_the_filter_offers_only_the_kinds_that_one_has_received_or_chosen(secretary):
+    told(secretary)
+    page = text_of(secretary.get(LIST))
+    assert '<option value="waived"' in page
+    assert '<option value="returned"' not in page
+    assert '<option value="returned" selected' in text_of(secretary.get(f"{LIST}&kind=returned"))
+
+
 def test_one_sees_ones_own_lines_only(secretary, sign_in):
     told(secretary)
     other = sign_in(Role.LEADER, name="shan")

@@ -11,10 +11,11 @@ from django.utils.dateparse import parse_datetime
 from django.utils.translation import ngettext
 
 from taizhang.core.statements import prepare_all
+from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.notices.models.notice import NoticeQuerySet
 from taizhang.domain.notices.queries import (
-    count_unread,
+    count_unread_by_kind,
     find_kind_name,
     mark_all_read,
     mark_unread,
@@ -35,8 +36,11 @@ MOST_LATEST = 8
 def message_list(request: PageRequest) -> HttpResponseBase:
     """List the user's own notices, newest first; read ones too, as long as they are kept."""
     rows = prepare_all(Notice).then(NoticeQuerySet.of, request.account.person_id)
-    context = {"unread": count_unread(request.account.person_id)}
-    return render_list(request, INBOX_LISTING, InboxFilter.from_query(request.GET), rows, context=context)
+    chosen = InboxFilter.from_query(request.GET)
+    unread = count_unread_by_kind(request.account.person_id)
+    kinds = [(kind.value, find_kind_name(kind)) for kind in Kind if kind.value in unread or kind is chosen.kind]
+    context = {"unread": sum(unread.values())}
+    return render_list(request, INBOX_LISTING, chosen, rows, options={"kind": kinds}, context=context)
 
 
 def list_latest_messages(request: PageRequest, listed: Collection[str]) -> list[tuple[Notice, str]]:
