@@ -1,4 +1,4 @@
-"""The shortcuts of the pages' environment give exactly the output of Jinja's own."""
+"""The shortcuts of the pages' environment give exactly the output of Jinja's own, apart from indentation."""
 
 from functools import partial
 
@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy
 from jinja2 import Environment, pass_context, pass_environment, pass_eval_context
 from markupsafe import Markup
 
+from taizhang.web.ui.indentation import WithoutIndentation
 from taizhang.web.ui.template_runtime import PageEnvironment
 
 VALUES = (
@@ -42,3 +43,9 @@ def test_a_template_is_rendered_and_escaped_as_by_jinja(source):
     original = Environment(autoescape=True).from_string(source, FUNCTIONS)
     for value in VALUES:
         assert shortened.render(value=value) == original.render(value=value)
+
+
+def test_indentation_is_left_out_but_words_stay_apart_and_values_stay_whole():
+    environment = Environment(autoescape=True, trim_blocks=True, lstrip_blocks=True, extensions=[WithoutIndentation])
+    source = "<p>\n\n    one{% if true %}\n    two {{ value }}{% endif %}</p>"
+    assert environment.from_string(source).render(value="a\n\n  b") == "<p>\none two a\n\n  b</p>"

@@ -37,6 +37,7 @@ from taizhang.web.ui.formats import (
     translate_label,
 )
 from taizhang.web.ui.forms import list_errors
+from taizhang.web.ui.indentation import WithoutIndentation
 from taizhang.web.ui.lists.filter_bar import arrange_filter
 from taizhang.web.ui.lists.layout import Layout
 from taizhang.web.ui.lists.names import name_organization
@@ -87,7 +88,7 @@ def organization_options(places: PlacementQuerySet | Statement, chosen: str = ""
 def environment(**options: Any) -> Environment:
     """Create the environment of Django's Jinja2 backend for every page."""
     options = DEFAULT_OPTIONS | options
-    extensions = [*options.pop("extensions", ()), "jinja2.ext.i18n", "jinja2.ext.do"]
+    extensions = [*options.pop("extensions", ()), "jinja2.ext.i18n", "jinja2.ext.do", WithoutIndentation]
     env = PageEnvironment(autoescape=options.pop("autoescape", True), extensions=extensions, **options)
     env.policies["ext.i18n.trimmed"] = True
     env.install_gettext_translations(translation, newstyle=True)  # type: ignore[attr-defined]
