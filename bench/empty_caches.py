@@ -1,6 +1,6 @@
 """Find the slowest pages of a commit with empty caches, with as few requests as that takes."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from statistics import median
 
 from bench.district_folders import TIMES
@@ -14,25 +14,35 @@ CANDIDATES = 30  # the slowest pages of the demo, which are opened in the large 
 REPEATS = 3
 LISTED = 8
 
+Pages = Mapping[str, Page]
 Times = dict[str, float]  # ms, by the name of a page
 
 
-def measure(small: Site, large: Site, pages: Mapping[str, Page]) -> list[Times]:
-    """Time all pages in the demo district, and the slowest of them in the large one."""
+def measure(commits: Sequence[tuple[Site, Site]], pages: Sequence[Pages]) -> list[list[Times]]:
+    """Time all pages of each commit in its demo district, and the slowest of them in its large one."""
+    small, large = zip(*commits, strict=True)
     in_demo = time_slowest(small, pages)
-    return [in_demo, time_slowest(large, {name: pages[name] for name in _rank(in_demo)[:CANDIDATES]})]
+    candidates = [
+        {name: own[name] for name in _rank(times)[:CANDIDATES]} for own, times in zip(pages, in_demo, strict=True)
+    ]
+    return [list(sizes) for sizes in zip(in_demo, time_slowest(large, candidates), strict=True)]
 
 
-def time_slowest(site: Site, pages: Mapping[str, Page]) -> Times:
-    """Open each page once. Then repeat the slowest until that is a page whose time is a median.
+def time_slowest(sites: Sequence[Site], pages: Sequence[Pages]) -> list[Times]:
+    """Open each page once. Then repeat each site's slowest, until that is a page whose time is a median.
 
-    A single visit may also have loaded code and templates, or met a busy moment of the machine.
+    A single visit may also have loaded code and templates, or read from the disk. The repetitions alternate between the
+    sites, so that a slow phase of the machine meets them all.
     """
-    times = {name: site.ask("first", *page) for name, page in pages.items()}
-    repeated = set[str]()
-    while (name := _rank(times)[0]) not in repeated:
-        times[name] = median([times[name], *(site.ask("first", *pages[name]) for _round in range(REPEATS - 1))])
-        repeated.add(name)
+    times = [{name: site.ask("first", *own[name]) for name in own} for site, own in zip(sites, pages, strict=True)]
+    repeated = set[tuple[int, str]]()
+    while not repeated.issuperset(slowest := [(number, _rank(own)[0]) for number, own in enumerate(times)]):
+        rounds = [
+            [sites[number].ask("first", *pages[number][name]) for number, name in slowest] for _round in range(REPEATS)
+        ]
+        for (number, name), visits in zip(slowest, zip(*rounds, strict=True), strict=True):
+            times[number][name] = median(visits)
+        repeated.update(slowest)
     return times
 
 

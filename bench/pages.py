@@ -63,13 +63,16 @@ Sight = dict[str, tuple[Seen, Seen]]
 def run() -> list[Figure]:
     """Time the pages with empty caches. Then, unless only that is wanted, time all of them again and again."""
     kept = Path(os.environ["TAIZHANG_KEPT"])
-    ours = folders(kept)
     commit = os.environ.get("BENCH_AGAINST", "")
-    earlier = _visit_earlier(kept, commit) if commit else []
-    small, large = map(Site, ours)
+    small, large = map(Site, folders(kept))
     with closing(small), closing(large):
         found: dict[str, Page] = small.ask("pages")
-        cold = list(empty_caches.list_figures(empty_caches.measure(small, large, found), commit, earlier))
+        if commit:
+            ours, earlier = _measure_beside_earlier(kept, commit, (small, large), found)
+        else:
+            [ours] = empty_caches.measure([(small, large)], [found])
+            earlier = []
+        cold = list(empty_caches.list_figures(ours, commit, earlier))
         if os.environ.get("BENCH_COLD"):
             return cold
         whole = {name: page for name, page in found.items() if not page[1].startswith(PART)}
@@ -77,11 +80,13 @@ def run() -> list[Figure]:
         return [*_each(seen), *_all(seen), *cold, measure_thirty(small), *_machine(seen)]
 
 
-def _visit_earlier(kept: Path, commit: str) -> list[empty_caches.Times]:
-    """Time the pages of an earlier commit, whose own timer finds them at their addresses."""
+def _measure_beside_earlier(
+    kept: Path, commit: str, ours: tuple[Site, Site], pages: dict[str, Page]
+) -> list[list[empty_caches.Times]]:
+    """Time our pages and those of an earlier commit, whose own timer finds them at their addresses."""
     small, large = start_sites(kept, commit)
     with closing(small), closing(large):
-        return empty_caches.measure(small, large, small.ask("pages"))
+        return empty_caches.measure([ours, (small, large)], [pages, small.ask("pages")])
 
 
 def _visit_often(small: Site, large: Site, found: dict[str, Page]) -> Sight:

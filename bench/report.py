@@ -55,7 +55,8 @@ SECTIONS = {
         "The benchmark requests every page up to 20 times, one request at a time and without a network. It does so in "
         "the demo district and in a large district that holds ten copies of it. The pages are timed with their counts "
         "cached, and also with empty caches, as after a change. For the latter, the parts that a page fetches later "
-        "count as pages, the large district gets the demo's 30 slowest, and the slowest is repeated for a median.",
+        "count as pages, the large district gets the demo's 30 slowest, and the slowest is repeated for a median, "
+        "in turn with that of an earlier commit.",
     ),
     "dues": Section(
         "Five years of dues",

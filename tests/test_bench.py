@@ -207,14 +207,19 @@ def test_a_page_is_judged_by_its_time_queries_and_304():
 
 
 def test_only_the_slowest_pages_are_repeated_until_the_slowest_time_is_a_median():
-    visits = {"/once/": [900, 100, 120], "/slow/": [600, 700, 650], "/fast/": [300]}
+    visits = {"/once/": [900, 100, 120, 130], "/slow/": [600, 700, 650, 640], "/fast/": [300], "/old/": [1300] * 7}
+    asked = []
 
     class Site:
         def ask(self, _verb: str, _username: str, address: str) -> float:
+            asked.append(address)
             return visits[address].pop(0)
 
-    times = empty_caches.time_slowest(Site(), {address: ("", address) for address in visits})
+    pages = [{address: ("", address) for address in own} for own in (("/once/", "/slow/", "/fast/"), ("/old/",))]
+    times, earlier = empty_caches.time_slowest([Site(), Site()], pages)
     assert times == {"/once/": 120, "/slow/": 650, "/fast/": 300}
+    assert earlier == {"/old/": 1300}
+    assert asked[-6:] == ["/slow/", "/old/"] * 3
     figures = empty_caches.list_figures([times, {"wall": 1900}], "c56e496f", [{"home": 1300}, {"hours": 3610}])
     assert [(figure.value, figure.missed) for figure in figures] == [
         (650, True),
