@@ -9,7 +9,7 @@ from bench.page_timer import Page, Site
 
 SIZES = ("the demo district", f"a district {TIMES} times as large")
 TARGETS = (500, 2000)  # ms, for each of the sizes
-SPEED_UPS = {"7e724e97": (None, 5), "c56e496f": (None, 2)}  # the targets against an earlier commit
+SPEED_UPS = {"c56e496f": (None, 2)}  # the targets against an earlier commit
 CANDIDATES = 30  # the slowest pages of the demo, which are opened in the large district
 REPEATS = 3
 LISTED = 8

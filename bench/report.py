@@ -206,8 +206,8 @@ SEPARATE_RUNS = "The two products were measured in separate runs, so a small dif
 NO_REASON = "The cause has not been examined yet."
 SLOW_PHASE = "The miss is within the variation of the machine. It has not been profiled."
 FLAT_PROFILE = (
-    "No single cost dominates: PostgreSQL takes a quarter of the processor time, and the rest is spread over building "
-    "and sending queries, views and templates."
+    "No single cost dominates: PostgreSQL takes under a third of the processor time, and the rest is spread over "
+    "building and sending queries, views and templates."
 )
 COLD_COUNTS = "With empty caches, a page builds the SQL of each of its counts in Python, and then reads the whole year."
 OLD_VISIT = "The recount of a visit of the first year searches the audit trail backwards for its day."
@@ -216,10 +216,23 @@ ALL_PAYMENTS = (
     "A credit of any year settles an open month, and no totals are stored. The database needs about 0.8 s, most of it "
     "to add up 1.4 million payments, and Python about 0.7 s for 23,000 accounts."
 )
+DEMO_WORK = (
+    "Building the demo through the product's actions takes about 150 s of processor time, which two cores share. "
+    "The largest single item is 6 s for inserting the points."
+)
+YEAR_OF_DUTIES = (
+    "No totals are stored, so the database finds the state of each of the year's 310,000 duties. About ten pages do "
+    "that or read all members, and each takes about 2 s."
+)
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
     "Time until the sign-in page opens": "The miss is within the variation of the machine.",
-    "Time until the demo is complete": (
-        "The reports are written one after another, because each takes over the deadlines of earlier ones."
+    "Time until the demo is complete": DEMO_WORK,
+    "Time until the demo is complete: ratio over commit c56e496f": (
+        f"{DEMO_WORK} That commit took about as long, but drafted its reports without searching for conclusions."
+    ),
+    "Time to build the archive: ratio over commit c56e496f": (
+        "Both commits use both cores. Typesetting the PDF files takes about a third of the time, and the rest is "
+        "spread over reading and composing 4,800 files."
     ),
     "The same, as a multiple of the hand-written SQL": (
         "The catalogue also finds where each row stood in the tree, and counts missing details and waiting records."
@@ -242,9 +255,15 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Requests a second at saturation: ratio over commit c56e496f": (
         f"{FLAT_PROFILE} The overview and the insights of an office count more than the pages of that commit did."
     ),
-    "Processor time of a secretary's home page: ratio over commit c56e496f": FLAT_PROFILE,
-    "Processor time of a secretary's list of people: ratio over commit c56e496f": FLAT_PROFILE,
-    "Processor time of a secretary's record form: ratio over commit c56e496f": FLAT_PROFILE,
+    "Processor time of a secretary's home page: ratio over commit c56e496f": (
+        "A first visit reads the to-do list from about twenty sources, the branch's year, and next month's duties."
+    ),
+    "Processor time of a secretary's list of people: ratio over commit c56e496f": (
+        "Each row has a member's attendance, talks, dues and study hours, which are read again after any record."
+    ),
+    "Processor time of a secretary's record form: ratio over commit c56e496f": (
+        "The redirect that gives a draft its address takes a fifth, and the form's templates about half."
+    ),
     "Bytes of a mean page on the wire: ratio over commit c56e496f": (
         "Every page repeats its headers, its menus and the addresses of all scripts, which compress less than its rows."
     ),
@@ -257,16 +276,12 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Pages that run more SQL queries in the large district than in the demo district": (
         "These are a new table of a report, the page of an organisation, and two that merge or withdraw a person."
     ),
-    "Slowest response with empty caches in the demo district": (
-        "The wall and the home pages count the whole year, and a first request also compiles templates."
-    ),
-    "Slowest response with empty caches in a district 10 times as large": (
-        f"{COLD_COUNTS} The page of study hours takes as long."
-    ),
+    "Slowest response with empty caches in the demo district": "The answer to a published form fills the whole form.",
+    "Slowest response with empty caches in a district 10 times as large": YEAR_OF_DUTIES,
     "Total processor time of 30 common pages, each at its best of nine requests, without the database": SLOW_PHASE,
     "Time to recalculate the totals of 100,000 entries after a change": SLOW_PHASE,
-    "Speed-up of the slowest response with empty caches in a district 10 times as large over commit 7e724e97": (
-        f"{COLD_COUNTS} That commit's wall had no programme."
+    "Speed-up of the slowest response with empty caches in a district 10 times as large over commit c56e496f": (
+        f"{YEAR_OF_DUTIES} The slowest is the insight above a table, which that commit did not have."
     ),
     "With empty caches: collection rate and arrears of the fifth year": ALL_PAYMENTS,
     "With empty caches: members in arrears in the fifth year": ALL_PAYMENTS,
