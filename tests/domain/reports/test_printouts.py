@@ -10,7 +10,7 @@ from taizhang.domain.orgs.models import Membership
 from taizhang.domain.orgs.models.person import Ground
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.entry import Absence
+from taizhang.domain.records.entry import Absence, BallotEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reports.documents import compose_printout, find_kinds, list_kinds
 from taizhang.domain.reports.fields.scope import Subject
@@ -89,6 +89,14 @@ def test_whoever_need_not_come_is_on_no_leave_in_minutes_which_give_the_reasons(
         "请假": (f"{away.name}（生病）",), "缺席": (absent.name,), "可不参加": (exempted.name,),
         "流动党员": (floating.name,)
     }  # fmt: skip
+
+
+def test_minutes_name_the_guests_and_count_the_spoilt_papers(branch):
+    ballot = BallotEntry(question="选举支部书记", yes=7, spoilt=2, secret=True)
+    branch.record = branch.approved("L01", title="党员大会", guest_names=["居民代表5人"], ballots=(ballot,))
+    document = printed(branch, "minutes")
+    assert {roll.label: roll.names for roll in document.rolls}["列席"] == ("居民代表5人",)
+    assert "（废票、未投票2张）" in "".join(list_texts(document))
 
 
 def test_the_roster_names_everybody_and_no_number_of_theirs(branch):

@@ -241,8 +241,7 @@ def test_a_spoilt_paper_is_no_abstention_and_is_shown(signed_in, cast):
     assert client.post(NEW, sent).status_code == 303
     ballot = Activity.objects.get(pk=sent["id"]).ballots.get()
     assert (ballot.present, ballot.yes, ballot.abstain, ballot.spoilt) == (9, 7, 0, 2)
-    for way in ("", "print/"):
-        assert "废票、未投2" in client.get(f"/records/{sent['id']}/{way}").content.decode()
+    assert "废票、未投2" in client.get(f"/records/{sent['id']}/").content.decode()
     assert 'name="ballot-0-spoilt" value="2"' in client.get(f"/records/{sent['id']}/revision/").content.decode()
 
 

@@ -30,9 +30,8 @@ def test_a_talk_starts_from_nobody_and_is_told_as_a_talk_everywhere(signed_in, c
     assert refused.status_code == 422 and "至少须有两人" in refused.content.decode()
     sent = typed(institutions=["L08"], **{"named-L08": two})
     assert client.post(NEW, sent).status_code == 303
-    for way in ("", "print/"):
-        told = client.get(f"/records/{sent['id']}/{way}").content.decode()
-        assert "谈话人员" in told and "应到" not in told.partition("<main")[2]
+    told = client.get(f"/records/{sent['id']}/").content.decode()
+    assert "谈话人员" in told and "应到" not in told.partition("<main")[2]
     again = client.get(f"/records/{sent['id']}/revision/").content.decode()
     assert len(re.findall(r'name="named-L08" value="[^"]+" id="[^"]+" checked', again)) == 2
 

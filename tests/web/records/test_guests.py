@@ -19,15 +19,14 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 GUESTS = "张华（街道党工委书记）\n居民代表5人\n\n  张华（街道党工委书记）"
 
 
-def test_guests_are_shown_and_printed_and_count_nowhere(signed_in, cast):
+def test_guests_are_shown_and_count_nowhere(signed_in, cast):
     sent = typed(guest_names=GUESTS)
     signed_in("secretary").post(NEW, sent)
     activity = Activity.objects.get(pk=sent["id"])
     assert activity.guest_names == ["张华（街道党工委书记）", "居民代表5人"]
     assert (activity.expected, activity.present, activity.attended) == (9, 9, 9)
-    for page in ("", "print/"):
-        shown = signed_in("secretary").get(f"/records/{activity.pk}/{page}").content.decode()
-        assert "列席人员" in shown and "居民代表5人" in shown
+    shown = signed_in("secretary").get(f"/records/{activity.pk}/").content.decode()
+    assert "列席人员" in shown and "居民代表5人" in shown
 
 
 def test_guests_stay_through_a_draft_and_a_revision(signed_in, cast):
