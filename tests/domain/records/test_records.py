@@ -258,4 +258,4 @@ def test_the_number_of_queries_does_not_follow_the_number_of_people(django_asser
             submit_record(entry=entry, by=branch.recorder)
 
 
-SUBMIT_QUERIES = 23
+SUBMIT_QUERIES = 20

@@ -79,4 +79,4 @@ def test_the_number_of_queries_does_not_follow_the_number_of_records(branches, d
             submit_records(entries=books(some), by=branches[0].reviewer)
 
 
-MANY_QUERIES = 22
+MANY_QUERIES = 19
