@@ -36,6 +36,8 @@ def serve(page: Page, posts: Callable[[Route], None] | None = None) -> None:
         path = urlsplit(route.request.url).path
         if route.request.method == "POST":
             posts(route) if posts else route.fulfill(status=204)
+        elif path == "/search/suggestions/":  # The palette asks for its examples when it opens.
+            route.fulfill(status=204)
         elif path.startswith("/static/"):
             file = Path(str(finders.find(path.removeprefix("/static/"))))
             route.fulfill(body=file.read_bytes(), content_type=mimetypes.guess_type(file.name)[0] or "text/plain")
