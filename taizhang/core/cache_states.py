@@ -38,15 +38,13 @@ SELECT jsonb_object_agg(name, state) FROM (
 ) states (name, state)
 """  # noqa: S608  # constants
 # An organisation counts for every place that it has ever had, since its past stays with its former office.
-# The array makes PostgreSQL find the children by index. With a join, it would read all places of the district.
 _SUBTREE_STATE = f"""
 SELECT number || ' ' || hash FROM audit_auditentry
 WHERE mod(number, %s) = 0 OR {_CHANGES_FACTS} AND (
     {_IS_GENERAL} OR organization_id IN (
         WITH RECURSIVE subtree (id) AS (
             SELECT id FROM orgs_organization WHERE label = %s
-            UNION SELECT unnest(ARRAY(SELECT organization_id FROM orgs_placement WHERE parent_id = subtree.id))
-            FROM subtree
+            UNION SELECT place.organization_id FROM subtree JOIN orgs_placement place ON place.parent_id = subtree.id
         ) SELECT id FROM subtree
     )
 )

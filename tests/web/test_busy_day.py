@@ -13,6 +13,7 @@ from taizhang.core.cache import SUBTREE, cached, count_overview
 from taizhang.core.statements import execution
 from taizhang.core.statements.writing import find_writer
 from taizhang.domain.access import policy
+from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.models import Activity
@@ -119,6 +120,18 @@ def test_a_record_and_its_approval_outdate_only_the_counts_at_and_above_its_bran
     approve_records(submission_ids=[gathering(town).submission_id], by=actor(town.street_officer))
     assert list(map(count_records, paths)) == [1, 1, 1, 0, 0]
     assert counted == paths[:3]
+
+
+def test_a_record_outdates_the_counts_of_the_office_that_its_branch_has_left(town):
+    today = clock.today()
+    move_organization(
+        organization=town.first, under=town.unit, on=today, because="调整", by=actor(town.district_officer)
+    )
+    paths = [path_of(one) for one in (town.street, town.unit, town.second)]
+    before = list(map(cache_states.read_subtree_state, paths))
+    gathering(town)
+    after = list(map(cache_states.read_subtree_state, paths))
+    assert [old != new for old, new in zip(before, after, strict=True)] == [True, True, False]
 
 
 def test_any_other_action_outdates_every_subtree(town):
