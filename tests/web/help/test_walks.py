@@ -16,6 +16,11 @@ LEAF = re.compile(rb"/Type\s*/Page\b(?!s)")
 FONT = re.compile(rb"/BaseFont\s*/\w+\+([\w-]+)")
 
 
+def count_steps(screen):
+    """Return the number of steps of the running tour, which leaves out a step whose place is not on the page."""
+    return int(screen.locator("[data-tour-count]").inner_text().split("/")[1])
+
+
 @pytest.mark.parametrize("size", ["page", "phone"])
 def test_every_post_is_shown_at_least_three_places(served, live, size, request):
     screen: Page = request.getfixturevalue(size)
@@ -25,7 +30,7 @@ def test_every_post_is_shown_at_least_three_places(served, live, size, request):
         screen.locator("[data-tour-start]").click()
         expect(screen.locator("[data-tour-bar]")).to_be_visible()
         expect(screen.locator(".tz-tour-here")).to_have_count(1)
-        steps = int(screen.locator("[data-tour-count]").inner_text().split("/")[1])
+        steps = count_steps(screen)
         assert steps >= 3, post.code
         for _step in range(steps - 1):
             screen.locator("[data-tour-next]").click()
@@ -44,8 +49,10 @@ def test_the_tour_by_keyboard(served, live, page):
     expect(page.locator(".tz-tour-here")).to_have_count(0)
     assert not Tour.objects.exists()
     page.keyboard.press("Enter")
-    for _step in range(5):
+    steps = count_steps(page)
+    for _step in range(steps - 1):
         page.locator("[data-tour-next]").press("Enter")
+    expect(page.locator("[data-tour-count]")).to_have_text(f"{steps} / {steps}")
     with page.expect_response("**/ending/"):
         page.locator("[data-tour-next]").press("Enter")
     expect(page.locator("[data-tour]")).to_be_hidden()
