@@ -1,6 +1,6 @@
 # 党内统计年报: the tables of a year's return, with the checks that hold between their columns.
 # The parts of age, schooling and joining are those of the yearly bulletins that the Organisation Department of the
-# Central Committee publishes (《中国共产党党内统计公报》); which tables a return has: rules.md 1.11.
+# Central Committee publishes (《中国共产党党内统计公报》).
 # Schooling and occupation are the groups of code-lists.toml, and `unknown` is what is missing or in none of them.
 # A table counts members unless it says `of`. With `admitted` it is repeated for the newly admitted, under codes that
 # begin with new_. A `hidden` table is only in the workbook, out of sight after the others, for programs that read it.

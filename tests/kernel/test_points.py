@@ -5,7 +5,7 @@ from hypothesis import strategies as st
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Book, Entry, Kind, Rule, calculate_balance
 
-# After the member schemes of rules.md 2.2: base 60; 三会一课 3 each, at most 12; theme day 2 each, at most 8.
+# A typical scheme for members: base 60; 三会一课 3 each, at most 12; theme day 2 each, at most 8.
 BOOK = Book(
     rules=(
         Rule("base", Kind.BASE, amount=60, name_zh="基础分", name_en="base"),

@@ -48,7 +48,7 @@ class Sex(models.IntegerChoices):
 
 
 class Registration(models.TextChoices):
-    """党籍状态: the state of a person's membership in the register (rules.md 1.11).
+    """党籍状态: the state of a person's membership in the register.
 
     A person's column holds “suspended” or “expelled” only if the day is unknown, and then for all days. With a day,
     they are the `Ending` of a membership.

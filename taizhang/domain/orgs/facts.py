@@ -19,7 +19,7 @@ from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.domain.orgs.models.person import Registration, Standing
 from taizhang.domain.orgs.terms import build_term_years
 
-LEAST_COMMITTEE = 3  # a branch committee has three to five members, at most seven (rules.md 1.1)
+LEAST_COMMITTEE = 3  # A branch committee has three to five members, and at most seven.
 WITHOUT_VOTE = (Registration.SUSPENDED, Registration.EXPELLED)
 
 

@@ -51,7 +51,7 @@ def calculate_awards(pack: PackFile, source: PointSource) -> tuple[Award, ...]:
     """Calculate the points of one gathering: for the organisation, and for each person present who holds points.
 
     Each rule brings its points once, though several institutions of the gathering may share it. Members exempt on a
-    ground that the scheme does not count hold no points (class of member, rules.md 2.2).
+    ground that the scheme does not count hold no points.
     """
     return (*_of_organization(pack, source), *_of_people(pack, source))
 

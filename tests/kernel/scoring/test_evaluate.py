@@ -57,7 +57,7 @@ def mark(tree, period=Y2018, **given):
     return None if units is None else shown(units)
 
 
-# The weights of the nineteen institutions of the default pack (rules.md 1.14); they come to 100.
+# The weights of the nineteen institutions of the default pack; they come to 100.
 WEIGHTS = dict(
     zip((f"L{n:02d}" for n in range(1, 20)), (10, 8, 4, 6, 10, 6, 6, 4, 3, 3, 2, 8, 6, 5, 4, 5, 4, 3, 3), strict=True)
 )
@@ -222,7 +222,7 @@ def test_seventy_per_cent_of_what_is_left_and_thirty_of_the_review():
 
 
 def test_the_year_is_put_together_as_the_default_scheme_says():
-    """rules.md 2.4: 30 % mean of months, 40 % of quarters (ledger 60, visit 40), 30 % year-end, bonus at most 5."""
+    """30 % mean of months, 40 % of quarters (ledger 60, visit 40), 30 % year-end, bonus at most 5."""
     months = Mean("months", NAME, rate("engine"), Kind.MONTH)
     quarters = Mean("quarters", NAME, weighted((60, rate("ledger")), (40, rate("visit"))), Kind.QUARTER)
     end = weighted((50, ByVotes("v", NAME, (("good", FULL), ("fair", 70 * POINT)))), (50, rate("survey")))

@@ -26,7 +26,7 @@ from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
-MOST_COMMITTEE = 7  # a branch committee has three to five members, at most seven (rules.md 1.1)
+MOST_COMMITTEE = 7  # A branch committee has three to five members, and at most seven.
 OFFICE_SUFFIX = "党建办"
 
 PostsByOrganization: TypeAlias = dict[UUID, list[Post]]

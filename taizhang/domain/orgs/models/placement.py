@@ -75,7 +75,7 @@ def no_overlap_constraint(name: str, *fields: str) -> ExclusionConstraint:
 
 
 class UnitSituation(models.TextChoices):
-    """所在单位情况: how the organisation relates to the unit it is in (rules.md 1.11)."""
+    """所在单位情况: how the organisation relates to the unit it is in."""
 
     AS_SUPERIOR = "as_superior", "与上级相同"
     LEGAL_PERSON = "legal_person", "法人单位"
