@@ -77,6 +77,11 @@ class Term:
         """Whether it is a rate, a share or a mean, whose total is calculated rather than added up."""
         return not self.is_unknown and bool(self.indicator.whole or self.is_share or self.per)
 
+    @property
+    def is_achievement(self) -> bool:
+        """Whether it is a rate whose aim is 100 %. The share of women is not."""
+        return self.unit.is_rate and self.indicator.is_achievement and not self.is_share
+
     @cached_property
     def unit(self) -> Unit:
         """The unit of its values."""

@@ -100,6 +100,19 @@ class Grid:
         return columns
 
     @cached_property
+    def page_columns(self) -> list[GridColumn]:
+        """The columns in the order of the page. Files keep that of `columns`, because programs read them.
+
+        A table usually ends with the rate that it is about. Where each term takes several columns, that rate would be
+        off the screen, so the rates of achievement come first, beginning with the last.
+        """
+        terms = self.table.query.terms
+        if len(self.columns) == len(terms) or terms[0].is_achievement:
+            return self.columns
+        order = [*(term for term in reversed(terms) if term.is_achievement), *terms]
+        return sorted(self.columns, key=lambda column: order.index(self.table.columns[column.position].term))
+
+    @cached_property
     def notes(self) -> list[tuple[Note, Number | None]]:
         """Its notes; those that speak of rows come with their number."""
         numbers = {note.term.code: number for number in self.table.totals for note in number.notes if note.term}

@@ -105,7 +105,7 @@ def _describe_result(controls: Controls, inquiry: Inquiry, name: str) -> dict[st
         "grid": grid,
         "obstacle": obstacle,
         "insights": find_table_insights(request, query, inquiry.viewer),
-        "heading_rows": list_heading_rows(grid),
+        "heading_rows": list_heading_rows(grid, grid.page_columns),
         "addresses": addresses,
         "view": view,
         "views": [Choice(VIEWS[code], controls.build_url(view=code), code == view) for code in list_views(grid.table)],

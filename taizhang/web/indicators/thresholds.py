@@ -35,7 +35,7 @@ class Thresholds(NamedTuple):
     def applies_to(self, number: Number) -> bool:
         """Check whether a number is a rate that can fall short. The share of women cannot."""
         term = number.term
-        if not term.unit.is_rate or not (self.are_chosen or (term.indicator.is_achievement and not term.is_share)):
+        if not term.unit.is_rate or not (self.are_chosen or term.is_achievement):
             return False
         if number.column.elapsed is not None:  # In May, two fifths of a yearly target are no shortfall.
             return False

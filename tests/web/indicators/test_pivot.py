@@ -109,6 +109,29 @@ def test_a_grouping_that_fits_nothing_says_why_and_shows_the_totals(life, signed
     assert cause in client.get(address).text.partition("tz-pivot-totals")[0].rpartition("</nav>")[2]
 
 
+@pytest.mark.parametrize(
+    ("query", "first"),
+    [
+        ("table=life", "活动次数"),
+        ("table=life&compare=previous", "任务完成率"),
+        ("table=life&columns=month", "任务完成率"),
+        ("table=life&shares=column", "任务完成率"),
+        ("table=members&compare=previous", "党员数"),
+        ("i=gatherings.attendance&i=duties.rate&by=children&compare=previous", "到会率"),
+    ],
+)
+def test_a_wide_table_begins_with_its_rate_on_the_page(life, signed_in, query, first):
+    page = open_page(signed_in("street_officer"), f"/indicators/?{query}").text
+    assert re.search(r"<summary><span>([^<]+)", page.partition("<thead>")[2])[1] == first
+
+
+def test_the_numbers_move_with_their_headings_but_not_in_the_workbook(life, signed_in):
+    client = signed_in("street_officer")
+    address = f"{ATTENDANCE.replace('?', '?i=gatherings.held&')}&compare=previous"
+    assert read_texts(client, address)["HJ1"] == ["94.4%", "100.0%", "2", "1"]
+    assert list(read_sheet(client, address).values)[4] == ("汇金一支部", 2, 1, 1, 0.944, 1, -5.6)
+
+
 def test_rows_and_columns_can_be_exchanged(life, signed_in):
     client = signed_in("street_officer")
     exchanged = find_link(client.get(PIVOT).text, "行列互换")
