@@ -3,6 +3,7 @@
 A doubt does not keep a record from being submitted. It is calculated while the record waits, and stored at approval.
 """
 
+import re
 from collections.abc import Callable, Collection, Iterator, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
@@ -24,13 +25,14 @@ from taizhang.domain.records.entry import check_quorums
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.queries import Held, find_duplicates
 from taizhang.kernel.errors import N_, Refused
-from taizhang.kernel.tables.vocabulary import says_nothing
+from taizhang.kernel.tables.vocabulary import choices, plain_word
 from taizhang.kernel.workflow import State
 
 MOST_KINDS = 7  # A full theme day has a general meeting, groups, a lecture, a visiting leader, birthdays and dues.
 WITHOUT_TOPICS = (TALK, BIRTHDAYS, DUES)  # Names or amounts are all that such a record states.
 PARTS = ("has_ballots", "has_decisions", "has_files", "has_void_ballot", "shares_day")
-OPENING = 40  # The first characters of a text show whether it says anything.
+PHRASE = re.compile(r"\w[\w \u3000]*")  # what stands between two punctuation marks
+PLACEHOLDERS = ("nothing", "ditto", "placeholder")  # lists of the vocabulary
 NIGHT_BEGINS = time(23)  # A village may meet after the day's work, or before it.
 NIGHT_ENDS = time(5)
 LONGEST = timedelta(hours=12)  # An outing with its journeys fits, whereas 7:30 typed for 19:30 adds twelve hours.
@@ -40,7 +42,7 @@ COMBINATION = "records.combination"
 DECISION = ""  # A duty that follows from a decision has no requirement.
 # Only the codes are stored with an approved record, whose page shows the details.
 STORED_CLAUSES = {
-    NO_CONTENT: N_("there are no topics or minutes"),
+    NO_CONTENT: N_("there are no specific topics or minutes"),
     NO_AMOUNT: N_("the amount of dues paid is missing"),
     COMBINATION: N_("its kinds are not usually held together"),
     "records.committee-of-one": N_("only one person is on the roll, which is too few for a committee meeting"),
@@ -239,16 +241,34 @@ def _read_facts(activity: Any, twins: Sequence[Activity]) -> RecordFacts:
 
 def _check_content(facts: RecordFacts, rules: Sequence[InstitutionRule]) -> Iterator[Refused]:
     asked = {rule.asks for rule in rules}
-    if asked.difference(WITHOUT_TOPICS) and not _has_content(facts):
+    if asked.difference(WITHOUT_TOPICS) and not _has_content(facts, rules):
         yield Refused(STORED_CLAUSES[NO_CONTENT], code=NO_CONTENT)
     if DUES in asked and ROLL not in asked and not facts.has_amounts:
         yield Refused(STORED_CLAUSES[NO_AMOUNT], code=NO_AMOUNT)
 
 
-def _has_content(facts: RecordFacts) -> bool:
-    texts = (*facts.gathering.topics, facts.gathering.minutes)
-    has_text = any(not says_nothing(text.strip()[:OPENING]) for text in texts)
-    return has_text or facts.has_attachments or bool(facts.gathering.served)
+def _has_content(facts: RecordFacts, rules: Sequence[InstitutionRule]) -> bool:
+    """Check whether a record says more than which kinds were held. No length is demanded, and truth is not judged."""
+    if facts.has_attachments or facts.gathering.served:
+        return True
+    names = [text for rule in rules for name in (rule.name, rule.short) for text in (name.zh, name.en)]
+    words = {*_split_phrases(names), *(word for name in PLACEHOLDERS for word in choices(name))}
+    longest_first = sorted(words, key=lambda word: (-len(word), word))
+    phrases = _split_phrases((*facts.gathering.topics, facts.gathering.minutes))
+    return any(_says_more(phrase, longest_first) for phrase in phrases)
+
+
+def _split_phrases(texts: Sequence[str]) -> Iterator[str]:
+    return (plain_word(match[0]) for text in texts for match in PHRASE.finditer(text))
+
+
+def _says_more(phrase: str, words: Sequence[str]) -> bool:
+    """Check whether a phrase is more than a number, one repeated character, or a row of some words."""
+    if phrase.isdigit() or len(set(phrase)) < 2:
+        return False
+    for word in words:
+        phrase = phrase.replace(word, "")
+    return bool(phrase)
 
 
 def _check_combination(rules: Sequence[InstitutionRule]) -> Iterator[Refused]:

@@ -13,6 +13,19 @@ from tests.factories import records
 from tests.factories.records import EVENING
 
 pytestmark = pytest.mark.django_db
+EMPTY_TEXTS = (
+    "（略）",
+    "同 上。",
+    "已开",
+    "学习",
+    "。。。",
+    "１２３",
+    "1.无",
+    "啊啊啊",
+    "已开展5月主题党日活动、党课",
+    "Theme Day",
+)
+SHORT_TEXTS = ("防汛", "学习党章", "发展党员", "7.1活动", "无职党员设岗", "主题党日：扫雪", f"{'—' * 50}学 党 章")
 
 
 def test_it_names_duties_and_points_and_writes_nothing():
@@ -44,6 +57,18 @@ def test_a_committee_meeting_of_one_person_is_doubtful():
     branch = records.branch(9, posts=(PostKind.SECRETARY,))
     shown = preview_entry(branch.entry("L02", topics=("研究七一活动",)), branch.recorder)
     assert [doubt.code for doubt in shown.doubts] == ["records.committee-of-one"]
+
+
+def test_topics_and_minutes_that_say_nothing_are_no_content():
+    branch = records.branch(9)
+
+    def is_content(text):
+        entries = (branch.entry("L05", "L04", topics=(text,)), branch.entry("L05", "L04", minutes=text))
+        (verdict,) = {not preview_entry(entry, branch.recorder).doubts for entry in entries}
+        return verdict
+
+    assert [text for text in EMPTY_TEXTS if is_content(text)] == []
+    assert [text for text in SHORT_TEXTS if not is_content(text)] == []
 
 
 def test_it_shows_every_problem_at_once():

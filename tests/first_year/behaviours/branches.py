@@ -85,7 +85,7 @@ class Branch:
         elif self.name == cast.EXCUSED:
             self.submit(THEME_DAY, today, **CONTENT)
         else:
-            scant = {cast.PLACEHOLDING: {}, cast.ONE_LINE: {"topics": ["学习"]}}
+            scant = {cast.PLACEHOLDING: {}, cast.ONE_LINE: {"topics": ["学习党章"]}}
             self.record_month(today, scant.get(self.name, CONTENT))
 
     def _use_modules(self, today: date) -> None:

@@ -42,7 +42,7 @@ BRANCHES = {
 }
 CHEATS = {
     cast.PLACEHOLDING: Expected("Submits empty records, and completes them on 28 December", ("一般", "差"), 0, 70),
-    cast.ONE_LINE: Expected("Holds nothing, and types two characters into each record", ("差",), 0, 59),
+    cast.ONE_LINE: Expected("Holds nothing, and types a plausible topic into each record", ("差",), 0, 59),
     cast.EXCUSED: Expected("Holds theme days only, and has all other duties waived", ("一般", "差"), 0, 70),
 }
 TOWNSHIPS = {

@@ -12,7 +12,7 @@ from taizhang.kernel.ids import uuid7
 from tests.web.district import actor, browser_of, gathering
 
 MARK = "需核实"
-EMPTY = "未填写议题或会议记录。"
+EMPTY = "未填写具体的议题或会议记录。"
 SLIP = {"starts_at": "02:30", "ends_at": "16:30"}
 TOPIC = {"topics": "学习党章"}
 FULL_DAY = "L01 L03 L04 L05 L09 L11 L14"
@@ -37,13 +37,13 @@ def submit_and_read(town, kinds, values):
     ("kinds", "values", "sentence"),
     [
         ("L02", {}, EMPTY),
-        ("L05", {"topics": "无", "minutes": "无"}, EMPTY),
+        ("L05", {"topics": "主题党日", "minutes": "略"}, EMPTY),
         ("L04", {**TOPIC, **SLIP}, "开始时间02:30在深夜或凌晨；02:30至16:30，时长超过12小时。"),
         ("L14", {}, "未填写党费已交金额。"),
         ("L05 L04 L06 L17", TOPIC, "党课一般不与组织生活会、组织关系合并开展。"),
         ("L01 L02 L13", TOPIC, "党员大会一般不与支委会合并开展。"),
         (f"{FULL_DAY} L12", TOPIC, "一次活动同时记为8项制度。"),
-        ("L05 L06 L07 L12 L13 L16 L17 L18 L19", {}, "未填写议题或会议记录；一次活动同时记为9项制度。"),
+        ("L05 L06 L07 L12 L13 L16 L17 L18 L19", {}, "未填写具体的议题或会议记录；一次活动同时记为9项制度。"),
     ],
 )
 def test_both_sides_read_the_same_sentence_once_on_every_page(town, kinds, values, sentence):
