@@ -46,6 +46,12 @@ def test_a_secretary_records_a_gathering(signed_in, cast):
     assert set(activity.claims.values_list("duty__institution", flat=True)) == {"L05", "L04", "L01"}
 
 
+def test_the_form_asks_for_topics_or_minutes_instead_of_calling_both_optional(signed_in, cast):
+    page = opened(signed_in("secretary")).text
+    assert re.findall(r"(地点|议题|会议记录)\s*<small>选填", page) == ["地点"]
+    assert "议题和会议记录至少填写一项" in page
+
+
 def test_a_recorder_records_too(signed_in, cast):
     assert signed_in("recorder").post(NEW, typed()).status_code == 303
 

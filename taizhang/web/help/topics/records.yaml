@@ -8,6 +8,7 @@
     en: "Record each gathering only once. If a theme day also included a Party lecture and a general meeting, tick them all. One record then fulfils several duties."
   steps:
     - {zh: "在首页点击“{Record a gathering}”或任务后的“{action|Record}”，核对活动类型和预填的日期、地点、主持人。", en: "Press “{Record a gathering}” on the home page, or “{action|Record}” next to a duty. Check the kinds of gathering and the proposed day, place and chair."}
+    - {zh: "议题和会议记录至少填写一项。没有内容的记录仍可提交，但会标为需核实。", en: "Enter the topics or the minutes. A record without content can be submitted, but is marked as needing a check."}
     - {zh: "名单默认全部到会，只需标记缺席人员并选择原因。", en: "Everyone is marked as present. Select only the people who were absent, then the reason."}
     - {zh: "谈心谈话选择谈话双方，政治生日选择有关党员，党费填写应交、已交金额和未交人员。", en: "For a talk, select the people who talked. For a political birthday, select the member whose birthday it was. For Party dues, enter the amounts due and paid, and select who has not paid."}
     - {zh: "有决议的，填写责任人和期限，审核通过后自动列为任务。", en: "For a decision, enter the person responsible and the deadline. It becomes a duty automatically when the record is approved."}
