@@ -126,7 +126,7 @@ def _find_consequences(entry: RecordEntry, doubts: Sequence[Refused], context: E
         yield from list_consequences(unshown, pack)
 
 
-def _find_remarks(plan: Plan, twins: Sequence[Activity]) -> Iterator[Refused]:
+def _find_remarks(plan: Plan, twins: Sequence[Activity], recorded_on: date) -> Iterator[Refused]:
     """Find what the recorder should know although it casts no doubt on the gathering."""
     if twins and not any(twin.submission.state in STANDING_STATES for twin in twins):
         yield Refused(
@@ -136,12 +136,12 @@ def _find_remarks(plan: Plan, twins: Sequence[Activity]) -> Iterator[Refused]:
             title=twins[0].title,
             id=str(twins[0].pk),
         )
-    if plan.late:
+    if is_recorded_late(recorded_on, plan.entry.held_on):
         yield Refused(
             N_("This gathering is being recorded {days} days after it was held and will be marked as a late entry."),
             N_("A late entry loses no points if it is submitted by the recording deadline of its duty."),
             code="records.late",
-            days=(plan.by.on - plan.entry.held_on).days,
+            days=(recorded_on - plan.entry.held_on).days,
         )
     yield from _find_dues_remarks(plan.asked, plan.entry.dues.paid)
     if plan.roll.lines:
@@ -221,12 +221,12 @@ class Preview:
         return len({award.person_id for award in self.points if award.person_id is not None})
 
 
-def preview_entry(entry: RecordEntry, by: Actor) -> Preview:
-    """Preview an entry as if this person submitted it now."""
-    return preview_entries([entry], by)[0]
+def preview_entry(entry: RecordEntry, by: Actor, recorded_on: date | None = None) -> Preview:
+    """Preview an entry as if this person submitted it now. A revision keeps the day on which it was `recorded_on`."""
+    return preview_entries([entry], by, recorded_on)[0]
 
 
-def preview_entries(entries: Sequence[RecordEntry], by: Actor) -> list[Preview]:
+def preview_entries(entries: Sequence[RecordEntry], by: Actor, recorded_on: date | None = None) -> list[Preview]:
     """Preview many entries, those held earlier counting first; a fixed number of queries.
 
     The results are in the order of the entries.
@@ -243,7 +243,9 @@ def preview_entries(entries: Sequence[RecordEntry], by: Actor) -> list[Preview]:
         candidate for planned in found.values() for candidate in (*planned.made.claims, *planned.left)
     )
     alike = find_duplicates(entries, RECORDED_STATES)
-    return [_build_preview(found[entry.id], context, duties, alike[entry.id]) for entry in entries]
+    return [
+        _build_preview(found[entry.id], context, duties, alike[entry.id], recorded_on or by.on) for entry in entries
+    ]
 
 
 class _Planned(NamedTuple):
@@ -255,7 +257,7 @@ class _Planned(NamedTuple):
 
 
 def _build_preview(
-    planned: _Planned, context: EntryContext, duties: dict[UUID, Duty], alike: list[Activity]
+    planned: _Planned, context: EntryContext, duties: dict[UUID, Duty], alike: list[Activity], recorded_on: date
 ) -> Preview:
     plan, remaining, unshown = planned
     entry = plan.entry
@@ -276,9 +278,9 @@ def _build_preview(
         doubts=tuple(doubts),
         consequences=tuple(_find_consequences(entry, doubts, context)),
         unshown=unshown,
-        remarks=tuple(_find_remarks(plan, alike)),
+        remarks=tuple(_find_remarks(plan, alike, recorded_on)),
         problems=plan.problems,
-        late=plan.late,
+        late=is_recorded_late(recorded_on, entry.held_on),
     )
 
 

@@ -132,7 +132,11 @@ class RecordChangeFormatter:
 
     def _duties(self, keys: list[str]) -> str:
         duties = (self.duties.get(key) for key in keys)
-        return self._joined(labels.duty_name(duty, self.pack) if duty else gettext("another duty") for duty in duties)
+        return self._joined(self._name_duty(duty) if duty else gettext("another duty") for duty in duties)
+
+    def _name_duty(self, duty: Duty) -> str:
+        name = labels.duty_name(duty, self.pack)
+        return name if duty.source_id else f"{name} · {labels.occurrence(duty)}"
 
     def _decisions(self, rows: list[list[str]]) -> str:
         return self._joined(
@@ -332,12 +336,13 @@ class RecordDetail:
         """What every revision changed, the latest first."""
         if not getattr(self.activity, "is_revised", True):
             return []
-        entries = prepare_all(AuditEntry).filter(subject_id=self.activity.pk, verb="records.revise")
+        trail = prepare_all(AuditEntry).filter(subject_id=self.activity.pk, verb="records.revise")
+        entries = trail.order_by("-number").fetch()
         people = {str(line.person_id): line.name for line in self.roll}
-        duties = {str(duty.pk): duty for duty in self.duties}
+        duties = _load_changed_duties(entries)
         return [
             (entry.at, entry.actor_name, describe_changes(entry.details, people, duties, self.pack))
-            for entry in entries.order_by("-number").fetch()
+            for entry in entries
         ]
 
     @property
@@ -356,6 +361,13 @@ class RecordDetail:
             if differences
         ]
         return sorted([*moves, *changes], key=lambda event: event["at"], reverse=True)
+
+
+def _load_changed_duties(entries: Sequence[AuditEntry]) -> dict[str, Duty]:
+    """Load the duties that revisions added to a record or took from it."""
+    states = [entry.details.get(side, {}) for entry in entries for side in ("before", "after")]
+    keys = {key for state in states for key in state.get("duties", ())}
+    return {str(duty.pk): duty for duty in Duty.objects.filter(pk__in=keys)}
 
 
 def _frozen(activity: Activity) -> list[RollRow]:

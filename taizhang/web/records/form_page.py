@@ -10,6 +10,7 @@ from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import JSONObject
 from django.utils.functional import cached_property
+from django.utils.timezone import localdate
 from django.utils.translation import gettext
 
 from taizhang.core.cache import cached
@@ -43,7 +44,7 @@ from taizhang.domain.records.attendance import (
 from taizhang.domain.records.claims import met_by_doubted_claim
 from taizhang.domain.records.context import takes_precedence
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, RecordEntry, Shares, find_shares
-from taizhang.domain.records.models import Activity, Ballot, Decision, Draft, Evidence, Mention, Presence
+from taizhang.domain.records.models import Activity, Ballot, Claim, Decision, Draft, Evidence, Mention, Presence
 from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, select_usual_chair
 from taizhang.kernel.errors import Refused
@@ -227,7 +228,8 @@ class FormPage:
     def preview(self) -> Preview | None:
         """What would follow if it were submitted now. It is costly, so `twins` and `roll` only reuse it."""
         if self._preview is None and self.entry:
-            self._preview = preview_entry(self.entry, self.request.by)
+            recorded_on = localdate(self.revises.recorded_at) if self.revises else None
+            self._preview = preview_entry(self.entry, self.request.by, recorded_on)
         return self._preview
 
     @cached_property
@@ -450,17 +452,21 @@ def _roll(activity: Activity) -> dict[str, Sequence[Any]]:
 
 
 def _outcome(activity: Activity) -> dict[str, Sequence[Any]]:
-    """Decisions, votes and who is named, asked for at once."""
+    """Load the decisions, the votes, the people named and the chosen duties in one query."""
     decisions = Decision.objects.filter(activity=OuterRef("pk")).order_by("order")
     ballots = Ballot.objects.filter(activity=OuterRef("pk")).order_by("order")
     mentions = Mention.objects.filter(activity=OuterRef("pk"))
+    # A duty of the gathering's own period is not a choice: it must follow a correction of the day or the kinds.
+    is_chosen = Q(duty__standard=None) | Q(duty__last_on__lt=activity.held_on)
+    claims = Claim.objects.filter(is_chosen, activity=OuterRef("pk"), duty__waiver=None)
     found = Activity.objects.filter(pk=activity.pk).values_list(
         ArraySubquery(decisions.values(json=JSONObject(**{name: name for name in DECIDED}))),
         ArraySubquery(ballots.values(json=JSONObject(**{name: name for name in COUNTED}))),
         ArraySubquery(mentions.values(json=JSONObject(code="institution", person="person_id"))),
+        ArraySubquery(claims.order_by("duty").values("duty")),
     )
-    decided, counted, named = found.get()
-    values: dict[str, Sequence[Any]] = {}
+    decided, counted, named, duties = found.get()
+    values: dict[str, Sequence[Any]] = {"duties": duties}
     for number, line in enumerate(decided):
         values |= {f"decision-{number}-{name}": [line[key] or ""] for key, name in DECIDED.items()}
     for number, line in enumerate(counted):

@@ -104,6 +104,8 @@ def preview(request: PageRequest) -> HttpResponse:
     with request_cache(getattr(request.account, "cache_states", None)):
         place = find_organization(request, request.POST.get("organization", ""))
         sheet = FormPage(request, place, read_id(request.POST), FormData(request.POST.copy()))
+        if "revision" in request.GET:
+            sheet.revises = find_record_to_revise(request, sheet.id)
         sheet.typed = add_suggestions(sheet.typed, sheet.pack, place.organization_id, request.today)
         if sheet.typed.institutions:
             _preview = sheet.preview  # before the roll, which then needs no queries of its own
