@@ -6,11 +6,12 @@ from unittest.mock import ANY
 import pytest
 from playwright.sync_api import expect
 
+from taizhang.domain.burden.models import CollectionForm
 from taizhang.domain.orgs.models.person import Sex
 from tests.factories import orgs
-from tests.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read_rows
+from tests.factories.filling import BRANCHES, PROJECTS, ROSTER, blank_form, read_rows, upload
 from tests.factories.registers import entry, register
-from tests.web.district import enter
+from tests.web.district import actor, enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -69,6 +70,20 @@ def test_a_roster_a_table_of_branches_and_a_list_of_projects(district, live, pag
         expect(page.get_by_text("已沿用赵敏")).to_be_visible()
         assert expected in [row[1:] for row in second.download()]
         assert second.clicks <= 3
+
+
+def test_the_cost_of_publishing_follows_the_audience_before_a_basis_is_typed(district, live, page):
+    run = upload(blank_form([*BRANCHES, "活动室面积"]), actor(district.district_officer))
+    enter(page, live, district.district_officer)
+    page.goto(f"{live}/filling/{run.pk}/publication/", wait_until="networkidle")
+    expect(page.get_by_role("button", name="下发给")).not_to_have_text("下发给4家")
+    page.get_by_label("填报单位").select_option("branches")
+    expect(page.get_by_role("button", name="下发给")).to_have_text("下发给4家")
+    assert not CollectionForm.objects.exists()
+    page.get_by_label("依据文件").fill("二七组〔2018〕21号")
+    page.get_by_label("条款").fill("第二条")
+    page.get_by_role("button", name="下发给").click()
+    expect(page.get_by_text("已下发给4家")).to_be_visible()
 
 
 def test_typed_cells_survive_a_reload_and_the_last_one_goes_with_the_download(district, live, page):
