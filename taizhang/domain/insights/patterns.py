@@ -62,6 +62,7 @@ class Watch:
     some: str
     done: Sequence[str] = ()
     excused: Sequence[str] = ()
+    submitted: Sequence[str] = ()  # the open rows that only await acceptance
 
 
 @dataclass(frozen=True, slots=True)

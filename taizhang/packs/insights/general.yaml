@@ -46,10 +46,11 @@ watches:
   findings:
     open: [findings.open]
     done: [findings.closed]
+    submitted: [findings.waiting]
     workdays: 10
     all: "{issue}{matter}共{total}个，已全部整改销号。"
-    none: "{issue}{matter}共{total}个，目前仍未销号。"
-    some: "{issue}{matter}共{total}个[，已整改销号{done}个][，仍有{open}个未销号]。"
+    none: "{issue}{matter}共{total}个，目前仍未销号[，其中{submitted}个已提交整改、正待验收]。"
+    some: "{issue}{matter}共{total}个[，已整改销号{done}个][，仍有{open}个未销号][，其中{submitted}个已提交整改、正待验收]。"
   key_items:
     open: [key_items.open]
     done: [key_items.met]
@@ -102,6 +103,7 @@ phrases:
   rows_total: {zh: 上期要求涉及的事项, en: What the last issue asked for}
   rows_open: {zh: 上期要求中尚未落实的事项, en: Of which still open}
   rows_done: {zh: 上期要求中已经落实的事项, en: Of which done}
+  rows_submitted: {zh: 上期要求中正待验收的事项, en: Of which awaiting acceptance}
   rows_excused: {zh: 上期要求中免办的事项, en: Of which waived}
   one_concern: {zh: "{names}的问题较为突出", en: "one problem stands out: {names}"}
   concerns: {zh: "{names}{count}个问题较为突出", en: "{count} problems stand out: {names}"}

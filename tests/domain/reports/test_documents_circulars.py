@@ -91,13 +91,16 @@ def test_visits_without_findings_are_an_achievement():
 
 def test_a_requirement_keeps_the_last_days_of_its_findings_and_the_next_circular_follows_it_up():
     first = inspections.finding(due_on=date(2018, 7, 10))
-    inspections.finding(due_on=LAST_DAY)
+    second = inspections.finding(due_on=LAST_DAY)
     report = sign_report(report=approve_report(report=draft(), by=hand()), by=hand(at=JUNE))
     [(_point, requirement, _key)] = list_requirements(report)
     assert (requirement.due_on, requirement.is_assigned) == (LAST_DAY, False)
     assert "最迟于7月20日前" in read(report)
     inspections.closed(first)
-    assert "通报时尚未销号的问题共2个，已整改销号1个，仍有1个未销号。" in read(draft(period="2018-M06", at=JULY))
+    june = draft(period="2018-M06", at=JULY)
+    assert "通报时尚未销号的问题共2个，已整改销号1个，仍有1个未销号。" in read(june)
+    submit_rectification(finding=inspections.undertaken(second), words="已整改", by=hand(at=JULY))
+    assert "仍有1个未销号，其中1个已提交整改、正待验收。" in read(refresh_numbers(report=june, by=hand(at=JULY)))
 
 
 def test_a_quotation_names_no_person_and_no_organisation_and_demands_nothing():

@@ -56,6 +56,7 @@ def _begin_point(asked: Point, requirement: Requirement, citations: Sequence[UUI
         "open": remember("open", watch.open),
         "done": remember("done", watch.done or watch.open, is_among=bool(watch.done)),
         "excused": remember("excused", watch.excused),
+        "submitted": remember("submitted", watch.submitted),
     }
     names = asked.names if f"{{{WHO}}}" in requirement.matter else ""
     return Point(
