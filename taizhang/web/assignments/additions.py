@@ -19,7 +19,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import count_columns
-from taizhang.domain.assignments.models import Assignment, Origin, Recipient, WatchedRow
+from taizhang.domain.assignments.models import Assignment, Origin, WatchedRow
 from taizhang.domain.assignments.watches import WATCHES
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.models import Duty
@@ -38,6 +38,7 @@ from taizhang.web.additions import (
     home_page,
     offer_once_used,
 )
+from taizhang.web.assignments.lists import is_awaited
 from taizhang.web.assignments.lookups import ANSWER, GIVE
 from taizhang.web.reports.lookups import visible_reports
 from taizhang.web.ui.desk import Desk, View
@@ -205,9 +206,7 @@ def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
 
 
 def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
-    """Leave out requirements: the next issue of their document follows them up."""
-    others = Recipient.objects.owing(today).exclude(duty__organization=office_id)
-    return Assignment.objects.filter(organization=office_id, watch="", pk__in=others.values("assignment")).order_by()
+    return Assignment.objects.filter(is_awaited(today), organization=office_id).order_by()
 
 
 def _describe_owed(today: date, duties: list[OwedAssignment]) -> Iterator[ToDo]:
@@ -250,9 +249,7 @@ def _describe_given(assignments: list[GivenAssignment]) -> Iterator[ToDo]:
         first = min(assignment.due_on for assignment in assignments)
         what = gettext("Our assignments that others have yet to do: {count}").format(count=len(assignments))
         note = gettext("The first is due on %(day)s.") % {"day": format_day(first, "short")}
-        yield ToDo(
-            what, note, reverse("assignments:list", query={"side": "given", "state": "open"}), "flag", due_on=first
-        )
+        yield ToDo(what, note, reverse("assignments:list", query={"side": "awaited"}), "flag", due_on=first)
 
 
 def _describe_rows(kind: RowKind, rows: list[ListedRow]) -> Iterator[ToDo]:

@@ -11,7 +11,7 @@ from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.access.staffing import count_columns
-from taizhang.domain.assignments.models import Origin, WatchedRow
+from taizhang.domain.assignments.models import Origin, Recipient, WatchedRow
 from taizhang.domain.duties.models import HORIZON, DutyQuerySet
 from taizhang.domain.orgs.names import find_last_places
 from taizhang.domain.records.models import Closing
@@ -25,7 +25,12 @@ from taizhang.web.ui.pages import PageRequest
 
 STATES = {"open": _("Not done yet"), "overdue": _("overdue"), "done": _("done"), "withdrawn": _("withdrawn")}
 DUTY_STATES = {"open": _("Not done yet"), "done": _("done"), "waived": _("waived")}
-SIDES = {"": _("Given by us or to us"), "given": _("Given by us"), "received": _("Given to us")}
+SIDES = {
+    "": _("Given by us or to us"),
+    "given": _("Given by us"),
+    "awaited": _("Awaited from others, without requirements of documents"),
+    "received": _("Given to us"),
+}
 ORIGIN = pgettext_lazy("assignment", "Origin")
 ALL_SIDES = ("all", _("Also those of organisations below"))
 ASSIGNMENT_COLUMNS = (
@@ -86,8 +91,17 @@ def select_assignments(request: PageRequest, rows: QuerySet[Any], asked: Assignm
     """Apply the conditions that depend on the user and the day."""
     given = Q(organization__in=list_own_ids(request))
     received = Q(own_duty__isnull=False)
-    side = {"": given | received, "given": given, "received": received}.get(asked.side, Q())
-    return rows.filter(side, _build_state_filters(request.on).get(asked.state, Q()))
+    sides = {"": given | received, "given": given, "awaited": given & is_awaited(request.on), "received": received}
+    return rows.filter(sides.get(asked.side, Q()), _build_state_filters(request.on).get(asked.state, Q()))
+
+
+def is_awaited(on: date) -> Q:
+    """Return the condition that another organisation has yet to do an assignment.
+
+    Requirements are left out, because the next issue of their document follows them up.
+    """
+    others = Recipient.objects.owing(on).exclude(duty__organization=F("assignment__organization"))
+    return Q(watch="", pk__in=others.values("assignment"))
 
 
 def describe_assignments(on: date, assignments: Sequence[Any]) -> None:

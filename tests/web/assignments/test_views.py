@@ -1,5 +1,6 @@
 """An office gives an assignment, its organisations answer, and the office sees who is missing."""
 
+import re
 from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
@@ -124,6 +125,18 @@ def test_the_list_shows_ones_own_until_those_below_are_asked_for(town):
     assert list_shown(town.secretary) == list_shown(town.street_officer, "side=given") == ["街道的事"]
     assert len(list_shown(town.district_officer, "side=all")) == 2
     assert list_shown(town.other_secretary, "side=all") == []
+
+
+def test_the_line_about_awaited_assignments_opens_those_that_it_counts(town):
+    assignment(town.street, town.first, text="支部的事")
+    unrecorded = Duty.objects.get(organization=town.second, institution="L05", occurrence="2018-M05")
+    required = requirement(town.street, "duties", [unrecorded])
+    office = browser_of(town.street_officer)
+    address = re.findall(r'href="([^"]+)"[^>]*>本单位交办的事项中，1项尚未办结', office.get("/inbox/").text)[0]
+    page = office.get(address).text
+    assert "支部的事" in page
+    assert str(required.pk) not in page
+    assert str(required.pk) in office.get("/assignments/?side=given").text
 
 
 def test_a_requirement_lists_its_open_rows_of_every_kind_and_offers_no_answer(town):
