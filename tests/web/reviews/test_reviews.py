@@ -45,7 +45,9 @@ def test_an_empty_queue_shows_what_the_office_approved_last(signed_in, cast):
     office = signed_in("street_officer")
     assert "最近审核" not in office.get("/reviews/").text
     approve_records(submission_ids=[record.submission_id], by=actor(cast.street_officer))
-    assert record.title in office.get("/reviews/").text.split("最近审核")[1]
+    recent = office.get("/reviews/").text.split("最近审核")[1]
+    assert record.title in recent
+    assert "汇金社区第一支部" in recent
     assert record.title not in signed_in("district_officer").get("/reviews/").text
 
 
