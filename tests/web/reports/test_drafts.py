@@ -72,6 +72,11 @@ def test_the_numbers_of_members_and_organisations_open_their_rows(town):
         assert link in page and "新村支部" in page
 
 
+def test_a_zero_does_not_suggest_that_its_rows_are_hidden(town, draft):
+    page = read(town.street_officer, f"/reports/numbers/{draft.citations.get(key='duties.waived').pk}/")
+    assert "该数字没有对应的记录" in page
+
+
 def test_passing_a_draft_on_saves_what_was_typed_even_if_it_is_refused(town, draft):
     author = town.street_officer
     typed = {"title": "四月情况", "text": "情况良好。"}
