@@ -53,7 +53,7 @@ def test_the_notes_name_what_waits_and_what_lacks_a_detail(town):
     orgs.person(town.first, education="本科")
     desk = Desk(town.secretary, blank_form(["党支部", "本科党员", "活动次数"], title=YEAR))
     assert "“本科党员”: Not counted because a detail is missing (Schooling): 9 people." in desk.told
-    assert "“活动次数”: Gatherings that await review and are included: 1." in desk.told
+    assert "“活动次数”: The gatherings counted include 1 whose records await review." in desk.told
 
 
 def test_an_indicator_that_does_not_fit_the_period_stops_no_other(town):

@@ -122,7 +122,7 @@ def test_the_workbook_has_numbers_units_and_notes(life, signed_in):
     assert first == ("汇金一支部", 2, 1, 1, 0.944, 1, -5.6)
     assert second[4:] == (1, "暂无数据", "—")
     assert sheet["E5"].number_format == "0.0%"
-    assert "2次活动待审核，已计入。" in [row[0] for row in notes]
+    assert "所统计的活动中，有2次的记录尚待审核。" in [row[0] for row in notes]
 
 
 @pytest.mark.parametrize("address", ["/indicators/?format=print&", "/wall/?"])
@@ -131,7 +131,7 @@ def test_paper_and_the_wall_show_the_numbers_with_their_notes(life, signed_in, a
     for headers in ({}, {"HX-Request": "true"}):
         page = client.get(f"{address}i=gatherings.attendance&by=branches", headers=headers).text
         assert ">94.4%<" in page
-        assert "2次活动待审核" in page
+        assert "有2次的记录尚待审核" in page
 
 
 def test_a_saved_table_follows_the_calendar_unless_it_is_fixed(life, signed_in, settings):

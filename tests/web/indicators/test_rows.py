@@ -38,7 +38,7 @@ def test_a_rate_opens_its_part_and_its_whole_and_a_note_its_own_rows(life, signe
     assert read_headline(client, rate.url) == rate.text == "94.4%"
     assert [add_up_rows(client, f"{rate.url}&role={role}") for role in ("part", "whole")] == [17, 18]
     [waiting] = read_notes(client, address)
-    assert (waiting.text, add_up_rows(client, waiting.url)) == ("1次活动待审核，已计入。", 1)
+    assert (waiting.text, add_up_rows(client, waiting.url)) == ("所统计的活动中，有1次的记录尚待审核。", 1)
 
 
 def test_rows_lead_to_their_own_pages(life, signed_in):

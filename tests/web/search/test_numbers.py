@@ -43,7 +43,7 @@ def test_a_gathering_that_awaits_review_counts_as_held_with_a_note(town, office)
     gathering(town)
     answer = ask_box(office, "5月开了多少次主题党日")
     assert answer.findtext(".//h2") == "2018年5月，主题党日活动次数：1次"
-    assert "1次活动待审核" in answer.text_content()
+    assert "有1次的记录尚待审核" in answer.text_content()
     assert "比2018年4月增加1次" in read_headline(office, "主题党日次数比上月多多少")
 
 

@@ -25,7 +25,7 @@ from taizhang.domain.records.queries import list_gathered_codes
 from taizhang.domain.reviews.models import Submission, has_state
 from taizhang.kernel.workflow import State
 
-WAITING = (Remark("gatherings.waiting", _("Gatherings that await review and are included: {number}.")),)
+WAITING = (Remark("gatherings.waiting", _("The gatherings counted include {number} whose records await review.")),)
 EXPECTED = RowAggregate("expected", amount="expected")
 PRESENT = RowAggregate("present", amount="present")
 INDICATORS = (
