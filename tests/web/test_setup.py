@@ -137,3 +137,18 @@ def test_one_name_for_two_roles_is_accepted_only_when_they_are_confirmed_to_be_t
     assert not Account.objects.exists()
     Client().post("/setup/", {**twice, "namesakes-name": "on"})
     assert Account.objects.filter(person__name="何建").count() == 2
+
+
+def test_the_examples_are_of_one_place_and_its_short_name_makes_a_title():
+    page = Client().get("/setup/").text
+    name, short_name = re.findall(r"如“(\w+)”", page)
+    code = re.search(r"如 (\d{6})", page)[1]
+    assert (name, code) == ("中共沁阳市委员会", "410882")
+    Client().post("/setup/", said(name=name, short_name=short_name, code=code))
+    assert "沁阳市基层党建标准化信息系统" in Client().get("/accounts/login/").text
+
+
+def test_each_printed_slip_says_until_when_its_code_is_valid():
+    page = Client().post("/setup/", said()).text
+    until = re.search(r"登录码(\w+)前有效", page)[1]
+    assert page.count(f"请于{until}前") == 3

@@ -62,8 +62,12 @@ class DistrictForm(forms.Form):
         ),
         max_length=200,
     )
-    short_name = forms.CharField(label=_("Short name"), help_text=_("For example, 沁阳市委."), max_length=60)
-    code = forms.CharField(label=_("Code"), max_length=32, help_text=_("The division's code, such as 410103."))
+    short_name = forms.CharField(
+        label=_("Short name"),
+        help_text=_("For example, 沁阳市. It appears in the titles of the site and of its reports."),
+        max_length=60,
+    )
+    code = forms.CharField(label=_("Code"), max_length=32, help_text=_("The division's code, such as 410882."))
     founded_on = DayField(
         label=_("Ledger start date"), help_text=_("You cannot enter anything for dates before this one.")
     )
