@@ -152,3 +152,8 @@ def test_each_printed_slip_says_until_when_its_code_is_valid():
     page = Client().post("/setup/", said()).text
     until = re.search(r"登录码(\w+)前有效", page)[1]
     assert page.count(f"请于{until}前") == 3
+
+
+def test_the_list_of_mistakes_has_chinese_punctuation():
+    page = Client().post("/setup/", said(setup_code="1234")).text
+    assert "初始化码</a>：这不是本系统的初始化码。" in page

@@ -101,7 +101,7 @@ def test_the_page_the_paper_and_the_workbook_hold_the_same_rows_and_columns(sign
 
 def test_paper_says_its_conditions_its_day_and_who_printed_it(signed_in, cast):
     paper = page(signed_in("district_officer"), f"{PLACES}?kind=branch&q=hj&format=print&on=2018-05-16")
-    assert "组织类型: 党支部" in paper
+    assert "组织类型：党支部" in paper
     assert "hj" in paper
     assert "2018年5月16日" in paper
     assert cast.district_officer.person.name in paper
