@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from uuid import uuid4
 
 import pytest
 from django.conf import settings
@@ -15,6 +16,7 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.web.ui import clock
+from tests.site_routes import addresses
 from tests.web.cast import someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -34,6 +36,19 @@ def test_every_page_leads_to_the_set_up_while_nobody_can_sign_in():
     response = Client().get("/audit/", follow=True)
     assert response.redirect_chain[-1][0] == "/setup/"
     assert response.status_code == 200
+
+
+def test_no_public_page_fails_before_the_set_up():
+    public = [address for address in addresses() if address.fixed and address.gate and address.gate.public]
+    assert len(public) > 5
+    for address in public:
+        for method in address.gate.methods:
+            assert Client().generic(method, f"/{address.pattern}").status_code < 500, address.pattern
+
+
+def test_a_case_is_refused_while_there_is_no_office_to_answer_it():
+    case = {"kind": "complaint", "subject": "初始化码", "text": "找不到初始化码。", "token": uuid4()}
+    assert "尚未完成初始设置" in Client().post("/cases/new/", case).text
 
 
 def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer():

@@ -43,7 +43,14 @@ def find_responsible_office(about: UUID | None, person_id: UUID | None, on: date
         about = Membership.objects.on(on).filter(person=person_id).values_list("organization_id", flat=True).first()
     if about is not None and Placement.objects.on(on).filter(organization=about).exists():
         return reviewer_of(about, on)
-    return Placement.objects.on(on).filter(parent__isnull=True).values_list("organization_id", flat=True)[0]
+    top = Placement.objects.on(on).filter(parent__isnull=True).first()
+    if top is None:  # The form for cases is public, and even the page of the initial setup links to it.
+        raise Refused(
+            N_("This system has not been set up yet, so no office can answer."),
+            N_("Write again after the system administrator has completed the initial setup."),
+            code="cases.no-office",
+        )
+    return top.organization_id
 
 
 def find_next_office(case: Case, on: date) -> UUID | None:
