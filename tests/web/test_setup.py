@@ -2,6 +2,7 @@
 
 import re
 from datetime import date
+from uuid import uuid4
 
 import pytest
 from django.conf import settings
@@ -15,6 +16,7 @@ from taizhang.domain.duties.models import Pack
 from taizhang.domain.orgs.calendar import find_missing_year
 from taizhang.domain.orgs.models import Organization, Person, Placement
 from taizhang.web.ui import clock
+from tests.site_routes import addresses
 from tests.web.cast import someone
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -34,6 +36,19 @@ def test_every_page_leads_to_the_set_up_while_nobody_can_sign_in():
     response = Client().get("/audit/", follow=True)
     assert response.redirect_chain[-1][0] == "/setup/"
     assert response.status_code == 200
+
+
+def test_no_public_page_fails_before_the_set_up():
+    public = [address for address in addresses() if address.fixed and address.gate and address.gate.public]
+    assert len(public) > 5
+    for address in public:
+        for method in address.gate.methods:
+            assert Client().generic(method, f"/{address.pattern}").status_code < 500, address.pattern
+
+
+def test_a_case_is_refused_while_there_is_no_office_to_answer_it():
+    case = {"kind": "complaint", "subject": "初始化码", "text": "找不到初始化码。", "token": uuid4()}
+    assert "尚未完成初始设置" in Client().post("/cases/new/", case).text
 
 
 def test_the_set_up_founds_a_district_with_three_administrators_and_an_officer():
@@ -137,3 +152,23 @@ def test_one_name_for_two_roles_is_accepted_only_when_they_are_confirmed_to_be_t
     assert not Account.objects.exists()
     Client().post("/setup/", {**twice, "namesakes-name": "on"})
     assert Account.objects.filter(person__name="何建").count() == 2
+
+
+def test_the_examples_are_of_one_place_and_its_short_name_makes_a_title():
+    page = Client().get("/setup/").text
+    name, short_name = re.findall(r"如“(\w+)”", page)
+    code = re.search(r"如 (\d{6})", page)[1]
+    assert (name, code) == ("中共沁阳市委员会", "410882")
+    Client().post("/setup/", said(name=name, short_name=short_name, code=code))
+    assert "沁阳市基层党建标准化信息系统" in Client().get("/accounts/login/").text
+
+
+def test_each_printed_slip_says_until_when_its_code_is_valid():
+    page = Client().post("/setup/", said()).text
+    until = re.search(r"登录码(\w+)前有效", page)[1]
+    assert page.count(f"请于{until}前") == 3
+
+
+def test_the_list_of_mistakes_has_chinese_punctuation():
+    page = Client().post("/setup/", said(setup_code="1234")).text
+    assert "初始化码</a>：这不是本系统的初始化码。" in page
