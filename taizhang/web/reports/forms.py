@@ -14,6 +14,7 @@ from taizhang.domain.duties.packfile.programme import Programme
 from taizhang.domain.reports.documents import find_kinds
 from taizhang.domain.reports.files import LARGEST_REPORT
 from taizhang.domain.reports.letterheads import LONGEST_NAME, LONGEST_SERIES
+from taizhang.domain.reports.models import Report
 from taizhang.domain.reports.schedule import list_periods
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_words import read_period
@@ -43,7 +44,21 @@ class ReportForm(forms.Form):
         self.initial["kind"] = self.chosen_kind.code
         self.fields["kind"].choices = [(kind.code, in_words(kind.name)) for kind in kinds.values()]  # type: ignore[attr-defined]  # the stubs know no choice there
         self.fields["organization"].choices = issuers  # type: ignore[attr-defined]
-        self.fields["period"].offer(self._add_asked(list_periods(self.chosen_kind, offices, today)))  # type: ignore[attr-defined]
+        periods = list_periods(self.chosen_kind, offices, today)
+        self.existing = self._find_existing(periods[0], offices[0]) if periods else None
+        if self.existing and self.existing.signed:  # Nothing is left to do for the due period: the latest comes first.
+            periods.sort(reverse=True)
+        self.fields["period"].offer(self._add_asked(periods))  # type: ignore[attr-defined]
+
+    def _find_existing(self, due: Period, first_office: str) -> Report | None:
+        """Find the office's report of the due period, unless a period is chosen or can have several."""
+        if self["period"].value() or self.chosen_kind.titled:
+            return None
+        office = self["organization"].value()
+        is_offered = self.fields["organization"].valid_value(office)  # type: ignore[attr-defined]
+        reports = Report.objects.standing().filter(kind=self.chosen_kind.code, period=str(due))
+        report: Report | None = reports.filter(organization__code=office if is_offered else first_office).first()
+        return report
 
     def _add_asked(self, periods: list[Period]) -> list[Period]:
         """Add the period that a link asks for, so that no other is shown in its place."""

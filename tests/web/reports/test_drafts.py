@@ -1,5 +1,6 @@
 """A draft is begun without a code, says when its numbers have changed, and is saved when it is passed on."""
 
+import re
 from datetime import date
 
 import pytest
@@ -97,3 +98,26 @@ def test_a_pdf_without_a_signature_has_the_day_on_which_it_was_made(town, draft)
 def test_printouts_open_on_the_year_that_has_ended_until_the_end_of_february(town, day, year):
     page = read(town.street_officer, f"/organizations/{town.street.code}/printouts/?on={day}")
     assert f"roster.pdf?year={year}" in page and "dues-sheet.pdf?year=2018" in page
+
+
+@pytest.mark.parametrize(
+    ("kind", "due", "then"), [("monthly-report", "2018-M04", "2018-M05"), ("regular-meeting", "2018-M04", "2018-M04")]
+)
+def test_the_form_names_the_report_of_the_due_period_and_moves_on_once_it_is_signed(town, kind, due, then):
+    office = browser_of(town.street_officer)
+    address = f"/reports/new/?kind={kind}&organization={town.street.code}"
+    first_period = re.compile(r'<select[^>]* name="period".*?<option value="([^"]+)"', re.DOTALL)
+    report = draft_report(kind=kind, office=town.street, period=Period.parse(due), by=actor(town.street_officer))
+    page = office.get(address).text
+    assert f'已起草：<a href="{report.get_absolute_url()}">' in page
+    assert first_period.search(page)[1] == due
+
+    approve_report(report=report, by=hand())
+    move(town.leader, report, "signature", outdated=1)
+    page = office.get(address).text
+    assert f'已签发：<a href="{report.get_absolute_url()}">' in page
+    assert first_period.search(page)[1] == then
+    assert (
+        "已打开现有的"
+        in office.post(address, {"kind": kind, "organization": town.street.code, "period": due}, follow=True).text
+    )

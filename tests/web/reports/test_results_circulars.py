@@ -111,6 +111,6 @@ def test_a_circular_that_is_drafted_months_later_is_a_new_draft_in_the_inbox(tow
     form = {"kind": "assessment-circular", "organization": town.district.code, "period": "2018-Q2"}
     answer = browser.post(reverse("reports:new"), form)
     report = Report.objects.get()
-    assert "已存在" not in "".join(map(str, get_messages(answer.wsgi_request)))
+    assert "已打开现有" not in "".join(map(str, get_messages(answer.wsgi_request)))
     assert "2019年1月18日" in browser.get(report.get_absolute_url()).content.decode()
     assert report.get_absolute_url() in browser.get("/inbox/").content.decode()

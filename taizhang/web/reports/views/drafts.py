@@ -132,7 +132,7 @@ def _to_draft(request: PageRequest, report: Report, message: str) -> HttpRespons
     if report.is_new:
         show_message(request, message, undo=_redirect_to("removal", report.pk))
     else:
-        show_message(request, gettext("“%(title)s” already exists.") % {"title": report.title})
+        show_message(request, gettext("The existing report “%(title)s” has been opened.") % {"title": report.title})
     if table := request.GET.get("table"):  # The draft was begun in order to insert this.
         return see_other(reverse("reports:new_table", query=parse_qsl(table)))
     return see_other(_redirect_to("report", report.pk))
