@@ -168,11 +168,16 @@ def count_progress(request: PageRequest, place: Placement, rules: PackRules, mon
 
 
 def describe_lights(request: PageRequest, place: Placement) -> list[tuple[str, int, str]]:
-    """Return each colour, how many organisations at and below a place are shown with it, and their list's address."""
+    """Return each colour, how many organisations at and below a place are shown with it, and their list's address.
+
+    The list is empty on the first day of a place, because offices see the lights of the day before.
+    """
     on = request.on
     seen = queries.find_published_day(on)
     counts = Counter(line.light for line in queries.calculate_lights([place.path], seen).values())
     _children, total = _survey(place.organization_id, place.path, on, seen)
+    if not total:
+        return []
     counts[Light.GREEN] += total - counts.total()  # those without duties
     listed = f"/organizations/?street={quote(place.organization.code)}&light="
     return [(light.value, counts[light], listed + light.value + keep_day(request, "&")) for light in Light]

@@ -11,6 +11,8 @@ from taizhang.domain.access.actions.staffing import add_staff_member, change_sec
 from taizhang.domain.access.models import Account
 from taizhang.domain.duties.actions.issue import issue_duties
 from taizhang.domain.orgs.actions.people import PersonEntry
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
 from tests.factories import assessments, duties, orgs
@@ -118,3 +120,14 @@ def test_the_running_month_is_proposed_until_it_was_issued(new):
     assert chosen.findall(officer.get("/duties/issuances/").content.decode()) == ["2018-M05"]
     issue_duties(period=MAY, on=DAY, by=duties.actor())
     assert chosen.findall(officer.get("/duties/issuances/").content.decode()) == ["2018-M06"]
+
+
+def test_an_office_counts_no_lights_on_its_first_day(new, settings):
+    duties.pack()
+    issue_duties(period=MAY, on=DAY, by=duties.actor())
+    Placement.objects.filter(path__startswith=placement(new.street, DAY).path).update(starts_on=DAY)
+    page = browser_of(new.street_officer).get("/").text
+    assert "灯色自次日起统计" in page and "light=green" not in page
+    settings.TODAY = date(2018, 5, 19)
+    page = browser_of(new.street_officer).get("/").text
+    assert "灯色自次日起统计" not in page and "light=green" in page
