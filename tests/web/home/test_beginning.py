@@ -131,3 +131,10 @@ def test_an_office_counts_no_lights_on_its_first_day(new, settings):
     settings.TODAY = date(2018, 5, 19)
     page = browser_of(new.street_officer).get("/").text
     assert "灯色自次日起统计" not in page and "light=green" in page
+
+
+def test_months_before_the_start_of_the_ledger_are_not_offered_for_issuing(new):
+    duties.pack()
+    Placement.objects.update(starts_on=date(2018, 3, 1))
+    page = browser_of(new.district_officer).get("/duties/issuances/").text
+    assert re.findall(r'<option value="(2018-M\d+)"', page)[:3] == ["2018-M03", "2018-M04", "2018-M05"]
