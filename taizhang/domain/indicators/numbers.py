@@ -208,7 +208,8 @@ class Number(NamedTuple):
             details = gettext(", ").join(str(dimension.label) for dimension in plain.dimensions if dimension.missing)
             term = replace(plain, is_unknown=True)
             text = gettext("Not counted because a detail is missing ({details}): {number} {unit}.")
-            yield Note("unknown", text.format(number=f"{self.unknown:,}", unit=term.unit.word, details=details), term)
+            count = f"{self.unknown:,}"
+            yield Note("unknown", text.format(number=count, unit=term.unit.word_after(count), details=details), term)
         for code, sentence, _is_omission in plain.indicator.remarks:
             if code in self.column.sums and (amount := self.column.sums[code].get(self.area)):
                 term = replace(plain, indicator=plain.subject.named[code])

@@ -19,6 +19,7 @@ class Unit:
     word: StrOrPromise  # follows the number; that of a rate is empty, since its text has the per cent sign
     places: int = 0
     is_padded: bool = False
+    singular: StrOrPromise = ""  # follows the number 1, if the word has such a form
 
     @property
     def is_rate(self) -> bool:
@@ -40,6 +41,10 @@ class Unit:
     def format(self, value: Amount) -> str:
         """Write a value with thousands separators, and without the word."""
         return self._trim(f"{self.round(value):,}") + ("%" if self.is_rate else "")
+
+    def word_after(self, number: str) -> str:
+        """Return the word that follows a written number."""
+        return str(self.singular if number == "1" and self.singular else self.word)
 
     def format_change(self, change: Amount) -> str:
         """Write the difference of two rounded values with its sign; that of rates is in percentage points."""

@@ -101,7 +101,11 @@ COURSES = Indicator(
     "study.courses",
     _("Courses that were held"),
     _("Courses of the organisation and of all below it that had a session with recorded attendance in the period."),
-    Unit("courses", pgettext_lazy("unit of an indicator", "courses")),
+    Unit(
+        "courses",
+        pgettext_lazy("unit of an indicator", "courses"),
+        singular=pgettext_lazy("unit of an indicator", "course"),
+    ),
 )
 
 

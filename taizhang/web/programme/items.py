@@ -44,5 +44,6 @@ def list_registers(numbers: YearNumbers, project: ProgrammeEntry) -> Iterator[Li
     """Yield the published registers of a project, each with the number of its entries."""
     for code in project.registers:
         if number := numbers.read(f"register.{code}"):
-            value = numbers.word(number)._replace(unit="" if number.value is None else str(number.term.unit.word))
+            unit = "" if number.value is None else number.term.unit.word_after(number.text)
+            value = numbers.word(number)._replace(unit=unit)
             yield Line(str(number.term.subject.label), [value], url=f"/registers/{code}/")

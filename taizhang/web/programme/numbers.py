@@ -85,7 +85,8 @@ class YearNumbers:
     def word(self, number: Number) -> Value:
         """Word a number. In English the name of its line says what is counted, unless it is an amount."""
         unit = number.term.unit
-        word = "" if number.term.subject.code.startswith("register.") and not unit.places else str(unit.word)
+        counts_entries = number.term.subject.code.startswith("register.") and not unit.places
+        word = "" if counts_entries else unit.word_after(number.text)
         notes = join_sentences(number.term.definition, *(note.text for note in number.notes))
         word = localized(zh=word, en=word if unit.places else "")
         return Value(number.text, self._addresses.build(number), word, notes=notes)

@@ -120,7 +120,7 @@ class Count:
     def _tell_total(self, position: int) -> str:
         total = self.table.total
         number = total.numbers[position]
-        value = join_unit(number.text, "" if number.gap else str(number.term.unit.word))
+        value = join_unit(number.text, "" if number.gap else number.term.unit.word_after(number.text))
         statement = pgettext("note on a number", "{name}: {text}").format(name=number.term.label, text=value)
         change = total.comparisons[position].change if total.comparisons else None
         if change is None:
@@ -130,7 +130,7 @@ class Count:
         points = gettext("{number} percentage points").format(number=size)
         return (UNCHANGED if not change else RISEN if change > 0 else FALLEN).format(
             statement=statement,
-            change=points if unit.is_rate else join_unit(size, str(unit.word)),
+            change=points if unit.is_rate else join_unit(size, unit.word_after(size)),
             earlier=describe_days(total.earlier[position].extent.days),
         )
 

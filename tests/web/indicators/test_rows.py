@@ -111,3 +111,9 @@ def test_an_address_of_rows_that_cannot_be_read_is_refused(cast, signed_in):
     outside = f"area={cast.second.label}"
     for query in (outside, "area=branches~x", "role=whole", "role=basis", "after=-1", "i=members.age"):
         assert client.get(f"{ROWS}members&{query}").status_code == 422, query
+
+
+def test_an_english_heading_has_the_singular_after_one(cast, signed_in):
+    client = signed_in("secretary")
+    for code, heading in (("organizations.all", ">1</data> organisation<"), ("members", "</data> people<")):
+        assert heading in client.get(f"{ROWS}{code}&organization=HJ1", headers={"Accept-Language": "en"}).text

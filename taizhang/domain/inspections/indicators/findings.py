@@ -25,7 +25,11 @@ from taizhang.domain.orgs.indicators.categories import build_categories
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
 
-FINDINGS = Unit("findings", pgettext_lazy("unit of an indicator", "findings"))
+FINDINGS = Unit(
+    "findings",
+    pgettext_lazy("unit of an indicator", "findings"),
+    singular=pgettext_lazy("unit of an indicator", "finding"),
+)
 WAITING = (
     Remark("findings.waiting", _("Findings that await acceptance and do not count as corrected yet: {number}.")),
 )

@@ -17,7 +17,11 @@ from taizhang.domain.indicators.unit import Unit
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.reviews.models import Submission
 
-RECORDS = Unit("records", pgettext_lazy("unit of an indicator", "records"))
+RECORDS = Unit(
+    "records",
+    pgettext_lazy("unit of an indicator", "records"),
+    singular=pgettext_lazy("unit of an indicator", "record"),
+)
 INDICATORS = (
     Indicator(
         "reviews.received",

@@ -52,7 +52,9 @@ TARGETS_CODE = "annual-targets"
 # Formulas can also read the working days, and facts about an entry's organisation.
 MODELS = (Register, Rollover, Entry, Correction, StepTaken, LogRow, ProjectLink, CalendarDay)
 TABLES = watch_tables(*ROSTER_TABLES, *(model._meta.db_table for model in MODELS))
-ENTRIES = Unit("entries", pgettext_lazy("unit of an indicator", "entries"))
+ENTRIES = Unit(
+    "entries", pgettext_lazy("unit of an indicator", "entries"), singular=pgettext_lazy("unit of an indicator", "entry")
+)
 ESCAPES = str.maketrans({sign: f"%{ord(sign):X}" for sign in (AND, EITHER, "%", ",", " ")})  # in the code of an option
 EXTREMES: Mapping[Aggregate, Callable[..., Any]] = {Aggregate.LEAST: min, Aggregate.GREATEST: max}
 RANGE_ENDS = {Aggregate.LEAST: _("{name}, lowest"), Aggregate.GREATEST: _("{name}, highest")}
