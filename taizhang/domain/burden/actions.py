@@ -6,11 +6,11 @@ from datetime import date, timedelta
 from uuid import UUID
 
 from django.db import transaction
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.language import in_site_language
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.copies import Copy, fill_fields, find_question, list_changes
@@ -230,7 +230,7 @@ def _retire(form: CollectionForm, by: Actor) -> CollectionForm:
     _require_stage(form, Stage.LIVE, by)
     form.withdrawn_by_name = by.name
     form.withdrawn_at = by.at
-    form.withdrawn_because = gettext("Replaced by version {number}").format(number=form.version + 1)
+    form.withdrawn_because = in_site_language(N_("Replaced by version {number}")).format(number=form.version + 1)
     form.save(update_fields=["withdrawn_by_name", "withdrawn_at", "withdrawn_because"])
     note(Note("forms.withdraw", form, by, details={"because": form.withdrawn_because}))
     return form

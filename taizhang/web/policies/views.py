@@ -6,6 +6,7 @@ from uuid import UUID
 from django.http import HttpResponse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.actions import set_cap
@@ -81,7 +82,7 @@ def switch_ending(request: PageRequest, key: UUID) -> HttpResponse:
     basis = first_or_refuse(LegalBasis.objects.filter(pk=key), refusal)
     if not _may_set(request):
         raise _not_permitted()
-    because = request.POST.get("because", "") or (gettext("undone") if "because" not in request.POST else "")
+    because = request.POST.get("because", in_site_language(N_("undone")))
     turn_off_and_notify(basis=basis, because=because, by=request.by)
     show_message(request, gettext("“%(name)s” has been switched off.") % {"name": basis.form.name})
     return see_other(f"/policies/{basis.switch}/")

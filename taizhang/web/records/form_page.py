@@ -6,12 +6,13 @@ from datetime import date
 from typing import Any
 from uuid import UUID
 
+from django.conf import settings
 from django.contrib.postgres.expressions import ArraySubquery
 from django.db.models import OuterRef, Q, QuerySet, Subquery
 from django.db.models.functions import JSONObject
 from django.utils.functional import cached_property
 from django.utils.timezone import localdate
-from django.utils.translation import gettext
+from django.utils.translation import gettext, override
 
 from taizhang.core.cache import cached
 from taizhang.core.inputs import serialize_inputs
@@ -141,6 +142,12 @@ def is_to_do(duty: Duty) -> bool:
     return not (duty.stood or duty.submitted)  # type: ignore[attr-defined]
 
 
+def _suggest_title(pack: PackFile | None, codes: Iterable[str]) -> str:
+    """Name a gathering in the language of the documents that will print its title."""
+    with override(settings.LANGUAGE_CODE):
+        return gettext(", ").join(institution_names(pack, codes))
+
+
 def _card(
     rule: InstitutionRule, standing: _Standing, chosen: Sequence[str], request: PageRequest, facts: Mapping[str, object]
 ) -> Card:
@@ -200,7 +207,7 @@ class FormPage:
     @property
     def suggested_title(self) -> str:
         """The default title: the names of its institutions."""
-        return gettext(", ").join(institution_names(self.pack, self.typed.institutions))
+        return _suggest_title(self.pack, self.typed.institutions)
 
     @cached_property
     def files(self) -> list[Evidence]:

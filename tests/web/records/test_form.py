@@ -398,3 +398,13 @@ def test_a_new_form_says_what_follows_without_a_second_request(signed_in, cast):
     chosen = client.get(f"{NEW}&institution=L05", follow=True).text
     assert 'hx-trigger="load' not in blank + chosen
     assert "tz-effect-good" in chosen and "tz-effect-good" not in blank
+
+
+def test_the_default_title_is_chinese_for_a_recorder_who_reads_english(signed_in, cast):
+    client = signed_in("secretary")
+    english = {"Accept-Language": "en"}
+    page = client.get(NEW, follow=True, headers=english).text
+    assert 'data-name="主题党日"' in page and "<b>Theme day</b>" in page
+    sent = typed(title="", institutions=["L05", "L01"])
+    client.post(NEW, sent, headers=english)
+    assert Activity.objects.get(pk=sent["id"]).title == "主题党日、党员大会"

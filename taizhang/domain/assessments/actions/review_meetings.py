@@ -4,10 +4,9 @@ from dataclasses import dataclass, field
 from datetime import date
 from uuid import UUID
 
-from django.utils.translation import gettext
-
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
 from taizhang.core.repetition import require_same
 from taizhang.domain.assessments.duty_results import follow_meeting
 from taizhang.domain.assessments.facts.measures import REVIEW_GRADES
@@ -339,7 +338,7 @@ def _ensure_ballot(meeting: ReviewMeeting, by: Actor) -> Ballot:
     """Return the ballot of a locked meeting; it is made when it is first needed."""
     if meeting.ballot is None:
         office = office_names([meeting.organization_id], by.on)[meeting.organization_id]
-        title = gettext("Review meeting of {office} for {year}").format(office=office, year=meeting.year)
+        title = in_site_language(N_("Review meeting of {office} for {year}")).format(office=office, year=meeting.year)
         meeting.ballot = create_ballot(organization=meeting.organization, title=title, minimum=FEWEST_VOTES, by=by)
         meeting.save(update_fields=["ballot"])
     return meeting.ballot

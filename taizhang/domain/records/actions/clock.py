@@ -1,13 +1,13 @@
 """Correct the duties that recorded facts met under a wrong date."""
 
-from django.utils.translation import gettext
-
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
+from taizhang.core.language import in_site_language
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.records.actions.facts import MET_BY_FACTS, follow_duties, reopen_duties
+from taizhang.kernel.errors import N_
 
 
 @action
@@ -15,5 +15,5 @@ def follow_future_facts_again(*, by: Actor) -> None:
     """Reopen the duties that facts met after today, and meet those again that the facts meet as of today."""
     future = Duty.objects.filter(MET_BY_FACTS, fulfilment__learnt_at__gte=end_of_day(by.on))
     duty_ids = [duty.pk for duty in leave_out_sealed(list(future))]
-    reopen_duties(duty_ids, gettext("These points were awarded while the server's date was wrong."), by)
+    reopen_duties(duty_ids, in_site_language(N_("These points were awarded while the server's date was wrong.")), by)
     follow_duties(duties=Duty.objects.filter(pk__in=duty_ids), by=by)

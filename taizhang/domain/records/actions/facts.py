@@ -10,7 +10,6 @@ from uuid import UUID
 
 from django.db.models import F, Max, Q
 from django.utils.timezone import localdate
-from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -119,7 +118,7 @@ def _apply_claims(*, duties: Sequence[Duty], claims: Mapping[UUID, Claimed], by:
     reopened = {duty.pk for duty in duties if duty.pk not in claims}
     redated = {duty.pk for duty in duties if hasattr(duty, "fulfilment")} - reopened
     if reopened:
-        reopen_duties(reopened, gettext("The entries that had met this duty were withdrawn."), by)
+        reopen_duties(reopened, in_site_language(N_("The entries that had met this duty were withdrawn.")), by)
     if redated:
         Fulfilment.objects.filter(duty__in=redated).take_back(by)
     met = fulfil(claims=list(_date_entries({duty: claims[duty.pk] for duty in duties if duty.pk in claims})), by=by)

@@ -7,8 +7,9 @@ from datetime import date, time, timedelta
 from decimal import Decimal
 from uuid import UUID
 
+from django.conf import settings
 from django.utils.functional import cached_property
-from django.utils.translation import gettext
+from django.utils.translation import gettext, override
 
 from taizhang.core.language import in_words
 from taizhang.domain.duties.models import Duty
@@ -361,8 +362,9 @@ class Transcript:
 
     @property
     def title(self) -> str:
-        """The names of what it was."""
-        return gettext(", ").join(in_words(self.pack.institution(code).short) for code in self.codes)
+        """The names of what it was, in the language of the documents that will print them."""
+        with override(settings.LANGUAGE_CODE):
+            return gettext(", ").join(in_words(self.pack.institution(code).short) for code in self.codes)
 
     def entry(self, files: tuple[UUID, ...] = ()) -> RecordEntry:
         """Build the entry; collect the problems of its fields on the way."""

@@ -6,8 +6,9 @@ from datetime import date
 from decimal import Decimal
 from uuid import UUID
 
+from django.conf import settings
 from django.db.models import Min
-from django.utils.translation import gettext
+from django.utils.translation import gettext, override
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -302,11 +303,13 @@ def _submit(entry: RollEntry, members: Sequence[Member], total: Decimal, by: Act
         for month in member.schedule.list_payable(entry.paid_on, entry.organization_id)
         if month.first <= through.get(member.id, entry.paid_on)
     )
+    with override(settings.LANGUAGE_CODE):
+        title = gettext("Party dues of %(month)s") % {"month": in_words(as_period(entry.paid_on))}
     record = RecordEntry(
         id=entry.id,
         organization_id=entry.organization_id,
         institutions=(code,),
-        title=gettext("Party dues of %(month)s") % {"month": in_words(as_period(entry.paid_on))},
+        title=title,
         held_on=entry.paid_on,
         named={},
         dues=Dues(sum(owed, ZERO), total),

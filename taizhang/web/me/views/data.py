@@ -91,7 +91,7 @@ def phone(request: PageRequest) -> HttpResponse:
     form = PhoneForm(request.POST if request.method == "POST" else None)
     if form.is_valid():
         changes = {"phone": form.cleaned_data["phone"]}
-        because = gettext("Changed by the member")
+        because = in_site_language(N_("Changed by the member"))
         with catch_refusal(form, "phone"):
             saved = update_person(
                 person=person, changes=changes, because=because, by=request.by, allow_fictional=settings.DEMO

@@ -9,6 +9,7 @@ from django.conf import settings
 from django.http import HttpResponse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.core.workbooks import CellWriter, create_workbook
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -25,7 +26,7 @@ from taizhang.domain.orgs.exchange import (
 from taizhang.domain.orgs.imports.roster import MEMBER_TITLES
 from taizhang.domain.orgs.imports.storage import temporary_file
 from taizhang.domain.orgs.models.person import Ending, Sex, Standing
-from taizhang.kernel.errors import Refused
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.tables.values import KnownDay
 from taizhang.web.orgs.exchange.forms import CompareForm, ExportForm
 from taizhang.web.orgs.lookups import find_organization_in_reach
@@ -156,7 +157,8 @@ def _page(
     request: PageRequest, exporting: ExportForm | None = None, comparing: CompareForm | None = None
 ) -> HttpResponse:
     context = {
-        "exporting": exporting or ExportForm(initial={"because": gettext("Exchange with the national system")}),
+        "exporting": exporting
+        or ExportForm(initial={"because": in_site_language(N_("Exchange with the national system"))}),
         "comparing": comparing or CompareForm(),
         "parts": ((gettext("Organisation details"), ORGANIZATION_ITEMS), (gettext("Member details"), MEMBER_ITEMS)),
         "not_held": OMITTED_ITEMS,

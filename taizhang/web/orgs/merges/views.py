@@ -70,7 +70,7 @@ def merge(request: PageRequest, key: UUID, into: UUID) -> HttpResponse:
     duplicate = find_record(request, key)
     survivor = find_record(request, into)
     preview = _preview(request, duplicate, survivor)
-    form = ConfirmationForm(request.POST or None, preview["outcome"].options, gettext("Entered twice"))
+    form = ConfirmationForm(request.POST or None, preview["outcome"].options, in_site_language(N_("Entered twice")))
     if form.is_valid() and not preview["obstacle"]:
         with catch_refusal(form):
             because = form.cleaned_data["because"]

@@ -10,6 +10,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.reports.actions import handovers
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.domain.reports.files import count_changed_numbers
@@ -63,7 +64,7 @@ def report_approval(request: PageRequest, key: UUID) -> HttpResponse:
 @page(WRITE, methods=("POST",))
 def report_return(request: PageRequest, key: UUID) -> HttpResponse:
     """Give a report back to its author."""
-    because = request.POST.get("because") or gettext("withdrawn by the person who checked it")
+    because = request.POST.get("because") or in_site_language(N_("withdrawn by the person who checked it"))
     report = actions.return_report(report=find_own_report(request, key), because=because, by=request.by)
     show_message(request, gettext("The report has been returned to draft."))
     return see_other(report.get_absolute_url())

@@ -17,10 +17,10 @@ export function enhance(form) {
       lecturer.classList.remove("tz-unless-script");
       lecturer.hidden = !chosen.some((card) => "lecture" in box(card).dataset) && !lecturer.querySelector("input").value;
     }
-    retitle(chosen.map((card) => box(card).dataset.name).join(document.documentElement.lang.startsWith("zh") ? "、" : ", "));
+    retitle(chosen.map((card) => box(card).dataset.name).join("、"));
   };
 
-  // A title that was not changed by hand follows what is chosen.
+  // A title that was not changed by hand follows what is chosen. It is Chinese, because documents print it.
   const retitle = (text) => {
     if (title && (title.value === suggested || title.value === "")) title.value = text;
     suggested = text;

@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Reach
 from taizhang.domain.assessments.models import Mark
@@ -79,7 +80,7 @@ def mark_batch_undo(request: PageRequest, number: int) -> HttpResponse:
             N_("Find them in the list of marks."),
             code="scores.mark.unknown",
         )
-    form_actions.take_back_marks(rows, gettext("Withdrawn immediately after it was given."), request.by)
+    form_actions.take_back_marks(rows, in_site_language(N_("Withdrawn immediately after it was given.")), request.by)
     message = ngettext("%(n)s mark has been withdrawn.", "%(n)s marks have been withdrawn.", len(rows)) % {
         "n": len(rows)
     }

@@ -8,6 +8,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
 from taizhang.domain.assessments.scores import (
     find_judging_schemes,
@@ -15,6 +16,7 @@ from taizhang.domain.assessments.scores import (
     list_marked_measures,
     load_scheme,
 )
+from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores import form_actions
 from taizhang.web.assessments.scores.forms import MarkForm
@@ -84,7 +86,7 @@ def mark_detail(request: PageRequest, key: UUID) -> HttpResponse:
 @page(MARK_PERMISSION, methods=("POST",))
 def mark_withdrawal(request: PageRequest, key: UUID) -> HttpResponse:
     """Take a mark back with a reason; right after giving it, the undo says it itself."""
-    because = request.POST.get("because", "") or gettext("Withdrawn immediately after it was given.")
+    because = request.POST.get("because", "") or in_site_language(N_("Withdrawn immediately after it was given."))
     form_actions.take_back_marks([find_mark(request, key, MARK_PERMISSION)], because, request.by)
     show_message(request, gettext("The mark has been withdrawn and no longer counts towards the score."))
     return see_other(reverse("scores:mark", args=[key]))
