@@ -27,16 +27,20 @@ class Watch:
     `select_open` gets ids and a day. For each row that is not dealt with, it returns the id, the row's organisation,
     and the organisation that has to act. A row is checked again after each action that leaves a note about its
     organisation, and after each that writes to the tree or to one of the tracked models `changes_with`.
+
+    The rows of `model` have an `organization`, and `holder` is the lookup of the organisation that has to act.
     """
 
     code: str
     noun: str  # what the audit trail calls such a row
+    model: type[Model]
     select_open: Callable[[Collection[UUID], date], Iterable[tuple[UUID, UUID, UUID]]]
     changes_with: tuple[type[Model], ...] = ()
+    holder: str = "organization_id"
 
 
-class OpenRow(NamedTuple):
-    """The organisation of a row that is not dealt with, and the path of the one that has to act."""
+class PlacedRow(NamedTuple):
+    """The organisation of a row, and the path of the one that has to act."""
 
     organization_id: UUID
     path: str
@@ -47,12 +51,22 @@ def register_watch(watch: Watch) -> None:
     WATCHES[watch.code] = watch
 
 
-def find_open_rows(code: str, keys: Collection[UUID], on: date) -> dict[UUID, OpenRow]:
+def find_open_rows(code: str, keys: Collection[UUID], on: date) -> dict[UUID, PlacedRow]:
     """Find those of some rows that an existing organisation has still to deal with."""
-    rows = list(WATCHES[code].select_open(keys, on))
+    return _place_rows(list(WATCHES[code].select_open(keys, on)), on)
+
+
+def find_rows(code: str, keys: Collection[UUID], on: date) -> dict[UUID, PlacedRow]:
+    """Find those of some rows that lie with an existing organisation, whether they are dealt with or not."""
+    watch = WATCHES[code]
+    rows = watch.model._default_manager.filter(pk__in=keys).order_by()
+    return _place_rows(list(rows.values_list("pk", "organization_id", F(watch.holder))), on)
+
+
+def _place_rows(rows: Collection[tuple[UUID, UUID, UUID]], on: date) -> dict[UUID, PlacedRow]:
     places = prepare_places(on).filter(organization__in=bind_keys({holder_id for _key, _own, holder_id in rows}))
     paths = dict(places.values_list("organization_id", "path").fetch_tuples())
-    return {key: OpenRow(own_id, paths[holder_id]) for key, own_id, holder_id in rows if holder_id in paths}
+    return {key: PlacedRow(own_id, paths[holder_id]) for key, own_id, holder_id in rows if holder_id in paths}
 
 
 def _find_unrecorded(keys: Collection[UUID], on: date) -> Iterable[tuple[UUID, UUID, UUID]]:
@@ -81,6 +95,6 @@ def _select_probationary(keys: Collection[UUID], on: date) -> Iterable[tuple[UUI
     return memberships.values_list("pk", "organization_id", "organization_id")
 
 
-register_watch(Watch("duties", "duty", _find_unrecorded, (Seal,)))
-register_watch(Watch("reviews", "activity", _select_unreviewed))
-register_watch(Watch("probations", "membership", _select_probationary, (Membership,)))
+register_watch(Watch("duties", "duty", Duty, _find_unrecorded, (Seal,)))
+register_watch(Watch("reviews", "activity", Activity, _select_unreviewed, holder="submission__reviewer_id"))
+register_watch(Watch("probations", "membership", Membership, _select_probationary, (Membership,)))

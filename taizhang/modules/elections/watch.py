@@ -11,7 +11,7 @@ from taizhang.modules.elections.terms import is_overdue, with_term_ends
 
 def build_watch() -> Watch:
     """Build the watch of placements, which are dealt with once their organisation's term is no longer overdue."""
-    return Watch("elections", "placement", _select_overdue, (Organization,))
+    return Watch("elections", "placement", Placement, _select_overdue, (Organization,))
 
 
 def _select_overdue(keys: Collection[UUID], on: date) -> Iterable[tuple[UUID, UUID, UUID]]:

@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.core.row_comparison import compare_rows
 from taizhang.domain.assignments.actions.requirements import follow_requirements, withdraw_requirements
-from taizhang.domain.assignments.models import Assignment
+from taizhang.domain.assignments.models import Assignment, WatchedRow
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import calculate_lights_of, find_open_duties
@@ -76,6 +76,27 @@ def test_it_ends_with_its_last_row_and_comes_back_when_that_is_undone(cast):
     assert list(compare_rows()) == []
 
 
+def test_a_row_that_was_dealt_with_before_the_issue_is_asked_for_once_if_that_is_undone(cast):
+    record = gathering(cast)
+    rows = [theme_day(cast.first), theme_day(cast.second)]
+    given = requirement(cast.district, "duties", rows)
+    requirement(cast.district, "duties", [theme_day(cast.first), theme_day(cast.joint)])
+    asked = WatchedRow.objects.filter(is_open=True).values_list("recipient__assignment", "row_id")
+    assert not asked.filter(organization=cast.first)
+    withdraw_record(activity=record, by=actor(cast.secretary, NOW))
+    assert list(asked.filter(organization=cast.first)) == [(given.pk, rows[0].pk)]
+    assert list(compare_rows()) == []
+
+
+def test_a_review_that_was_done_before_the_issue_comes_back_to_its_reviewer(cast):
+    records = [gathering(cast), gathering(cast, of=cast.second)]
+    reviewer = actor(cast.street_officer, NOW)
+    approve_records(submission_ids=[records[0].submission_id], by=reviewer)
+    recipient = requirement(cast.street, "reviews", records).recipients.get()
+    undo_approvals(submission_ids=[records[0].submission_id], because="点错了", by=reviewer)
+    assert recipient.rows.filter(is_open=True).count() == 2
+
+
 def test_a_review_lies_with_its_reviewer_which_may_be_the_office_itself(cast):
     record = gathering(cast)
     given = [requirement(office, "reviews", [record]) for office in (cast.district, cast.street)]
@@ -114,7 +135,7 @@ def test_an_election_is_dealt_with_once_the_term_is_no_longer_overdue(db):
         update_description(organization=branch, facts={"elected_on": date(year, 1, 10)}, by=SEED)
     places = Placement.objects.filter(organization__in=[late, timely])
     given = requirement(orgs.district(), "elections", places)
-    assert [row.organization for row in given.recipients.get().rows.all()] == [late]
+    assert [row.organization for row in given.recipients.get().rows.filter(is_open=True)] == [late]
     update_description(organization=late, facts={"elected_on": date(2018, 5, 20)}, by=SEED)
     assert not list_owing(given)
 

@@ -13,7 +13,7 @@ from taizhang.core.statements import prepare_all
 from taizhang.domain.assignments.following import follow_rows, settle_duties
 from taizhang.domain.assignments.giving import give, withdraw
 from taizhang.domain.assignments.models import Assignment, Origin, Recipient, WatchedRow
-from taizhang.domain.assignments.watches import OpenRow, find_open_rows
+from taizhang.domain.assignments.watches import PlacedRow, find_open_rows, find_rows
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement, right_under
 from taizhang.kernel import trees
@@ -36,13 +36,17 @@ class RequirementEntry:
 def give_requirement(*, entry: RequirementEntry, by: Actor) -> Assignment | None:
     """Give one duty to each unit directly below the office that has rows left; None if no unit has.
 
-    Rows are left out if they are dealt with, or if an open requirement of the office covers them. Twice is harmless.
+    Rows are left out if another requirement of the office covers them. Twice is harmless.
     """
     Organization.objects.select_for_update(no_key=True).get(pk=entry.office.pk)  # one document at a time
     if existing := Assignment.objects.filter(pk=entry.id).first():
         return require_same(existing, {"text": entry.text, "first_due_on": entry.due_on})
-    rows = find_open_rows(entry.watch, set(entry.rows) - _find_covered(entry, by.on), by.on)
-    units = _split_among_units(entry.office, rows, by.on)
+    open_rows = find_open_rows(entry.watch, set(entry.rows) - _find_covered(entry, by.on), by.on)
+    # A row that has been dealt with since the document was counted is watched too, because that may be undone.
+    others = set(entry.rows) - open_rows.keys() - _find_watched(entry, by.on)
+    rows = find_rows(entry.watch, others, by.on) | open_rows
+    all_units = _split_among_units(entry.office, rows, by.on)
+    units = {unit: keys for unit, keys in all_units.items() if not open_rows.keys().isdisjoint(keys)}
     if not units:
         return None
     assignment = Assignment(
@@ -55,7 +59,7 @@ def give_requirement(*, entry: RequirementEntry, by: Actor) -> Assignment | None
         due_on=entry.due_on,
     )
     WatchedRow.objects.bulk_create(
-        WatchedRow(recipient=recipient, row_id=key, organization_id=rows[key].organization_id)
+        WatchedRow(recipient=recipient, row_id=key, organization_id=rows[key].organization_id, is_open=key in open_rows)
         for recipient in give(assignment, units, by)
         for key in units[recipient.duty.organization_id]
     )
@@ -87,7 +91,16 @@ def _find_covered(entry: RequirementEntry, on: date) -> set[UUID]:
     return set(rows.values_list("row_id", flat=True))
 
 
-def _split_among_units(office: Organization, rows: Mapping[UUID, OpenRow], on: date) -> dict[UUID, list[UUID]]:
+def _find_watched(entry: RequirementEntry, on: date) -> set[UUID]:
+    """Find the rows that a requirement of the office asks for, or would ask for again."""
+    recipients = Recipient.objects.filter(
+        assignment__organization=entry.office, assignment__withdrawn_at=None, duty__closes_on__gte=on
+    )
+    rows = WatchedRow.objects.filter(recipient__in=recipients, row_id__in=entry.rows)
+    return set(rows.values_list("row_id", flat=True))
+
+
+def _split_among_units(office: Organization, rows: Mapping[UUID, PlacedRow], on: date) -> dict[UUID, list[UUID]]:
     """Give each row to the unit at or above it, or to the office if it is its own; leave out rows from elsewhere."""
     place = placement(office, on)
     below = dict(right_under(place, on).values_list("path", "organization_id"))

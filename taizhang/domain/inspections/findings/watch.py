@@ -10,7 +10,7 @@ from taizhang.domain.inspections.findings.models import OPEN_STATES, Finding
 
 def build_watch() -> Watch:
     """Build the watch of findings, which are dealt with once their correction is submitted or they are withdrawn."""
-    return Watch("findings", "finding", _select_open, (Finding,))
+    return Watch("findings", "finding", Finding, _select_open, (Finding,))
 
 
 def _select_open(keys: Collection[UUID], _on: date) -> Iterable[tuple[UUID, UUID, UUID]]:
