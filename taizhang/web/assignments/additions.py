@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import F, OuterRef, QuerySet, TextField
+from django.db.models import Exists, F, OuterRef, QuerySet, TextField
 from django.db.models.functions import Cast, Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -27,6 +27,7 @@ from taizhang.domain.inspections.models import Finding
 from taizhang.domain.orgs.models import Membership, PlacedQuerySet, Placement
 from taizhang.domain.orgs.names import office_name
 from taizhang.domain.records.models import Activity
+from taizhang.domain.reports.models import Report
 from taizhang.web.additions import (
     OWN_FACTS,
     Addition,
@@ -149,6 +150,7 @@ class SourceReport:
 
     pk: UUID
     title: str
+    is_readable: bool
 
 
 def register_sources() -> None:
@@ -185,9 +187,11 @@ def list_open_rows(request: PageRequest, duty: Duty) -> Iterator[Addition]:
 
 
 def link_to_report(request: PageRequest, assignment: Assignment) -> Iterator[Addition]:
-    """Lead to the report that gave an assignment, if the user may read it."""
+    """Name the report that gave an assignment, and lead to it if the user may read it."""
     if assignment.source_id and assignment.origin in (Origin.REQUIREMENT, Origin.KEY_ITEM):
-        yield Lookup(visible_reports(request).filter(pk=assignment.source_id), SourceReport, _describe_reports)
+        is_readable = Exists(visible_reports(request).filter(pk=assignment.source_id))
+        reports = Report.objects.filter(pk=assignment.source_id).annotate(is_readable=is_readable)
+        yield Lookup(reports, SourceReport, _describe_reports)
 
 
 def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
@@ -261,4 +265,7 @@ def _describe_rows(kind: RowKind, rows: list[ListedRow]) -> Iterator[ToDo]:
 
 def _describe_reports(reports: list[SourceReport]) -> Iterator[ToDo]:
     for report in reports:
-        yield ToDo(report.title, "", reverse("reports:report", args=[report.pk]), "report")
+        if report.is_readable:
+            yield ToDo(report.title, "", reverse("reports:report", args=[report.pk]), "report")
+        else:
+            yield ToDo(report.title, gettext("It was not issued to you. Ask its issuer if you need it."), "", "report")

@@ -14,12 +14,14 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions.admissions import admit_person
 from taizhang.domain.orgs.actions.organizations import update_description
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
+from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
 from tests.factories import burden, inspections
 from tests.factories.assignments import assignment, duty_of, requirement
 from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.web.api.programs import program_of
-from tests.web.district import browser_of, gathering
+from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.usefixtures("demo_day")
 SENT = {"text": "推荐1个典型案例", "due_on": "2018-06-08", "organizations": ["HJ1", "HJ2"]}
@@ -186,3 +188,17 @@ def test_requirements_that_are_long_overdue_share_one_line(town):
     assert [f"5月{day}日前补录" in page for day in (10, 12, 28)] == [False, False, True]
     assert "此前通报中尚未落实的要求：2条" in page
     assert "5月10日前补录" in office.get("/assignments/?side=received&state=open&origin=requirement").text
+
+
+def test_a_requirement_names_its_document_also_to_a_unit_that_may_not_read_it(town, settings, tmp_path):
+    settings.MEDIA_ROOT = tmp_path
+    april = Period.parse("2018-M04")
+    report = draft_report(kind="monthly-report", office=town.district, period=april, by=actor(town.district_officer))
+    given = requirement(town.district, "reviews", [gathering(town)], report_id=report.pk)
+    address = f"/duties/{duty_of(given, town.street).pk}/"
+    pages = [browser_of(account).get(address).text for account in (town.district_officer, town.street_officer)]
+    assert all(report.title in page for page in pages)
+    assert [(report.get_absolute_url() in page, "未印发给您" in page) for page in pages] == [
+        (True, False),
+        (False, True),
+    ]
