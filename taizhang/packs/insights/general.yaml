@@ -98,6 +98,9 @@ phrases:
   as_of: {zh: "截至{day}，", en: "As of {day}, "}
   heading: {zh: "{heading}。", en: "{heading}. "}
   distance: {zh: "{name}的增减", en: "Change of {name}"}
+  rise: {zh: "{name}的增幅", en: "Rise of {name}"}
+  fall: {zh: "{name}的降幅", en: "Fall of {name}"}
+  in_points: {zh: "{name}（百分点）", en: "{name} (percentage points)"}
   of_days: {zh: "{name}（{days}）", en: "{name} ({days})"}
   of_owner: {zh: "{owner}：{name}", en: "{owner}: {name}"}
   rows_total: {zh: 上期要求涉及的事项, en: What the last issue asked for}

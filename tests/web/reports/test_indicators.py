@@ -8,18 +8,23 @@ from uuid import uuid4
 from zipfile import ZipFile
 
 import pytest
+from django.urls import reverse
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.insights.cells import Cell
+from taizhang.domain.insights.insight import Section
 from taizhang.domain.notices.circulars import Audience
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Sex
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reports.actions import reports as actions
 from taizhang.domain.reports.actions.templates import publish_template, upload_template
-from taizhang.domain.reports.documents import find_kind
+from taizhang.domain.reports.documents import build_scope, find_kind
 from taizhang.domain.reports.files import build_signed_document, find_differences
 from taizhang.domain.reports.models import Report
+from taizhang.domain.reports.points.point import Point
+from taizhang.domain.reports.points.values import PointValues
 from taizhang.domain.reports.typesetting.document import Table, plain_text, unpack_document
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
@@ -139,6 +144,32 @@ def test_only_the_branch_learns_who_owes_dues(town, draft):
     dues.assessment(orgs.person(town.second))
     assert len(find_differences(report, orgs.DAY, town.street_officer)) == 2
     assert find_differences(report, orgs.DAY, town.secretary) == []
+
+
+def test_pages_call_a_number_as_its_document_does(town, draft):
+    assert "制度事项：未登记" in open_number(town.street_officer, draft, "duties.unrecorded")
+    gathering(town, held_on=APRIL_DAY)
+    assert "制度事项：未登记" in browser_of(town.street_officer).get(reverse("reports:today", args=[draft.pk])).text
+    assert draft.citations.get(key="duties.unrecorded").what == "制度事项：未记录"
+
+
+def test_the_page_of_a_rate_says_that_it_lists_the_denominator(town, draft):
+    assert ["分母" in open_number(town.street_officer, draft, key) for key in ("duties.rate", "duties.owed")] == [
+        True,
+        False,
+    ]
+
+
+@pytest.mark.parametrize(("months", "word"), [(("2018-M05", "2018-M04"), "降幅"), (("2018-M04", "2018-M05"), "增幅")])
+def test_a_change_is_named_with_its_direction(town, months, word):
+    approve_records(submission_ids=[gathering(town, held_on=APRIL_DAY).submission_id], by=actor(town.street_officer))
+    period, other = map(Period.parse, months)
+    point = Point(
+        Section.CHANGES, "", "", "", {"change": Cell("duties.rate", period, minus=Cell("duties.rate", other))}
+    )
+    values = PointValues(build_scope(town.street, period, orgs.DAY, find_kind("monthly-report")))
+    [cited] = values.read([point], point.list_fields()).values()
+    assert cited.what == f"任务完成率的{word}（百分点）"
 
 
 def test_the_rows_of_every_subject_open(town, draft):

@@ -51,6 +51,11 @@ def find_role(number: Number) -> str:
     return PART if number.whole is None or number.term.per else WHOLE
 
 
+def name_on_page(what: str) -> str:
+    """Name a cited number as documents and pages do. Fields, stored citations and exports keep their own word."""
+    return what.replace("：未记录", "：未登记")
+
+
 def count_terms(scope: Scope, terms: Sequence[Term]) -> list[Number]:
     """Calculate some terms of supplied fields together."""
     wanted = [(term, scope.find_days(term)) for term in terms]

@@ -8,6 +8,7 @@ from django.utils.functional import cached_property
 
 from taizhang.domain.indicators.extents import describe_days
 from taizhang.domain.indicators.listings import ListingCalculation
+from taizhang.domain.indicators.numbers import Number
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.counter import CellCounter
 from taizhang.domain.insights.insight import WHO
@@ -69,10 +70,19 @@ class PointValues:
     def _name(self, point: Point, cell: Cell) -> str:
         """Name a number for its page and the list in the file, which must not name an anonymous unit either."""
         number = self._counter.read(cell)
-        label = say("distance", name=number.term.label) if cell.minus else number.term.label
+        label = _name_change(number, self._counter.read(cell.minus)) if cell.minus else number.term.label
         if cell.days != self._scope.period:
             label = say("of_days", name=label, days=describe_days(number.extent.days))
         if cell.area is None or cell.area.is_own:
             return label
         owner = point.who if point.names and not cell.area.is_rest else say("others", unit=say("unit"))
         return say("of_owner", name=label, owner=owner)
+
+
+def _name_change(number: Number, earlier: Number) -> str:
+    """Name a difference with its direction, because it is printed without a sign."""
+    phrase = "distance"
+    if number.rounded is not None and earlier.rounded is not None and number.rounded != earlier.rounded:
+        phrase = "rise" if number.rounded > earlier.rounded else "fall"
+    name = say(phrase, name=number.term.label)
+    return say("in_points", name=name) if number.term.unit.is_rate else name

@@ -19,7 +19,7 @@ from taizhang.domain.indicators.tables import build_table
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.reports.actions.tables import insert_table
 from taizhang.domain.reports.citations import CitedTerm
-from taizhang.domain.reports.fields.counts import find_role
+from taizhang.domain.reports.fields.counts import find_role, name_on_page
 from taizhang.domain.reports.fields.tables import PrintedTable, propose_caption
 from taizhang.domain.reports.models import Citation, Report
 from taizhang.domain.reports.states import ReportState
@@ -81,12 +81,18 @@ def table_insertion(request: PageRequest) -> HttpResponse:
     )
 
 
+def describe_citation(report: Report, citation: Citation, traced: CitedTerm | None) -> dict[str, object]:
+    """Return what the page of a cited number says above its rows."""
+    is_rate = traced is not None and traced.term.unit.is_rate and not traced.term.per
+    return {"report": report, "title": name_on_page(citation.what), "lists_denominator": is_rate and citation.count > 0}
+
+
 def render_traced_rows(request: PageRequest, report: Report, citation: Citation, traced: CitedTerm) -> HttpResponse:
     """List the cited rows that their subject still has for the report's day, as far as the user may see them."""
     viewer = Viewer(request.account, request.today, localdate(report.as_of))
     calculation = Calculation(viewer, traced.place, allow_partial=True)
     keys = set(citation.keys)
-    context: dict[str, object] = {"report": report, "title": citation.what, "cited": citation, "missing": len(keys)}
+    context = describe_citation(report, citation, traced) | {"cited": citation, "missing": len(keys)}
     if calculation.access.may_see(traced.term):
         number = calculation.read(traced.term, traced.days)
         listed = RowList(request, calculation, number, find_role(number))

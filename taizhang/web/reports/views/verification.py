@@ -1,7 +1,7 @@
 """Verify files and codes, and list the records behind a number."""
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import reduce
 from typing import Any, NamedTuple
@@ -29,6 +29,7 @@ from taizhang.domain.records.models import Activity
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.sealing import find_sealed_versions, name_openly
 from taizhang.domain.reports.citations import trace_citation
+from taizhang.domain.reports.fields.counts import name_on_page
 from taizhang.domain.reports.fields.scope import CountedNumber
 from taizhang.domain.reports.files import build_proof_sheet, find_by_code, find_differences, report_file, verify_file
 from taizhang.domain.reports.models import Citation
@@ -43,7 +44,7 @@ from taizhang.web.registers.lookups import hide_sealed, note_look
 from taizhang.web.reports import labels
 from taizhang.web.reports.forms import CodeForm, FileForm
 from taizhang.web.reports.lookups import find_report
-from taizhang.web.reports.views.indicators import render_traced_rows
+from taizhang.web.reports.views.indicators import describe_citation, render_traced_rows
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import download_response, see_other
 from taizhang.web.ui.lists.filters import Filter, condition
@@ -127,8 +128,9 @@ def proof_sheet(request: PageRequest, key: UUID) -> HttpResponse:
 def report_differences(request: PageRequest, key: UUID) -> HttpResponse:
     """Show which numbers of a report would differ by today's records."""
     report = find_report(request, key)
-    context = {"report": report, "differences": find_differences(report, request.today, request.account)}
-    return render_page(request, "reports/today.html", context)
+    differences = find_differences(report, request.today, request.account)
+    named = [replace(difference, what=name_on_page(difference.what)) for difference in differences]
+    return render_page(request, "reports/today.html", {"report": report, "differences": named})
 
 
 @page(signed_in=True)
@@ -204,7 +206,7 @@ def number_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
         request,
         CountedNumber(cited.text, cited.what, noun, tuple(cited.keys)),
         "reports/number.html",
-        {"report": report},
+        describe_citation(report, cited, traced),
         permission=subject.row_permission or subject.permission if subject else None,
         by_present_details=bool(traced and traced.term.by_present_details),
     )
