@@ -27,12 +27,12 @@ def test_the_form_opens_at_the_part_that_the_reviewer_chose(town, part):
     assert re.findall(r' id="(?:id_)?(\w+)"', following)[0] == part
 
 
-@pytest.mark.parametrize("part", ["place", "topics"])
+@pytest.mark.parametrize("part", ["place", "lecturer"])
 def test_only_the_questioned_field_is_no_longer_called_optional(town, part):
     _record, address = send_back(town, part=part)
     page = browser_of(town.secretary).get(address).text
-    optional = re.findall(r"<label for=id_(place|topics) [^<]*<small>", page)
-    assert set(optional) == {"place", "topics"} - {part}
+    optional = re.findall(r"<label for=id_(place|lecturer) [^<]*<small>", page)
+    assert set(optional) == {"place", "lecturer"} - {part}
 
 
 @pytest.mark.parametrize("language", ["en", "zh-hans"])
