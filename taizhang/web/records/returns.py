@@ -10,6 +10,7 @@ PARTS = {
     "kinds": N_("Type of activity"),
     "title": N_("Title"),
     "held_on": N_("Day"),
+    "times": N_("Time"),
     "place": N_("Place"),
     "chair": N_("Chair"),
     "lecturer": N_("Lecturer"),

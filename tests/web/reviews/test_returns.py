@@ -42,6 +42,10 @@ def test_the_chosen_part_goes_before_one_that_the_reason_mentions(language):
     assert (find_part(reason), find_part("与议题不符"), find_part(REASON)) == ("minutes", "topics", "")
 
 
+def test_a_reason_about_the_time_leads_to_the_times():
+    assert find_part("开始时间应为19:30") == "times"
+
+
 def test_a_part_is_no_reason(town):
     record, _address = send_back(town, part="topics", because=" ")
     assert list(Activity.objects.waiting()) == [record]
