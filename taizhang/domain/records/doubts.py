@@ -30,7 +30,7 @@ from taizhang.kernel.workflow import State
 
 MOST_KINDS = 7  # A full theme day has a general meeting, groups, a lecture, a visiting leader, birthdays and dues.
 WITHOUT_TOPICS = (TALK, BIRTHDAYS, DUES)  # Names or amounts are all that such a record states.
-PARTS = ("has_ballots", "has_decisions", "has_files", "has_void_ballot", "shares_day")
+PARTS = ("ballot_questions", "decision_texts", "has_files", "has_void_ballot", "shares_day")
 PHRASE = re.compile(r"\w[\w \u3000]*")  # what stands between two punctuation marks
 PLACEHOLDERS = ("nothing", "ditto", "placeholder")  # lists of the vocabulary
 NIGHT_BEGINS = time(23)  # A village may meet after the day's work, or before it.
@@ -60,7 +60,8 @@ class RecordFacts:
     """What the rule needs to know of a record, whether it is being typed or is stored."""
 
     gathering: Held
-    has_attachments: bool  # decisions, votes or files
+    outcomes: Sequence[str]  # the texts of its decisions, and the questions of its votes
+    has_files: bool
     has_amounts: bool
     has_void_ballot: bool
     present: int
@@ -230,7 +231,8 @@ def find_doubtful_submissions(submission_ids: Collection[UUID]) -> set[UUID]:
 def _read_facts(activity: Any, twins: Sequence[Activity]) -> RecordFacts:
     return RecordFacts(
         gathering=activity,
-        has_attachments=activity.has_decisions or activity.has_ballots or activity.has_files,
+        outcomes=(*activity.decision_texts, *activity.ballot_questions),
+        has_files=activity.has_files,
         has_amounts=activity.dues_paid is not None,
         has_void_ballot=activity.has_void_ballot,
         present=activity.present,
@@ -249,12 +251,12 @@ def _check_content(facts: RecordFacts, rules: Sequence[InstitutionRule]) -> Iter
 
 def _has_content(facts: RecordFacts, rules: Sequence[InstitutionRule]) -> bool:
     """Check whether a record says more than which kinds were held. No length is demanded, and truth is not judged."""
-    if facts.has_attachments or facts.gathering.served:
+    if facts.has_files or facts.gathering.served:
         return True
     names = [text for rule in rules for name in (rule.name, rule.short) for text in (name.zh, name.en)]
     words = {*_split_phrases(names), *(word for name in PLACEHOLDERS for word in choices(name))}
     longest_first = sorted(words, key=lambda word: (-len(word), word))
-    phrases = _split_phrases((*facts.gathering.topics, facts.gathering.minutes))
+    phrases = _split_phrases((*facts.gathering.topics, facts.gathering.minutes, *facts.outcomes))
     return any(_says_more(phrase, longest_first) for phrase in phrases)
 
 

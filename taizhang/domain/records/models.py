@@ -4,7 +4,7 @@ from datetime import date
 from typing import Self, TypeAlias
 from uuid import uuid4
 
-from django.apps import apps
+from django.contrib.postgres.expressions import ArraySubquery
 from django.contrib.postgres.fields import ArrayField
 from django.contrib.postgres.indexes import GinIndex
 from django.db import models
@@ -53,13 +53,11 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
         return self.filter(submission__state=State.APPROVED)
 
     def with_parts(self) -> Self:
-        """Add the flags that spare a page needless queries.
+        """Add the values that spare a page needless queries.
 
-        They are `has_ballots`, `has_decisions`, `has_files`, `has_void_ballot`, `may_be_locked`, and `shares_day` if
-        the organisation has another record of the day.
+        They are `ballot_questions`, `decision_texts`, `has_files`, `has_void_ballot`, `may_be_locked`, and `shares_day`
+        if the organisation has another record of the day.
         """
-        parts = {"has_ballots": "Ballot", "has_decisions": "Decision", "has_files": "Evidence"}
-        models_of = {name: apps.get_model("records", model) for name, model in parts.items()}
         seals = Seal.objects.standing()
         claims = Claim.objects.filter(
             Exists(seals.filter(last_on__gte=OuterRef("duty__due_on"))), activity=OuterRef("pk")
@@ -69,7 +67,11 @@ class ActivityQuerySet(PlacedQuerySet[PlacedActivity]):
             has_void_ballot=Exists(Ballot.objects.filter(activity=OuterRef("pk"), valid=False)),
             shares_day=Exists(same_day.exclude(pk=OuterRef("pk"))),
             may_be_locked=Exists(seals.filter(last_on__gte=OuterRef("held_on"))) | Exists(claims),
-            **{name: Exists(model._base_manager.filter(activity=OuterRef("pk"))) for name, model in models_of.items()},
+            has_files=Exists(Evidence.objects.filter(activity=OuterRef("pk"))),
+            ballot_questions=ArraySubquery(
+                Ballot.objects.filter(activity=OuterRef("pk")).order_by().values("question")
+            ),
+            decision_texts=ArraySubquery(Decision.objects.filter(activity=OuterRef("pk")).order_by().values("text")),
         )
 
     def known_on(self, day: date) -> Self:

@@ -109,7 +109,8 @@ def _find_doubts(plan: Plan, context: EntryContext, twins: Sequence[Activity]) -
     entry = plan.entry
     facts = RecordFacts(
         gathering=entry,
-        has_attachments=bool(entry.decisions or entry.ballots or entry.evidence_ids),
+        outcomes=(*(decision.text for decision in entry.decisions), *(ballot.question for ballot in entry.ballots)),
+        has_files=bool(entry.evidence_ids),
         has_amounts=entry.dues.paid is not None,
         has_void_ballot=any(not outcome.present.holds for outcome in plan.outcomes),
         present=plan.turnout.present,

@@ -283,7 +283,7 @@ class RecordDetail:
     @cached_property
     def decisions(self) -> list[Decision]:
         """What was decided, each with the duty it became."""
-        found = list(self.activity.decisions.select_related("owner")) if self.activity.has_decisions else []  # type: ignore[attr-defined]
+        found = list(self.activity.decisions.select_related("owner")) if self.activity.decision_texts else []  # type: ignore[attr-defined]
         by_source = {duty.source_id: duty for duty in self._duties if duty.source_id}
         for decision in found:
             decision.duty = by_source.get(decision.pk)  # type: ignore[attr-defined]
@@ -292,7 +292,7 @@ class RecordDetail:
     @cached_property
     def ballots(self) -> list[tuple[Ballot, Any, Any]]:
         """The votes with the arithmetic of both questions."""
-        ballots = self.activity.ballots.all() if self.activity.has_ballots else ()  # type: ignore[attr-defined]
+        ballots = self.activity.ballots.all() if self.activity.ballot_questions else ()  # type: ignore[attr-defined]
         return [(ballot, *_verdicts(ballot)) for ballot in ballots]
 
     @cached_property

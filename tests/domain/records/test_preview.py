@@ -6,7 +6,7 @@ import pytest
 
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.actions.records import submit_record
-from taizhang.domain.records.entry import BallotEntry
+from taizhang.domain.records.entry import BallotEntry, DecisionEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.plan import preview_entry
 from tests.factories import records
@@ -59,11 +59,12 @@ def test_a_committee_meeting_of_one_person_is_doubtful():
     assert [doubt.code for doubt in shown.doubts] == ["records.committee-of-one"]
 
 
-def test_topics_and_minutes_that_say_nothing_are_no_content():
+def test_topics_minutes_and_decisions_that_say_nothing_are_no_content():
     branch = records.branch(9)
 
     def is_content(text):
-        entries = (branch.entry("L05", "L04", topics=(text,)), branch.entry("L05", "L04", minutes=text))
+        parts = ({"topics": (text,)}, {"minutes": text}, {"decisions": (DecisionEntry(text=text),)})
+        entries = [branch.entry("L05", "L04", **part) for part in parts]
         (verdict,) = {not preview_entry(entry, branch.recorder).doubts for entry in entries}
         return verdict
 

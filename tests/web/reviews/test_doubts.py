@@ -38,6 +38,7 @@ def submit_and_read(town, kinds, values):
     [
         ("L02", {}, EMPTY),
         ("L05", {"topics": "主题党日", "minutes": "略"}, EMPTY),
+        ("L01", {"decision-0-text": "略", "ballot-0-question": "同上", "ballot-0-yes": 9}, EMPTY),
         ("L04", {**TOPIC, **SLIP}, "开始时间02:30在深夜或凌晨；02:30至16:30，时长超过12小时。"),
         ("L14", {}, "未填写党费已交金额。"),
         ("L05 L04 L06 L17", TOPIC, "党课一般不与组织生活会、组织关系合并开展。"),
