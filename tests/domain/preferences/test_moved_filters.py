@@ -28,3 +28,16 @@ def test_each_view_opens_with_the_default_of_its_former_list(db):
 def test_every_address_moves_where_its_redirect_leads(client):
     moved = {former: new for former, new in migration.ADDRESSES.items() if not new.startswith(former + "?")}
     assert {former: client.get(former).url for former in moved} == moved
+
+
+def test_the_list_of_duties_offers_the_filters_that_were_saved_on_the_ledger(db):
+    office = district().district_officer
+    SavedFilter.objects.create(
+        account=office, address="/ledger/", name="今年逾期", query="state=overdue", is_default=True, saved_at=SEED.at
+    )
+    browser = browser_of(office)
+    link = '<li><a href="/ledger/?state=overdue">今年逾期</a></li>'
+    assert link in browser.get("/ledger/?view=duties").text
+    # The same condition means this month here, and the year so far on the ledger.
+    assert link in browser.get("/ledger/?view=duties&state=overdue").text
+    assert link not in browser.get("/ledger/?view=records").text

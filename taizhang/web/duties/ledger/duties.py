@@ -57,7 +57,8 @@ def duty_list(request: PageRequest) -> HttpResponseBase:
     is_long = head.place is not None and head.place.kind not in BRANCHES
     locked_on = show_as_locked(request, head.place, days if chosen.period or chosen.until else None)
     reminds = is_long and chosen.state in REMINDED_STATES and request.on == request.today
-    listing = Listing(_("Duties"), _build_table(request, rules, reminds), "duties/ledger/duties.html")
+    table = _build_table(request, rules, reminds)
+    listing = Listing(_("Duties"), table, "duties/ledger/duties.html", former_address="/ledger/")
     if request.GET.get("format") not in FILE_FORMATS:
         listing = _add_counts(request, replace(listing, cached=is_long), chosen, path)
     context = {"head": head, "asked": chosen, "days": days, "rules": rules, "locked_on": locked_on}

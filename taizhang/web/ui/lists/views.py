@@ -62,14 +62,17 @@ class SavedFilters:
             (
                 saved_filter
                 for saved_filter in (*self.own, *self.shared)
-                if saved_filter.query == self.query and self.query
+                if (saved_filter.address, saved_filter.query) == (self.address, self.query) and self.query
             ),
             None,
         )
 
 
-def find_saved_filters(request: PageRequest, address: str = "") -> SavedFilters:
-    """Return the saved filters of a list's page; one query, and one more where colleagues share some."""
+def find_saved_filters(request: PageRequest, address: str = "", former_address: str = "") -> SavedFilters:
+    """Return the saved filters of a list's page; one query, and one more where colleagues share some.
+
+    Those of `former_address` are offered too. Their conditions have another meaning, so none is current or default.
+    """
     view = get_view_query(request)
     address = address or request.path + view
     conditions = request.GET.copy()
@@ -80,17 +83,21 @@ def find_saved_filters(request: PageRequest, address: str = "") -> SavedFilters:
         return SavedFilters(address, query)
     account = request.account
     sharing = tuple(sorted(sharing_organizations(account, request)))
-    offered = prepare(_select_offered, account.pk, sharing).filter(address=bind_text(address)).fetch()
+    offered = prepare(_select_offered, account.pk, sharing, bind_text(address), bind_text(former_address)).fetch()
     own = [saved_filter for saved_filter in offered if saved_filter.account_id == account.pk]
     shared = [saved_filter for saved_filter in offered if saved_filter.account_id != account.pk]
     prefetch_related_objects(shared, Prefetch("account", Account.objects.all()))  # with its person
-    default = next((saved_filter for saved_filter in own if saved_filter.is_default and saved_filter.query), None)
+    defaults = (saved_filter for saved_filter in own if saved_filter.is_default and saved_filter.address == address)
+    default = next((saved_filter for saved_filter in defaults if saved_filter.query), None)
     is_opened = request.META.get("QUERY_STRING", "") == view.removeprefix("?")
     return SavedFilters(address, query, own, shared, default.url if default and is_opened else None)
 
 
-def _select_offered(account_id: UUID, organization_ids: tuple[UUID, ...]) -> QuerySet[SavedFilter]:
-    return SavedFilter.objects.offered(account_id, organization_ids)
+def _select_offered(
+    account_id: UUID, organization_ids: tuple[UUID, ...], address: object, former_address: object
+) -> QuerySet[SavedFilter]:
+    offered = SavedFilter.objects.offered(account_id, organization_ids)
+    return offered.filter(Q(address=address) | Q(address=former_address))
 
 
 def sharing_organizations(account: Account, request: PageRequest) -> set[UUID]:
@@ -168,6 +175,7 @@ class Listing:
     urgent: Urgency = ()
     select: Callable[[QuerySet[Any], Any], QuerySet[Any]] | None = None
     sources: Sources = ()  # of the cached counts, as for `cached_as`
+    former_address: str = ""  # of a list that this one replaces, whose page translates the filters saved there
 
     def narrow(self, rows: QuerySet[Any], asked: Filter) -> QuerySet[Any]:
         """Return the rows that a filter leaves."""
@@ -221,7 +229,7 @@ def render_list(
     if output_format == "print":
         printed = found.order_by(*order).build()
         return print_response(request, table, printed, str(listing.name), asked.conditions(**choices), listing.note)
-    saved_filters = find_saved_filters(request)
+    saved_filters = find_saved_filters(request, former_address=listing.former_address)
     if saved_filters.first is not None:
         return HttpResponseRedirect(saved_filters.first)
     part = _find_page(request, listing, asked, found)
