@@ -11,7 +11,7 @@ REVIEW_SEASON = (11, 12, 1, 2, 3)  # the months in which secretaries report on t
 
 HOME = Item.at("/")
 IN_THE_TOP_BAR = (Item.at("/inbox/"), Item.at("/help/"))
-OVERVIEW = Item.at("/overview/", Permission.DUTIES_VIEW)
+OVERVIEW = Item.at("/overview/", Permission.DUTIES_VIEW, also_under=("/figures/",))
 
 LEDGER = Item.at("/ledger/", Permission.RECORDS_VIEW, also_under=("/duties/", "/records/", "/paper/"))
 STATISTICS = Item.at("/indicators/", Permission.ORGS_VIEW)

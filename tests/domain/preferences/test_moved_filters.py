@@ -41,3 +41,11 @@ def test_the_list_of_duties_offers_the_filters_that_were_saved_on_the_ledger(db)
     # The same condition means this month here, and the year so far on the ledger.
     assert link in browser.get("/ledger/?view=duties&state=overdue").text
     assert link not in browser.get("/ledger/?view=records").text
+
+
+def test_a_filter_of_the_rows_of_a_figure_names_its_page(db):
+    office = district().district_officer
+    SavedFilter.objects.create(
+        account=office, address="/figures/offices.units/", name="常用", query="sort=what", saved_at=SEED.at
+    )
+    assert '<span class="tz-quiet">总览</span>' in browser_of(office).get("/me/filters/").text
