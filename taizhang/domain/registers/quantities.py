@@ -26,7 +26,10 @@ NOT_ADDED = re.compile(
 YEAR = re.compile(r"(?:年份|年度|^年)(?:[（(].*)?$")
 PERCENT_SIGN = re.compile(r"[%％]|百分")
 RATIO = re.compile(r"率|比例|占比|比重")
-UNIT_IN_LABEL = re.compile(r"(?<!\s)\s*[（(](?:[十百千万亿]*元|yuan|[^（(]*[%％])[)）]$")
+UNIT_IN_LABEL = re.compile(
+    r"(?<!\s)\s*[（(](?:[十百千万亿]*元|yuan|[^（(]*[%％])[)）]$"
+    r"|(?<=[（(])(?:[十百千万亿]*元|yuan)[，,；;] ?"  # A remark follows it in the same brackets.
+)
 
 
 class Quantity(StrEnum):

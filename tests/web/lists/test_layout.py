@@ -12,6 +12,7 @@ from markupsafe import Markup
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
+from taizhang.domain.registers.quantities import Quantity, label_without_unit
 from taizhang.web.registers.numbers import write_value
 from taizhang.web.ui.lists.chips import ALL, Chip, ChipLink
 from taizhang.web.ui.lists.exports import format_cell
@@ -59,6 +60,13 @@ def test_what_all_rows_say_is_said_once_and_amounts_have_one_unit():
     assert [texts(row) for row in rows] == [["港口", "690"], ["&lt;i&gt;公园", "2.1"], ["围墙", "999元"]]
     assert 'title="210,000,000元"' in rows[1]
     assert common == [("地点", "二七区"), ("进度", "74%"), ("期限", "2001年5月1日")]
+
+
+def test_a_label_with_a_remark_names_only_the_unit_of_the_page():
+    label = "金额（元，收回记负数）"
+    table = Table((Column("name", "项目"), Column("sum", label, align="end", unit="元")), order=("name",))
+    assert draw(Layout(table, projects())).columns[1].label == "金额（收回记负数）（亿元）"
+    assert label_without_unit(Wording(label, label), Quantity.YUAN) == "金额（收回记负数）"
 
 
 def test_a_column_stays_if_its_links_differ_or_the_reader_asked_for_it():

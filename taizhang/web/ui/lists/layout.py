@@ -164,7 +164,8 @@ def _choose_head(table: Table, lines: Sequence[Line]) -> Table:
 
 
 def _add_unit(column: Column, scale: Scale) -> str:
-    """Return the label with the unit of the page, in place of the plain unit in brackets that it may end in."""
+    """Return the label with the unit of the page, in place of a plain unit in brackets, alone or before a remark."""
     unit = str(column.unit)
     label = re.sub(rf"\s*[(\uff08]{re.escape(unit)}[)\uff09]$", "", str(column.label))
+    label = re.sub(rf"(?<=[(\uff08]){re.escape(unit)}[,;\uff0c\uff1b] ?", "", label)
     return gettext("{label} ({unit})").format(label=label, unit=scale.name(unit))
