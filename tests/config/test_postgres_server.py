@@ -29,7 +29,7 @@ from taizhang.config.postgres_server import (
     socket_folder,
 )
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.release
 ROOT_ONLY = pytest.mark.skipif(os.geteuid() != 0, reason="only root changes who it is")
 
 

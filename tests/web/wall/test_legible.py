@@ -21,7 +21,7 @@ from tests.web.axe import too_small, violations
 from tests.web.district import actor, district, enter, gathering
 from tests.web.wall.counties import JANUARY, build_county
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.release]
 DISTANCE = 4000  # mm
 PIXEL = 1660 / 1920  # mm
 SIGN = DISTANCE / 200
