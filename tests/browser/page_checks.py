@@ -36,6 +36,7 @@ BURIED_ROW = """() => {
   const RIBBON = 30, LINE = 40
   if (!document.querySelector("main :is(#list, .tz-listed) tbody tr")) return []
   if (document.querySelector("#list .tz-chart")) return []  // A trial shows its result first, and then the rows.
+  if (location.pathname === "/scores/") return []  // An office's own score comes before those below it.
   const row = [...document.querySelectorAll("main tbody tr")].find(one => one.checkVisibility())
   if (!row) return []  // The list is folded away on purpose.
   const end = document.querySelector(".tz-tabbar")?.getBoundingClientRect().top ?? innerHeight
