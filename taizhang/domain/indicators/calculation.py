@@ -122,7 +122,9 @@ class Calculation:
         extent = Extent(self.place.path, days, day, on, self._answers)
         may_be_locked = days.last < on and not self.viewer.ignores_locks
         if may_be_locked and (seal := find_seal(self.place.path, days, extent.call_once(list_seals))):
-            extent = replace(extent, on=seal.limit(on))
+            locked_on = seal.limit(on)
+            is_under_seal = seal.at < locked_on.cutoff  # A circular may have been cut off before the lock.
+            extent = replace(extent, on=locked_on, locked_through=seal.last_on if is_under_seal else None)
         return subject.adjust(extent) if subject.adjust else extent
 
 

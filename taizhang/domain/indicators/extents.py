@@ -44,6 +44,7 @@ class Extent:
     day: date  # the last of the days that has come; ages and other states are those of this day
     on: date  # rows count as they were known on this day, which is a `LockedDay` for a locked period
     answers: dict[Hashable, Any] = field(default_factory=dict, compare=False, repr=False)
+    locked_through: date | None = None  # the last day of the locked period that holds the days
 
     def call_once(self, function: Callable[..., T], *arguments: Hashable) -> T:
         """Call a function once for all extents of a calculation."""

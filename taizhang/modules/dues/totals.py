@@ -133,11 +133,18 @@ def _list_places(extent: Extent) -> Iterator[tuple[Branch, Placement, set[date]]
 
 
 def _list_charges(payer: Payer, months: set[date], extent: Extent) -> list[Charge]:
-    """List some months. Nothing more is asked of a member who has died, but a later death changes no locked period."""
+    """List some months. Nothing more is asked of a member who has died."""
     charges = [charge for charge in payer.charges if charge.month in months]
-    if payer.died_on and payer.died_on <= (extent.day if isinstance(extent.on, LockedDay) else extent.on):
+    if payer.died_on and payer.died_on <= _find_last_day_of_deaths(extent):
         return [charge._replace(due=charge.paid) if charge.due else charge for charge in charges]
     return charges
+
+
+def _find_last_day_of_deaths(extent: Extent) -> date:
+    """Return the last day on which a death counts. One in a locked period counts in all its months, a later one not."""
+    if not isinstance(extent.on, LockedDay):
+        return extent.on
+    return min(extent.locked_through or extent.day, extent.on)
 
 
 def _add_accounts(amounts: defaultdict[str, Amount], branch: Branch, months: set[date], extent: Extent) -> set[date]:

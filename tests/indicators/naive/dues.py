@@ -4,6 +4,7 @@ from collections import Counter, defaultdict
 from datetime import date, timedelta
 
 from taizhang.core.days import LockedDay
+from taizhang.domain.duties.seals import find_seal
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.kernel.dues.months import list_months
@@ -88,9 +89,10 @@ def list_places(case, day):
 def read_months(case, members):
     """Return what each member owes, or None, and has paid, by branch and month."""
     months = defaultdict(dict)
+    last_death = find_seal(case.place.path, case.days).last_on if isinstance(case.on, LockedDay) else case.on
     for member in members:
         terms = member.schedule.terms
-        has_died = (member.ledger.died_on or date.max) <= (case.day if isinstance(case.on, LockedDay) else case.on)
+        has_died = (member.ledger.died_on or date.max) <= last_death
         for first in list_months(case.days.first, case.day):
             month = member.schedule.get_month(first)
             if month.organization_id and terms.find_amount(first) is not None:

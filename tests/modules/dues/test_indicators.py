@@ -140,6 +140,16 @@ def test_a_locked_quarter_stays_as_it_was(town):
     assert count("received", town.street, "2018-Q2") == ["-80.00"]
 
 
+def test_the_months_of_a_locked_quarter_ask_nothing_of_a_member_who_died_in_it(town):
+    payer(town.first)
+    died = payer(town.first)
+    end_membership(person=died, on=date(2018, 3, 10), ground=Ending.DIED, because="据支部报告", by=BY)
+    lock("2018-Q1", TODAY)
+    for month in ("2018-M01", "2018-M02", "2018-M03"):
+        assert count("due arrears owing", town.street, month) == ["40.00", "40.00", "1"]
+    assert count("due arrears owing", town.street, "2018-Q1") == ["120.00", "120.00", "1"]
+
+
 def test_a_payment_that_was_withdrawn_after_a_lock_still_settles_its_months_on_a_locked_day(town):
     mistake = pay(town.first, payer(town.first), MARCH, day=MARCH)
     lock("2018-Q1", date(2018, 4, 10))
