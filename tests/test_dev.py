@@ -225,11 +225,11 @@ def test_a_run_does_all_its_parts_and_fails_when_one_does(words, parts, failing,
     assert [part for part in PARTS if any(part in command for command in commands.ran)] == parts
 
 
-@pytest.mark.parametrize(("mode", "is_one_screen"), [("--whole", True), ("--release", False)])
-def test_only_a_release_run_repeats_procedures_on_a_second_screen(mode, is_one_screen, dev, commands) -> None:
+@pytest.mark.parametrize(("mode", "is_shortened"), [("--whole", True), ("--release", False)])
+def test_only_a_release_run_includes_the_repetitions(mode, is_shortened, dev, commands) -> None:
     dev.test([mode])
     [rest] = [command for command in commands.ran if "--part=rest" in command]
-    assert ("--one-screen" in rest) == is_one_screen
+    assert ("--no-repetitions" in rest) == is_shortened
 
 
 def test_a_release_run_does_not_pass_without_the_oldest_postgresql(dev: ModuleType, commands, monkeypatch) -> None:

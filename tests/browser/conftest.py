@@ -18,7 +18,7 @@ def district(live: str, settings):
     return district()
 
 
-@pytest.fixture(params=[pytest.param("page", marks=pytest.mark.second_screen), "phone"], ids=["1280x800", "390x844"])
+@pytest.fixture(params=[pytest.param("page", marks=pytest.mark.repetition), "phone"], ids=["1280x800", "390x844"])
 def screen(request: pytest.FixtureRequest) -> Page:
     """A desk, then a hand."""
     return request.getfixturevalue(request.param)

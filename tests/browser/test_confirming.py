@@ -15,7 +15,7 @@ from tests.domain.registers.offices import Offices
 from tests.factories.registers import entry, register, step_taken
 from tests.web.district import enter
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.release]
 MAY = date(2018, 5, 18)
 
 

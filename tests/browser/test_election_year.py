@@ -11,7 +11,7 @@ from tests.factories import orgs
 from tests.web.axe import violations
 from tests.web.district import browser_of, enter
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.release]
 PASSWORD = "绿水青山-2018"
 
 

@@ -19,7 +19,7 @@ from tests.factories import exams, orgs
 from tests.servers import reserve_port
 from tests.web.axe import too_small, violations
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.release]
 SERVER = """
 import sys
 

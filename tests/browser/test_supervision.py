@@ -15,7 +15,7 @@ from tests.browser.test_without_signal import BEFORE, item, photo, ready, strip
 from tests.factories.inspections import plan
 from tests.factories.orgs import SEED
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.release]
 
 
 def unseen(_name: str) -> None:

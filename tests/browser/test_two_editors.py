@@ -7,7 +7,7 @@ from taizhang.domain.records.models import Draft
 from tests.web.district import enter
 from tests.web.editing.scenes import Scene, build_scene
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = [pytest.mark.browser, pytest.mark.release]
 
 KINDS = (
     "records:revision",

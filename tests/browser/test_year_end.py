@@ -26,7 +26,7 @@ from tests.people import Cast, assemble
 from tests.web.axe import violations
 from tests.web.district import enter, gathering
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.parametrize("screen", ["page"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.release, pytest.mark.parametrize("screen", ["page"], indirect=True)]
 LAST_DAY = date(2018, 12, 31)
 LECTURE = "L04"
 THEME_DAY = "L05"

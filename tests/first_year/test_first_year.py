@@ -20,9 +20,10 @@ STARTS = {
     "june": (date(YEAR, 6, 15), "leave_out"),
     "november": (date(YEAR, 11, 16), "leave_out"),
 }
+CASES = [name if name == "november" else pytest.param(name, marks=pytest.mark.repetition) for name in STARTS]
 
 
-@pytest.fixture(scope="module", params=STARTS)
+@pytest.fixture(scope="module", params=CASES)
 def year(request, django_db_setup, django_db_blocker) -> FirstYear:
     with django_db_blocker.unblock(), new_installation(), pytest.MonkeyPatch.context() as patch:
         patch.setattr(statements, "COMPARED_CALLS", 0)  # Each day has its own statements, and other tests compare them.

@@ -22,7 +22,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("taizhang")
     group.addoption("--part", choices=(DEFAULT, REST, RELEASE), help="run only the test files of this part")
     group.addoption("--with-slow", action="append", default=[], metavar="PATH", help="leave out no file in this path")
-    group.addoption("--one-screen", action="store_true", help="run the procedures for both screens on the phone only")
+    group.addoption("--no-repetitions", "--one-screen", action="store_true", help="skip the cases marked repetition")
     group.addoption("--rows-of", action="append", metavar="APP", help="run only this app's permission matrix rows")
 
 
@@ -39,7 +39,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     deselected = []
     for item in items:
         is_selected = _is_chosen(item.path, config) and _is_of_chosen_app(item, config.option.rows_of)
-        is_repetition = config.option.one_screen and item.get_closest_marker("second_screen")
+        is_repetition = config.option.no_repetitions and item.get_closest_marker("repetition")
         (selected if is_selected and not is_repetition else deselected).append(item)
     items[:] = selected
     config.hook.pytest_deselected(items=deselected)

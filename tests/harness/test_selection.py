@@ -19,7 +19,7 @@ FILES = {
     "a/test_slow.py": f"pytestmark = {MARK}slow",
     "a/test_release.py": f"pytestmark = {MARK}release",
     "b/test_also_slow.py": f"pytestmark = {MARK}slow",
-    "b/test_desk.py": f"pytestmark = [{MARK}slow, {MARK}second_screen]",
+    "b/test_desk.py": f"pytestmark = [{MARK}slow, {MARK}repetition]",
     "b/test_rows.py": f"pytestmark = {MARK}rows_of('taizhang.modules.dues')",
 }
 
@@ -48,7 +48,7 @@ def collect(tmp_path, monkeypatch):
         ("", "fast slow release also_slow desk rows"),
         ("--part=default", "fast rows"),
         ("--part=rest", "slow also_slow desk"),
-        ("--part=rest --one-screen", "slow also_slow"),
+        ("--part=rest --no-repetitions", "slow also_slow"),
         ("--part=release", "release"),
         ("--part=default a/test_fast.py a/test_slow.py", "fast"),
         ("--part=default --with-slow=a", "fast slow release rows"),

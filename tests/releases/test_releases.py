@@ -45,6 +45,9 @@ RELEASES = (
     "bb9c09c7",
     "13ba70f9",
 )
+# The oldest passes through every migration, and 338decfd has the format of the last release.
+ALWAYS_OPENED = (RELEASES[0], "338decfd", RELEASES[-1])
+CASES = [name if name in ALWAYS_OPENED else pytest.param(name, marks=pytest.mark.repetition) for name in RELEASES]
 MOVED_ROWS = {"assessments_votecount": "ballots_count"}  # tables whose rows a migration took to another
 HERE = Path(__file__).parent
 DAY = date(2018, 5, 31)  # on which the districts live
@@ -59,7 +62,7 @@ class District:
     rows: dict[str, int]
 
 
-@pytest.fixture(scope="module", params=RELEASES)
+@pytest.fixture(scope="module", params=CASES)
 def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> Iterator[District]:
     """The district of a release, restored with its files and keys and brought up to date."""
     kept = HERE / request.param
