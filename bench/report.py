@@ -354,12 +354,16 @@ def _describe_routes(name: str, runs: Sequence[Run]) -> Iterator[str]:
 
 
 def _describe_comparison(name: str, comparison: Comparison, runs: Sequence[Run]) -> Iterator[str]:
-    """Yield the latest results of another product, next to the latest results of ours."""
+    """Yield the latest results of another product, next to our latest results on the same kind of processor."""
     their_runs = [run for run in runs if name in run["benchmarks"]]
     if not their_runs:
         return
     their_run = their_runs[-1]
-    our_run = [run for run in runs if comparison.benchmark in run["benchmarks"]][-1]
+    alike = [run for run in runs if _name_processor(run) == _name_processor(their_run)]
+    our_runs = [run for run in alike if comparison.benchmark in run["benchmarks"]]
+    if not our_runs:
+        raise SystemExit(f"Run {comparison.benchmark} on the processor on which {comparison.product} was measured.")
+    our_run = our_runs[-1]
     ours = {result["what"]: result for result in our_run["benchmarks"][comparison.benchmark]}
     yield f"## Comparison with {comparison.product}"
     yield _wrap(f"{comparison.text} {SEPARATE_RUNS} `bench/{name}.py` explains how to install it.")
@@ -370,6 +374,11 @@ def _describe_comparison(name: str, comparison: Comparison, runs: Sequence[Run])
         for theirs in their_run["benchmarks"][name]
     ]
     yield _format_table(("Measurement (lower is better)", "Taizhang", comparison.product), rows)
+
+
+def _name_processor(run: Run) -> str:
+    """Return the processor, with which the description of a machine begins."""
+    return str(run["machine"]).partition(",")[0]
 
 
 def _describe_run(opening: str, command: str, run: Run) -> str:

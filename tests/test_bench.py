@@ -249,9 +249,9 @@ def test_maintenance_may_grow_as_fast_as_the_records_and_no_faster():
     assert missed == ["Restore after five years"]
 
 
-def recorded_run(day: str, **benchmarks: list[Figure]) -> report.Run:
+def recorded_run(day: str, processor: str = "EPYC", **benchmarks: list[Figure]) -> report.Run:
     results = {name: [figure.values() for figure in figures] for name, figures in benchmarks.items()}
-    return {"day": day, "machine": f"the machine of {day}", "benchmarks": results}
+    return {"day": day, "machine": f"{processor}, {day}", "benchmarks": results}
 
 
 def test_the_report_has_the_latest_result_of_each_target_under_its_command_and_machine():
@@ -260,10 +260,10 @@ def test_the_report_has_the_latest_result_of_each_target_under_its_command_and_m
     page = report.page([recorded_run("Monday", imports=first), recorded_run("Friday", imports=second)])
     assert [line for line in page.splitlines() if line.startswith(("Measured", "Machine", "| a ", "| speed"))] == [
         "Measured with `./dev bench imports`.",
-        "Machine: the machine of Monday.",
+        "Machine: EPYC, Monday.",
         "| speed | at least 10 × | 12 × | Yes |",
         "Measured with `./dev bench imports`.",
-        "Machine: the machine of Friday.",
+        "Machine: EPYC, Friday.",
         "| a roster | at most 5 s | 3 s | Yes |",
     ]
 
@@ -288,6 +288,15 @@ def test_another_product_is_compared_with_our_latest_run_and_an_answer_that_diff
     latest = recorded_run("Sunday", exams=[Figure(lost.what, 0, "")])
     page = report.page([earlier, theirs, latest])
     assert f"| {lost.what} | 0 | 2 |" in page.partition("## Comparison with django-mcq")[2]
+
+
+def test_another_product_is_never_compared_with_a_run_on_another_processor():
+    alike = recorded_run("Monday", exams=[Figure("start", 9, "s")])
+    theirs = recorded_run("Friday", compare_django_mcq=[Figure("start", 8, "s")])
+    other = recorded_run("Sunday", "Xeon", exams=[Figure("start", 15, "s")])
+    assert "| start | 9 s | 8 s |" in report.page([alike, theirs, other])
+    with pytest.raises(SystemExit, match="Run exams on the processor"):
+        report.page([theirs, other])
 
 
 def test_the_report_gives_the_reason_of_a_missed_target_only_and_does_not_round_the_miss_away(monkeypatch):
