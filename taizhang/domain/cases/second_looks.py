@@ -4,7 +4,8 @@ from datetime import date
 from enum import IntEnum
 from uuid import UUID
 
-from django.db.models import Case, Exists, OuterRef, Q, QuerySet, When
+from django.db.models import Case, Exists, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.lookups import IsNull
 
 from taizhang.domain.access.models import Grant
 from taizhang.domain.access.staffing import REVIEWING_ROLES
@@ -77,7 +78,7 @@ def with_second_looks(records: ActivityQuerySet) -> ActivityQuerySet:
     )
 
 
-def is_sealed() -> Exists:
+def is_sealed() -> IsNull:
     """Build the condition that a duty which a record claims was locked after the record's approval."""
     seals = Seal.objects.standing().of(OuterRef("duty__organization"))
     seals = seals.filter(
@@ -85,7 +86,9 @@ def is_sealed() -> Exists:
         last_on__gte=OuterRef("duty__due_on"),
         at__gte=OuterRef("activity__submission__decided_at"),
     )
-    return Exists(Claim.objects.filter(Exists(seals), activity=OuterRef("pk")))
+    # PostgreSQL would evaluate EXISTS for the claims of all years at once. A scalar subquery reads one record's claims.
+    claims = Claim.objects.filter(Exists(seals), activity=OuterRef("pk")).order_by()
+    return IsNull(Subquery(claims.values("pk")[:1]), False)
 
 
 def is_own(person_id: UUID) -> Q:
