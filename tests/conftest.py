@@ -53,6 +53,7 @@ from taizhang.config import catalogues
 from taizhang.kernel.stack import call_with_room
 from tests import databases, programs
 from tests.chromium import CHROMIUM, FLAGS
+from tests.harness.loaded_pages import input_after_loading
 
 pytest_plugins = [
     "tests.harness.durations",
@@ -173,7 +174,7 @@ def browser() -> Iterator[Browser]:
     programs.require("chromium-headless-shell", CHROMIUM)
     # Within Playwright's event loop Django has other connections; a forked process would be back at these.
     connections.close_all()
-    with sync_playwright() as playwright:
+    with sync_playwright() as playwright, input_after_loading():
         chromium = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
         yield chromium
         chromium.close()

@@ -102,7 +102,6 @@ def _publish(screen: Page, live: str, look) -> None:
     screen.goto(f"{live}/settings/?view=schemes")
     follow(screen, "季度考核办法")
     press(screen, "起草新版本")
-    screen.wait_for_load_state()  # The trial starts only once the scripts have loaded.
     screen.get_by_label("台账 · 权重").fill("20")
     expect(screen.locator("#effect")).to_contain_text("改正之前不能试算")
     screen.get_by_label("实地督查 · 权重").fill("80")

@@ -101,7 +101,6 @@ class Hand:
 
     def choose(self, target: Locator | str, option: str | int) -> None:
         """Choose from a list, by the words of an option or by its place."""
-        self.page.wait_for_load_state()  # Scripts that react to the choice must have started.
         field = target if isinstance(target, Locator) else self.page.get_by_label(target, exact=True)
         field.first.select_option(**{"index" if isinstance(option, int) else "label": option})
         self.clicks += 2
