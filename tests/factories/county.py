@@ -133,8 +133,9 @@ class County:
         sheet.write_row(1, 0, heads.split())
         for branch, number, name in self.members():
             sex = Sex.MALE if number % 2 else Sex.FEMALE
-            identity = IdNumber.fictional(date(1960, 1, 1) + timedelta(days=number % 9000), number // 9000, sex).number
-            joined = f"{1985 + number % 30}.{number % 9 + 1}.1"
+            born_on = date(1960, 1, 1) + timedelta(days=number % 9000)
+            identity = IdNumber.fictional(born_on, number // 9000, sex).number
+            joined = f"{max(1985 + number % 30, born_on.year + 19)}.{number % 9 + 1}.1"
             cells = number + 1, name, "男" if number % 2 else "女", "汉", identity, "大专", joined, branch.name
             sheet.write_row(number + 2, 0, [*cells, _phone(number)])
         sheet.write(self.people + 3, 0, "合计")
