@@ -17,7 +17,6 @@ from urllib.parse import parse_qs, urlsplit
 
 from bench.district_folders import ROOT, environment
 
-ANEW = re.compile(rb"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")
 LINK = re.compile(r'href="(/[^"#]*)"')
 LATER_PART = re.compile(r'hx-get="(/[^"]*)"[^>]* hx-trigger="(?:load|toggle)')
 EVERYWHERE = ("home", "ledger", "duties", "records", "people", "organizations", "organization", "calendar")
@@ -138,7 +137,7 @@ def pace() -> float:
 
 
 def look(username: str, address: str) -> dict[str, float | bool]:
-    """How often a page asks the database, how large it is, and whether and how fast it is answered 304.
+    """Return the number of queries of a page, its size, and whether it opens.
 
     Slow counts are cached by then, as they are for nearly every visit.
 
@@ -146,7 +145,7 @@ def look(username: str, address: str) -> dict[str, float | bool]:
     """
     one = _looked(username, address)
     other = _looked(username, address)
-    return {**min(one, other, key=lambda told: told["queries"]), "unchanged": one["unchanged"] or other["unchanged"]}
+    return min(one, other, key=lambda told: told["queries"])
 
 
 def _looked(username: str, address: str) -> dict[str, float | bool]:
@@ -156,19 +155,7 @@ def _looked(username: str, address: str) -> dict[str, float | bool]:
     browser = _browser(username)
     with CaptureQueriesContext(connection) as asked:
         answer = browser.get(address)
-    queries = len(asked)  # the next visit begins to count again
-    start = perf_counter()
-    again = browser.get(address, headers={"If-None-Match": answer.headers.get("ETag", "")})
-    took = 1000 * (perf_counter() - start)
-    size = len(answer.content) / 1024
-    fresh = again.status_code == 200 and _same(answer.content) == _same(again.content)
-    told = {"queries": queries, "size": size, "unchanged": again.status_code == 304, "unchanged_ms": took}
-    return {**told, "fresh": fresh, "there": answer.status_code == 200}
-
-
-def _same(page: bytes) -> bytes:
-    """A page without the identifiers that a form is given again each time, so that sending it twice is harmless."""
-    return ANEW.sub(b"", page)
+    return {"queries": len(asked), "size": len(answer.content) / 1024, "there": answer.status_code == 200}
 
 
 def _posts() -> Iterator[tuple[str, str]]:

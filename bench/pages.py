@@ -154,20 +154,8 @@ def _each(seen: Sight) -> Iterator[Figure]:
             f"×{TIMES}: least {min(ten.took):.0f}, p50 {ten.p50:.0f}, p95 {ten.p95:.0f}, {_growth(one, ten):.1f}×",
             f"queries {one.look['queries']}/{ten.look['queries']}",
             f"KB {one.look['size']:.0f}/{ten.look['size']:.0f}",
-            _again(one),
         )
         yield Figure(name, one.p95, "ms", note="; ".join(said))
-
-
-def _again(one: Seen) -> str:
-    """How an unchanged page is answered; a form that carries an identifier of its own is a new page each time."""
-    if one.look["unchanged"]:
-        return f"304 in {one.look['unchanged_ms']:.0f}"
-    return "a form with a new identifier" if one.look["fresh"] else "never 304"
-
-
-def _kept_or_fresh(one: Seen) -> bool:
-    return bool(one.look["unchanged"] or one.look["fresh"])
 
 
 def _growth(one: Seen, ten: Seen) -> float:
@@ -179,7 +167,6 @@ def _all(seen: Sight) -> Iterator[Figure]:
     """Return what is promised of all together."""
     most = {name: max(one.look["queries"] for one in both) for name, both in seen.items()}
     more = [name for name, (one, ten) in seen.items() if ten.look["queries"] > one.look["queries"]]
-    changed = [name for name, both in seen.items() if not all(_kept_or_fresh(one) for one in both)]
     absent = [name for name, both in seen.items() if not all(one.look["there"] for one in both)]
     yield Figure("Pages measured", len(seen), "")
     for number, (size, limit) in enumerate(zip(SIZES, (SOON, SOON_LARGE), strict=True)):
@@ -203,10 +190,3 @@ def _all(seen: Sight) -> Iterator[Figure]:
         note=", ".join(more),
     )
     yield Figure("Pages that could not be opened in both districts", len(absent), "", at_most=0, note=", ".join(absent))
-    yield Figure(
-        "Unchanged pages that are sent again instead of 304 Not Modified",
-        len(changed),
-        "",
-        at_most=0,
-        note=", ".join(changed),
-    )

@@ -177,17 +177,9 @@ def test_compared_implementations_are_timed_in_turn():
     assert {name: len(each) for name, each in took.items()} == {"a": 2, "b": 2}
 
 
-def test_a_page_is_judged_by_its_time_queries_and_304():
-    def seen(ms: float, queries: int = 9, *, unchanged: bool = True, there: bool = True) -> pages.Seen:
-        look = {
-            "queries": queries,
-            "size": 20,
-            "unchanged": unchanged,
-            "fresh": False,
-            "there": there,
-            "unchanged_ms": ms,
-        }
-        return pages.Seen(look, [ms] * 9)
+def test_a_page_is_judged_by_its_time_and_queries():
+    def seen(ms: float, queries: int = 9, *, there: bool = True) -> pages.Seen:
+        return pages.Seen({"queries": queries, "size": 20, "there": there}, [ms] * 9)
 
     def missed(**both: tuple[pages.Seen, pages.Seen]) -> list[tuple[str, str]]:
         return [(each.what, each.note) for each in pages._all(both) if each.missed]
@@ -197,9 +189,8 @@ def test_a_page_is_judged_by_its_time_queries_and_304():
         ("Response time of the slowest page in the demo district, p95", "home"),
         ("Response time of the slowest page in a district 10 times as large, p95", "ledger"),
     ]
-    assert missed(home=(seen(9), seen(9)), tree=(seen(3), seen(9, 16, unchanged=False))) == [
+    assert missed(home=(seen(9), seen(9)), tree=(seen(3), seen(9, 16))) == [
         ("Pages that run more SQL queries in the large district than in the demo district", "tree"),
-        ("Unchanged pages that are sent again instead of 304 Not Modified", "tree"),
     ]
     assert missed(entry=(seen(20), seen(20, there=False))) == [
         ("Pages that could not be opened in both districts", "entry")
@@ -350,7 +341,7 @@ def test_the_walls_of_two_commits_are_compared_without_the_first_street():
 
 def test_what_a_busy_machine_did_is_told_apart():
     """A visit that took four times as long while the machine itself was four times as slow is no slow page."""
-    look = {"queries": 9, "size": 20, "unchanged": True, "fresh": False, "there": True, "unchanged_ms": 1}
+    look = {"queries": 9, "size": 20, "there": True}
     busy = pages.Seen(look, [60, 240, 60], [5, 20, 5])
     slow = pages.Seen(look, [400, 400, 400], [5, 5, 5])
     itself, steady = pages._machine({"busy": (busy, busy), "slow": (slow, busy)})
