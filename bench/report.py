@@ -40,8 +40,9 @@ result. [Performance](../docs/operating/performance.md) summarises what one serv
 [Benchmarks](../docs/developing/benchmarks.md) explains how to measure and how to generate this page.
 
 * The targets apply to a machine with two idle cores. The demo district has 955 branches and 23,298 people.
-* The machine is virtual, and its speed varies: two runs of the same code can differ by more than half. Light other
-  work ran beside the benchmarks `api` and `duties`.
+* The machine is virtual, and its speed varies: two runs of the same code can differ by more than half.
+* The results are from Intel Xeon cores of 2.0 GHz. For the same work, such as the baselines with openpyxl, they take up
+  to twice as long as AMD EPYC cores. The tables that name an EPYC are comparisons from earlier commits.
 * A time is the median of several rounds, unless its row or section says otherwise. "p95" is the time within which 95%
   of the requests finish.
 * For a target of "at most", lower is better. For a target of "at least", higher is better.
@@ -205,27 +206,28 @@ COMPARISONS = {
 SEPARATE_RUNS = "The two products were measured in separate runs, so a small difference means little."
 NO_REASON = "The cause has not been examined yet."
 SLOW_PHASE = "The miss is within the variation of the machine. It has not been profiled."
+NOT_PROFILED = "The miss repeats on both processors. It has not been profiled."
+SLOW_PROCESSOR = "An earlier commit met the target on an EPYC. Processor and code have not been compared separately."
+OVERLOAD = "These two cores cannot keep up, so the server refuses requests with 503. The simulated users do not retry."
 FLAT_PROFILE = (
     "No single cost dominates: PostgreSQL takes under a third of the processor time, and the rest is spread over "
     "building and sending queries, views and templates."
 )
-COLD_COUNTS = "With empty caches, a page builds the SQL of each of its counts in Python, and then reads the whole year."
-OLD_VISIT = "The recount of a visit of the first year searches the audit trail backwards for its day."
+COLD_COUNTS = "The page for a new report counts the district's duties, in one long query whose SQL is built in Python."
+OPEN_COPY = "In the fifth year this is a copy of a form that was never submitted, which is filled when it is opened."
 NEW_TABLE = "In the large district, a new table of a report exceeds the limit of 3,000 numbers and is refused."
 ALL_PAYMENTS = (
-    "A credit of any year settles an open month, and no totals are stored. The database needs about 0.8 s, most of it "
-    "to add up 1.4 million payments, and Python about 0.7 s for 23,000 accounts."
+    "A credit of any year settles an open month, and no totals are stored. The database needs about half of the time, "
+    "mostly to add up 1.4 million payments, and Python the rest for 23,000 accounts."
 )
-DEMO_WORK = (
-    "Building the demo through the product's actions takes about 150 s of processor time, which two cores share. "
-    "The largest single item is 6 s for inserting the points."
-)
+DEMO_WORK = "The demo is built through the product's actions, which keeps both cores busy. No single step dominates."
+WHOLE_FORM = "The answer to a published form fills the whole form."
 YEAR_OF_DUTIES = (
     "No totals are stored, so the database finds the state of each of the year's 310,000 duties. About ten pages do "
-    "that or read all members, and each takes about 2 s."
+    "that or read all members, and take about equally long."
 )
 REASONS = {  # why a target is missed, by the label of its result; shown only while it is missed
-    "Time until the sign-in page opens": "The miss is within the variation of the machine.",
+    "Time until the sign-in page opens": SLOW_PROCESSOR,
     "Time until the demo is complete": DEMO_WORK,
     "Time until the demo is complete: ratio over commit c56e496f": (
         f"{DEMO_WORK} That commit took about as long, but drafted its reports without searching for conclusions."
@@ -240,12 +242,29 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Time to import 20,000 people": (
         "Reading the workbook, encrypting the personal numbers and writing the rows run one after another on one core."
     ),
-    "Demo district: speed-up of scoring over an ORM loop with one query per organisation": (
-        "Over half of the time goes to one query, which finds the state of each duty of the year."
-    ),
+    "In real time: secretaries who signed in and recorded": OVERLOAD,
+    "In real time: errors and refused requests": f"{OVERLOAD} All are refusals, and none is an error.",
     "In real time: response time, p95": (
-        "Checking a password takes about 0.2 s of a core, and about one request in eleven is a sign-in."
+        f"Requests queue up, and about one in eleven is a sign-in, which checks a password. {SLOW_PROCESSOR}"
     ),
+    "Time until all 1,000 candidates see their first question": SLOW_PROCESSOR,
+    "Time to save an answer, p95": (
+        "A hundred answers a second need nearly both cores for the web server alone, so they queue up. "
+        f"{SLOW_PROCESSOR}"
+    ),
+    "Sixteen streets by twelve months with empty caches: completion": SLOW_PROCESSOR,
+    "Records approved per second by two processes": (
+        f"An approval runs 14 SQL statements, where it used to run 11. {SLOW_PROCESSOR}"
+    ),
+    "Demo district: time to explain the score of one organisation": SLOW_PROCESSOR,
+    "What-if preview: time to score the demo district again after changing two weights": SLOW_PROCESSOR,
+    "Nation: time to read the Parquet file, score and rank": SLOW_PROCESSOR,
+    "Processor time of the slowest change of a source": SLOW_PHASE,
+    "Time to compose the first report and write it as PDF": SLOW_PROCESSOR,
+    "Pages written per second as Word files": SLOW_PROCESSOR,
+    "Time to draft the district's monthly bulletin": SLOW_PHASE,
+    "Time to draw 400 out of five million organisations": SLOW_PROCESSOR,
+    "Time to restore and verify after five years": SLOW_PHASE,
     "Page response time with 30 concurrent users, median": FLAT_PROFILE,
     "Page response time with 30 concurrent users, p95": (
         "All users start at the same moment, and a secretary's home page reads from about twenty sources."
@@ -267,42 +286,37 @@ REASONS = {  # why a target is missed, by the label of its result; shown only wh
     "Bytes of a mean page on the wire: ratio over commit c56e496f": (
         "Every page repeats its headers, its menus and the addresses of all scripts, which compress less than its rows."
     ),
-    "Response time of the slowest page in the demo district, p95": (
-        "The preview of withdrawing a person carries the withdrawal out on trial, with over a hundred queries."
-    ),
+    "Response time of the slowest page in the demo district, p95": WHOLE_FORM,
     "Response time of the slowest page in a district 10 times as large, p95": (
-        "Some pages, such as the staffing and the ledger of dues, do work for each organisation."
+        "Some pages, such as the current report, the staffing and the ledger, do work for each organisation."
     ),
     "Pages that run more SQL queries in the large district than in the demo district": (
-        "These are a new table of a report, the page of an organisation, and two that merge or withdraw a person."
+        "These are a new table of a report, and two pages that merge or withdraw a person."
     ),
-    "Slowest response with empty caches in the demo district": "The answer to a published form fills the whole form.",
+    "Slowest response with empty caches in the demo district": WHOLE_FORM,
     "Slowest response with empty caches in a district 10 times as large": YEAR_OF_DUTIES,
-    "Total processor time of 30 common pages, each at its best of nine requests, without the database": SLOW_PHASE,
-    "Time to recalculate the totals of 100,000 entries after a change": SLOW_PHASE,
+    "Total processor time of 30 common pages, each at its best of nine requests, without the database": SLOW_PROCESSOR,
+    "Time to recalculate the totals of 100,000 entries after a change": SLOW_PROCESSOR,
     "Speed-up of the slowest response with empty caches in a district 10 times as large over commit c56e496f": (
         f"{YEAR_OF_DUTIES} The slowest is the insight above a table, which that commit did not have."
     ),
     "With empty caches: collection rate and arrears of the fifth year": ALL_PAYMENTS,
     "With empty caches: members in arrears in the fifth year": ALL_PAYMENTS,
     "Slowest page with empty caches in the fifth year": COLD_COUNTS,
-    "Fifth year against the first with empty caches: the page that grew most": OLD_VISIT,
-    "Fifth year against the first with cached counts: the page that grew most": OLD_VISIT,
+    "Fifth year against the first with empty caches: the page that grew most": OPEN_COPY,
+    "Fifth year against the first with cached counts: the page that grew most": OPEN_COPY,
     "Fifth year against the first with empty caches: pages above that target": (
-        "Some lists cover all years, and a district's lights read the fulfilments of earlier years."
+        "Some lists cover all years, and the pages of registers parse every stored version of every register once."
     ),
     "Fifth year against the first with cached counts: pages above that target": (
         "Some lists cover all years, and the attendance of a member has no index by date."
     ),
     "Pages that could not be opened in both districts": NEW_TABLE,
-    "Unchanged pages that are sent again instead of 304 Not Modified": NEW_TABLE,
-    "Response time with 100,000 entries: list filtered by a field, p95": (
-        "The miss repeats from run to run. It has not been profiled."
-    ),
-    "Processor time for 20,000 people, relative to 2,000 people": SLOW_PHASE,
-    "Time to import 20,000 entries": SLOW_PHASE,
-    "Response time with 100,000 entries: list with totals, p95": SLOW_PHASE,
-    "Speed-up over openpyxl for 100,000 rows": SLOW_PHASE,
+    "Response time with 100,000 entries: list filtered by a field, p95": NOT_PROFILED,
+    "Response time with 100,000 entries: list with totals, p95": NOT_PROFILED,
+    "Response time with 100,000 entries: board view, p95": SLOW_PHASE,
+    "Time to import 20,000 entries": SLOW_PROCESSOR,
+    "Speed-up over openpyxl for 100,000 rows": NOT_PROFILED,
 }
 NATION = "Nation:"  # begins the labels of the results that need the option --nation
 ROUTE = "Processor time, "  # begins the labels of the steps of daily work, which have no targets
