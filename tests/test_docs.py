@@ -10,6 +10,7 @@ import pytest
 import yaml
 
 from bundle.build import copy_documents
+from development.start import COMMANDS
 from taizhang.config import cli
 from taizhang.config.data_folder import KEY_LENGTHS
 from taizhang.kernel.tables.limits import MOST_BYTES, MOST_COLUMNS, MOST_ROWS
@@ -19,8 +20,8 @@ INDEX = ROOT / "docs" / "README.md"
 RESULTS = ROOT / "bench" / "RESULTS.md"
 DOCS = sorted([*ROOT.glob("*.md"), *(ROOT / "docs").rglob("*.md"), RESULTS])
 READMES = [ROOT / "README.md", ROOT / "README.zh-CN.md"]
-PLACES = ("taizhang/", "tests/", "docs/", "bench/", "bundle/", "deploy/", "requirements/", ".ci/")
-CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), ROOT / "dev"]
+PLACES = ("taizhang/", "tests/", "docs/", "bench/", "bundle/", "deploy/", "development/", "requirements/", ".ci/")
+CODE = [*sorted((ROOT / "taizhang").rglob("*.py")), *sorted((ROOT / "development").glob("*.py"))]
 SOURCE_SUFFIXES = {"", ".py", ".po", ".html", ".js", ".sh", ".toml", ".txt", ".yaml"}
 FIGURE = re.compile(r"\[(\d[^\]]*)\]\([./]*bench/RESULTS\.md#([\w-]+)\)")
 
@@ -165,9 +166,7 @@ def test_every_command_that_is_named_exists(path):
 
 @pytest.mark.parametrize("path", DOCS, ids=short)
 def test_every_command_of_dev_that_is_named_exists(path):
-    known = set(re.findall(r"^  \./dev (\w+)", (ROOT / "dev").read_text("utf-8"), re.MULTILINE))
-    assert {"run", "test", "simulate"} <= known
-    assert set(re.findall(r"\./dev ([a-z]+)", path.read_text("utf-8"))) <= known
+    assert set(re.findall(r"\./dev ([a-z]+)", path.read_text("utf-8"))) <= COMMANDS
 
 
 @cache

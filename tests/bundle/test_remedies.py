@@ -34,7 +34,7 @@ def top(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     top = tmp_path / "opt" / "taizhang-2.0"
     unpack(top, 97)
     monkeypatch.setattr(sys, "prefix", str(top / RUNTIME))
-    monkeypatch.setattr(postgres_binaries, "DEBIAN", tmp_path / "debian")
+    monkeypatch.setattr(postgres_binaries, "SYSTEM", tmp_path / "usr")
     monkeypatch.setenv("PATH", str(install(tmp_path / "bin", ("micromamba", "apt-get"), "")))
     for name in ("TAIZHANG_PG_BIN", "TAIZHANG_HOME", "STATE_DIRECTORY"):
         monkeypatch.delenv(name, raising=False)

@@ -27,8 +27,8 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     monkeypatch.delenv("TAIZHANG_PG_BIN", raising=False)
     monkeypatch.setenv("PATH", str(tmp_path / "bin"))
     monkeypatch.setattr(sys, "prefix", str(tmp_path))
-    monkeypatch.setattr(postgres_binaries, "DEBIAN", tmp_path / "debian")
-    install(tmp_path / "debian" / "15" / "bin", SERVER, "(PostgreSQL) 15.1")
+    monkeypatch.setattr(postgres_binaries, "SYSTEM", tmp_path / "usr")
+    install(tmp_path / "usr/lib/postgresql" / "15" / "bin", SERVER, "(PostgreSQL) 15.1")
     return tmp_path
 
 
@@ -41,6 +41,12 @@ def test_a_data_folder_finds_the_version_that_made_it(machine: Path, monkeypatch
     assert find_binaries().folder == preferred
     monkeypatch.setenv("TAIZHANG_PG_BIN", str(preferred))
     assert (find_binaries(97).folder, find_binaries(98).folder) == (fetched, packaged)
+
+
+@pytest.mark.parametrize("folder", ["pgsql-97/bin", "lib/postgresql97/bin"])
+def test_the_servers_of_red_hat_and_suse_are_found(machine: Path, folder: str) -> None:
+    installed = install(machine / "usr" / folder, SERVER, "(PostgreSQL) 97.1")
+    assert find_binaries(97).folder == installed
 
 
 def test_a_data_folder_is_not_moved_to_an_older_version_unasked(machine: Path) -> None:
@@ -58,7 +64,7 @@ def test_a_chosen_folder_without_binaries_is_named(machine: Path, monkeypatch: p
 
 def test_client_tools_are_those_of_the_server_or_the_next_newer(machine: Path) -> None:
     for major in (17, 18):
-        install(machine / "debian" / str(major) / "bin", CLIENT, f"(PostgreSQL) {major}.1")
+        install(machine / "usr/lib/postgresql" / str(major) / "bin", CLIENT, f"(PostgreSQL) {major}.1")
     assert [find_client_tools(major).major for major in (15, 16, 17, 18)] == [15, 17, 17, 18]
     install(machine / "bin", ("apt-cache",), "Filename: pool/a.deb")
     with pytest.raises(NoBinaries, match=r"apt-get install -y postgresql-client-97$"):

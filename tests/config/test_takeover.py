@@ -9,11 +9,11 @@ import pytest
 
 from taizhang.config import takeover
 from taizhang.config.data_folder import require_data
-from taizhang.config.postgres_binaries import DEBIAN, find_binaries
+from taizhang.config.postgres_binaries import SYSTEM, find_binaries
 from taizhang.config.postgres_server import OWNER_ROLE, SUPERUSER, PostgresServer
 
 DEBIAN_POSTGRES = 15
-OLD_SERVER = DEBIAN / str(DEBIAN_POSTGRES) / "bin"
+OLD_SERVER = SYSTEM / f"lib/postgresql/{DEBIAN_POSTGRES}/bin"
 pytestmark = pytest.mark.slow
 
 

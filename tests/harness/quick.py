@@ -29,7 +29,7 @@ GATEKEEPERS = (
 )
 # The tests of files that belong to no app, by the beginning of the file's path.
 OTHERS = {
-    ("dev",): ("tests/test_dev.py",),
+    ("dev",): ("tests/dev",),
     ("pyproject.toml", "requirements/", "tests/conftest.py", "tests/settings.py", "tests/databases.py"): (EVERYTHING,),
     ("docs/", "README", "CONTRIBUTING", "SECURITY", "CHANGELOG"): ("tests/test_docs.py", "tests/test_wording.py"),
     ("bench/",): ("tests/test_bench.py",),

@@ -15,10 +15,10 @@ from tests.harness.quick import ALL_APPS, MATRIX, OTHERS, ROOT, choose_tests, li
         (["taizhang/web/points/views.py", "taizhang/web/templates/me/me.html"], ["tests/web/me", "tests/web/points"]),
         (["taizhang/modules/experts/templates/experts/list.html"], ["tests/modules/experts"]),
         (["tests/web/points/test_points.py", "taizhang/web/points/views.py"], ["tests/web/points"]),
-        (["tests/test_dev.py", "tests/test_removed.py", "LICENSE"], ["tests/test_dev.py"]),
+        (["tests/test_bench.py", "tests/test_removed.py", "LICENSE"], ["tests/test_bench.py"]),
         (
             ["tests/harness/quick.py", "dev"],
-            ["tests/harness", "tests/test_dev.py"],
+            ["tests/dev", "tests/harness"],
         ),
     ],
 )

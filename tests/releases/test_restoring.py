@@ -14,7 +14,7 @@ import psycopg
 import pytest
 
 from taizhang.config.data_folder import demo_mark
-from taizhang.config.postgres_binaries import DEBIAN, find_binaries
+from taizhang.config.postgres_binaries import SYSTEM, find_binaries
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE, PostgresServer
 from taizhang.config.takeover import take_over
 from tests import databases, programs
@@ -22,7 +22,7 @@ from tests.releases.servers import name_database, read_contents
 
 KEPT = Path(__file__).parent / "904d05f"
 DEBIAN_POSTGRES = 15
-OLD_SERVER = DEBIAN / str(DEBIAN_POSTGRES) / "bin"
+OLD_SERVER = SYSTEM / f"lib/postgresql/{DEBIAN_POSTGRES}/bin"
 ON_OLDEST = {"TAIZHANG_PG_BIN": str(OLD_SERVER)}
 OPENSSL = "/usr/bin/openssl"
 pytestmark = [

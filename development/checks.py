@@ -1,0 +1,56 @@
+"""Run the checks of the source, several at a time."""
+
+import os
+import sys
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from development import processes
+from development.messages import N_, translate
+from development.processes import BIN, ROOT
+from development.system import join_names
+
+Commands = dict[str, list[str | Path]]
+
+MOST_PROCESSES = 4  # Each test process opens several connections to one PostgreSQL server.
+STYLE_CHECKS: Commands = {
+    N_("style"): [BIN / "ruff", "check", "."],
+    N_("format"): [BIN / "ruff", "format", "--check", "-q", "."],
+}
+
+
+def list_checks() -> Commands:
+    """Return all checks. The type check takes longest and therefore starts first."""
+    templates = sorted(path for path in (ROOT / "taizhang").glob("**/templates") if any(path.rglob("*.html")))
+    return {
+        N_("types"): [BIN / "mypy"],
+        **STYLE_CHECKS,
+        N_("assignments"): [BIN / "python", "-m", "tests.joined_assignments"],
+        N_("layers"): [BIN / "lint-imports", "--no-cache", "--no-logo"],
+        N_("templates"): [BIN / "djlint", "--lint", "--quiet", *templates],
+        N_("migrations"): [BIN / "taizhang", "django", "makemigrations", "--check", "--dry-run"],
+    }
+
+
+def count_cores() -> int:
+    """Count the cores that this process may use, up to MOST_PROCESSES."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count()
+    return min(cores or 1, MOST_PROCESSES)
+
+
+def run_side_by_side(commands: Commands) -> list[str]:
+    """Run one command on each core, and print what each said; return the names of those that failed."""
+    failed = []
+    with ThreadPoolExecutor(count_cores()) as pool:
+        for name, result in zip(commands, pool.map(processes.capture, commands.values()), strict=True):
+            print(f"── {translate(name)}", result.stdout, sep="\n", end="", flush=True)
+            if result.returncode:
+                failed.append(name)
+    return failed
+
+
+def report_failures(failed: list[str]) -> int:
+    """Name what failed, and return the exit code."""
+    if failed:
+        print(translate("Failed: {names}.", names=join_names(map(translate, failed))), file=sys.stderr)
+    return int(bool(failed))

@@ -1,0 +1,54 @@
+"""Find a Chromium for the browser tests."""
+
+import os
+import shutil
+from collections.abc import Iterator
+from pathlib import Path
+
+from development import processes
+from development.messages import N_
+from development.system import Program
+
+# The builds without windows come first, because they are a fifth faster.
+NAMES = (
+    "chromium-headless-shell",
+    "chrome-headless-shell",
+    "/usr/lib64/chromium-browser/headless_shell",
+    "chromium",
+    "chromium-browser",
+    "google-chrome",
+    "google-chrome-stable",
+    "microsoft-edge",
+    "/snap/bin/chromium",
+)
+OF_PLAYWRIGHT = ("chromium_headless_shell-*/*/*headless?shell", "chromium-*/*/chrome")
+PACKAGES = {
+    "debian": "chromium-headless-shell",
+    "ubuntu": "chromium-browser",
+    "fedora": "chromium-headless",
+    "suse": "chromium",
+    "arch": "chromium",
+}
+ELSEWHERE = N_("If Chromium or Chrome is installed elsewhere, set TAIZHANG_CHROMIUM to its program.")
+
+
+def describe_chromium() -> Program:
+    """Describe the need for a browser."""
+    return Program("Chromium", lambda: find_chromium() is not None, PACKAGES, [ELSEWHERE])
+
+
+def find_chromium() -> "str | None":
+    """Return the first Chromium that starts. Ubuntu's program, for one, only says that its snap is missing."""
+    programs = filter(None, map(shutil.which, _list_names()))
+    return next((program for program in programs if not processes.capture([program, "--version"]).returncode), None)
+
+
+def _list_names() -> "Iterator[str]":
+    chosen = os.environ.get("TAIZHANG_CHROMIUM")
+    if chosen:
+        yield chosen
+        return
+    yield from NAMES
+    folder = Path(os.environ.get("PLAYWRIGHT_BROWSERS_PATH") or Path.home() / ".cache" / "ms-playwright")
+    for pattern in OF_PLAYWRIGHT:
+        yield from map(str, sorted(folder.glob(pattern), reverse=True))

@@ -1,0 +1,97 @@
+"""The commands of `./dev`. Each takes the remaining words, and returns its exit code."""
+
+import os
+import subprocess
+from collections.abc import Callable
+
+from development import checks, libraries, processes, testing
+from development.processes import BIN, ROOT
+
+
+def run(words: list[str]) -> int:
+    """Replace this process by the server."""
+    is_first = not libraries.has_libraries("base")
+    libraries.install("base")
+    libraries.cache_bytecode()
+    if is_first:
+        start_compiling()
+    return processes.become([BIN / "taizhang", "serve", *words])
+
+
+def start_compiling() -> None:
+    """Compile modules on the core that is idle while the server creates its database.
+
+    Otherwise the two processes that come next would each compile the same files.
+    """
+    django = libraries.find_site_packages() / "django"
+    folders = [ROOT / "taizhang", *(django / name for name in ("db/models", "db/migrations", "forms", "template"))]
+    quiet = subprocess.DEVNULL
+    subprocess.Popen([BIN / "python", "-m", "compileall", *folders], stdout=quiet, stderr=quiet)
+
+
+def seed(words: list[str]) -> int:
+    """Load the demo district again."""
+    libraries.install("base")
+    libraries.cache_bytecode()
+    return processes.call(BIN / "taizhang", "migrate", "--quiet") or processes.become(
+        [BIN / "taizhang", "seed", "--again", *words]
+    )
+
+
+def bench(words: list[str]) -> int:
+    """Run the benchmarks."""
+    libraries.install("dev")
+    libraries.cache_bytecode()
+    return processes.call(BIN / "python", "-m", "bench", *words)
+
+
+def simulate(words: list[str]) -> int:
+    """Run new seeds of the simulation; see docs/developing/simulation.md."""
+    os.environ.setdefault("PYTHONHASHSEED", "0")  # A seed then takes the same course as in the tests.
+    libraries.install("dev")
+    libraries.cache_bytecode()
+    return processes.call(BIN / "taizhang", "catalogues") or processes.call(BIN / "python", "-m", "tests.years", *words)
+
+
+def soak(words: list[str]) -> int:
+    """Test the installation on several machines; see docs/developing/special-tests.md."""
+    libraries.install("dev")
+    libraries.cache_bytecode()
+    return processes.call(BIN / "taizhang", "catalogues") or processes.become(
+        [BIN / "python", "-m", "tests.soak", *words]
+    )
+
+
+def bundle(words: list[str]) -> int:
+    """Build the archive for servers without internet access."""
+    libraries.install("base")
+    return processes.call(BIN / "python", "-m", "bundle", *words)
+
+
+def shell(words: list[str]) -> int:
+    """Run a command, else the user's shell, while the database is up."""
+    libraries.install("base")
+    return processes.become([BIN / "taizhang", "shell", *(words or [os.environ.get("SHELL", "/bin/sh")])])
+
+
+def fix(words: list[str]) -> int:
+    """Fix the style, and update the catalogue of messages, the schema file and the reference of indicators."""
+    libraries.install("dev")
+    style = processes.call(BIN / "ruff", "check", "--fix", "-q", ".") or processes.call(BIN / "ruff", "format", ".")
+    messages = style or processes.call(BIN / "python", "-m", "tests.update_messages")
+    schema = messages or processes.call(BIN / "python", "-m", "tests.update_schema")
+    return schema or processes.call(BIN / "python", "-m", "tests.update_indicators")
+
+
+def check(words: list[str]) -> int:
+    """Run all checks, and return 1 if any of them failed."""
+    libraries.install("dev")
+    libraries.cache_bytecode()
+    processes.call(BIN / "taizhang", "catalogues")
+    return checks.report_failures(checks.run_side_by_side(checks.list_checks()))
+
+
+FUNCTIONS: dict[str, Callable[[list[str]], int]] = {
+    command.__name__: command
+    for command in (run, testing.test, check, fix, testing.lowest, seed, bench, simulate, soak, bundle, shell)
+}

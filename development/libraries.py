@@ -1,0 +1,181 @@
+"""Create .venv, and install the locked libraries into it."""
+
+import hashlib
+import os
+import re
+import shutil
+import sys
+import sysconfig
+import time
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+
+from development import postgres, processes
+from development.messages import Stop, say, translate
+from development.processes import BIN, ROOT, VENV
+
+LARGE = ("babel", "cryptography", "django=", "lxml", "numpy", "pillow", "playwright", "pyarrow", "typst")
+INSTALL_PROJECT = ("install", "--no-deps", "--no-build-isolation", "-e", str(ROOT))
+OWN_INDEX = re.compile(r"\.(index-url|no-index|proxy)=")  # in the output of "pip config list"
+UV_INDEX_VARIABLES = ("UV_DEFAULT_INDEX", "UV_INDEX", "UV_INDEX_URL")
+UV_INDEX = re.compile(r"^\s*(\[\[index]]|(index|index-url|no-index)\s*=)", re.MULTILINE)  # in a file uv.toml
+UV_SYSTEM_SETTINGS = Path("/etc/uv/uv.toml")
+
+
+def install(lock: str) -> None:
+    """Get the libraries of a lock and a PostgreSQL, each unless it is there."""
+    os.environ.setdefault("TAIZHANG_HOME", str(ROOT / "var"))
+    os.environ["PATH"] = f"{BIN}{os.pathsep}{os.environ['PATH']}"
+    os.environ["VIRTUAL_ENV"] = str(VENV)
+    if has_libraries(lock):
+        postgres.get_server()
+    else:
+        make_venv()
+        with ThreadPoolExecutor() as pool:
+            database = pool.submit(postgres.get_server)
+            start = time.monotonic()
+            get_libraries(lock)
+            say("The libraries were installed in {seconds:.1f} s.", seconds=time.monotonic() - start)
+            database.result()
+    postgres.get_server_of_data()
+
+
+def cache_bytecode() -> None:
+    """Where Python may not write beside the source, let it write into .venv: that saves each process seconds."""
+    if os.environ.pop("PYTHONDONTWRITEBYTECODE", None):
+        os.environ.setdefault("PYTHONPYCACHEPREFIX", str(VENV / "bytecode"))
+
+
+def has_libraries(lock: str) -> bool:
+    """Tell whether .venv holds what requirements/<lock>.txt says."""
+    stamp = VENV / f"{lock}.sha256"
+    return stamp.exists() and stamp.read_text() == lock_state(lock)
+
+
+def get_libraries(lock: str) -> None:
+    """Make .venv hold what requirements/<lock>.txt says."""
+    for file in VENV.glob("*.sha256"):
+        file.unlink()
+    say("Installing the libraries into .venv …")
+    get_pip()
+    locked = ROOT / "requirements" / f"{lock}.txt"
+    if not install_with_own_uv(locked):
+        install_lock(locked)
+        pip(*INSTALL_PROJECT)
+    if lock == "dev":  # it contains everything of base
+        (VENV / "base.sha256").write_text(lock_state("base"))
+    (VENV / f"{lock}.sha256").write_text(lock_state(lock))
+
+
+def install_with_own_uv(lock: Path) -> bool:
+    """Get uv and let it install a lock and the project, which is faster than pip; tell whether that worked."""
+    own_pip = [BIN / "python", "-m", "pip"]
+    if shutil.which("uv") or needs_pip():
+        return False
+    folder = VENV / "installer"
+    words = ("install", "--no-compile", "--no-deps", "--require-hashes", "-r")
+    commands = [
+        [*own_pip, *words, ROOT / "requirements" / "installer.txt", "--upgrade", "--target", folder],
+        [folder / "bin" / "uv", "pip", *words, lock],
+        [folder / "bin" / "uv", "pip", *INSTALL_PROJECT],
+    ]
+    return all(processes.capture(command).returncode == 0 for command in commands)
+
+
+def needs_pip() -> bool:
+    """Tell whether the settings of pip, which uv does not read, name a mirror or a proxy, and uv has no mirror."""
+    user_settings = Path(os.environ.get("XDG_CONFIG_HOME") or Path.home() / ".config", "uv", "uv.toml")
+    named = os.environ.get("UV_CONFIG_FILE")
+    files = [Path(named)] if named else [user_settings, UV_SYSTEM_SETTINGS]
+    is_in_file = any(file.is_file() and UV_INDEX.search(file.read_text("utf-8")) for file in files)
+    if is_in_file or any(map(os.environ.get, UV_INDEX_VARIABLES)):
+        return False
+    return bool(OWN_INDEX.search(processes.capture([BIN / "python", "-m", "pip", "config", "list"]).stdout))
+
+
+def find_uv() -> str | None:
+    """Return the installed uv, unless pip must be used."""
+    uv = shutil.which("uv")
+    return uv if uv and not needs_pip() else None
+
+
+def install_lock(lock: Path) -> None:
+    """Install what a lock names, which is everything. Two pips share it, since each has one core; uv needs no help."""
+    parts = [lock]
+    if not find_uv():
+        packages = re.split(r"^(?=\w)", lock.read_text(), flags=re.MULTILINE)
+        large = [each for each in packages if each.startswith(LARGE)]
+        parts = [VENV / "large.txt", VENV / "small.txt"]
+        parts[0].write_text("".join(large))
+        parts[1].write_text("".join(each for each in packages if each not in large))
+    words = ("install", "--no-compile", "--no-deps", "--require-hashes", "-r")
+    with ThreadPoolExecutor() as pool:
+        list(pool.map(lambda part: pip(*words, str(part)), parts))
+
+
+def lock_state(lock: str) -> str:
+    """Hash what decides the installation: the lock, pyproject.toml, this interpreter and this folder."""
+    digest = hashlib.sha256(f"{sys.version}\n{ROOT}\n".encode())
+    for name in (f"requirements/{lock}.txt", "pyproject.toml"):
+        digest.update((ROOT / name).read_bytes())
+    return digest.hexdigest()
+
+
+def make_venv() -> None:
+    """Create .venv unless this Python has completed it before."""
+    same = (BIN / "python").resolve() == Path(sys.executable).resolve()
+    if same and (BIN / "pip").exists():  # it comes last: without it the making was interrupted
+        return
+    if processes.call(sys.executable, "-m", "venv", "--clear", "--without-pip", VENV):
+        raise Stop(translate("Python could not create .venv; the lines above say why."))
+
+
+def get_pip() -> None:
+    """Put pip into .venv; apart from making that, since PostgreSQL can be fetched meanwhile."""
+    if (BIN / "pip").exists():
+        return
+    if wheel := find_pip_wheel():
+        unpack_pip(wheel)
+    elif processes.call(BIN / "python", "-Im", "ensurepip", "--default-pip"):
+        raise Stop(translate("Python could not create .venv; the lines above say why."))
+
+
+def find_site_packages() -> Path:
+    """Return the folder of the libraries in .venv."""
+    return Path(sysconfig.get_path("purelib", "venv", {"base": VENV}))
+
+
+def find_pip_wheel() -> Path | None:
+    """Return the wheel that ensurepip would install: that of the distribution, else Python's own."""
+    folders = [sysconfig.get_config_var("WHEEL_PKG_DIR"), Path(sysconfig.get_path("stdlib"), "ensurepip", "_bundled")]
+    wheels = (max(Path(folder).glob("pip-*.whl"), default=None) for folder in folders if folder)
+    return next(filter(None, wheels), None)
+
+
+def unpack_pip(wheel: Path) -> None:
+    """Install pip from its wheel in a third of the time of ensurepip, which compiles all of pip and of setuptools."""
+    shutil.unpack_archive(wheel, find_site_packages(), "zip")
+    # With -I, pip stores the bytecode that it needs.
+    processes.capture([BIN / "python", "-Im", "pip", "install", "--help"])
+    (BIN / "pip").write_text('#!/bin/sh\nexec "$(dirname "$0")/python" -m pip "$@"\n')
+    (BIN / "pip").chmod(0o755)
+
+
+def pip(*words: str) -> None:
+    """Run uv when it can be used, else pip; stop when it fails."""
+    uv = find_uv()
+    quiet = [uv, "pip", words[0], "-q"] if uv else [BIN / "python", "-m", "pip", words[0], "-q"]
+    if processes.call(*quiet, *words[1:], env={"PIP_DISABLE_PIP_VERSION_CHECK": "1"}):
+        raise Stop(translate("The libraries could not be installed; the lines above say why."))
+
+
+def get_spark() -> Path:
+    """Install PySpark into a folder of its own, so that no other test finds it, and return that folder."""
+    folder = VENV / "spark"
+    stamp = folder / "spark.sha256"
+    if not stamp.exists() or stamp.read_text() != lock_state("spark"):
+        say("Installing {names} …", names="PySpark")
+        shutil.rmtree(folder, ignore_errors=True)
+        pip("install", "--target", str(folder), "--no-deps", "--require-hashes", "-r", "requirements/spark.txt")
+        stamp.write_text(lock_state("spark"))
+    return folder

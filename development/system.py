@@ -1,0 +1,107 @@
+"""Get missing programs from the distribution, or say in one message how to get them."""
+
+import os
+import re
+import shutil
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from development import processes
+from development.messages import Stop, say, translate
+
+OS_RELEASE = Path("/etc/os-release")
+# Each family of distributions has its package manager, and the words that make it install packages.
+INSTALLERS = {
+    "debian": "apt-get install -y",
+    "ubuntu": "apt-get install -y",
+    "fedora": "dnf install -y",
+    "suse": "zypper install -y",
+    "arch": "pacman -S --needed",
+}
+APT_FAMILIES = ("debian", "ubuntu")
+# Debian starts these services when it installs their packages, but Taizhang and its tests start their own.
+SERVICES = {
+    "etcd-server": "etcd",
+    "nginx": "nginx",
+    "patroni": "patroni",
+    "pgbouncer": "pgbouncer",
+    "postgresql": "postgresql",
+}
+
+
+class Program(NamedTuple):
+    """Something that a command needs, with its packages in each family and the other ways to get it."""
+
+    name: str
+    is_present: "Callable[[], bool]"
+    packages: "Mapping[str, str]"
+    alternatives: "Sequence[str]" = ()
+
+
+def describe_debian_packages(files: "Mapping[str, str]") -> "list[Program]":
+    """Describe packages that are used only where Debian puts them, each with a file that it contains."""
+    return [Program(name, Path(file).exists, dict.fromkeys(APT_FAMILIES, name)) for name, file in files.items()]
+
+
+def find_family() -> str:
+    """Return the family of this distribution, or "". Many derived distributions do not name theirs."""
+    family = next((name for name, words in INSTALLERS.items() if shutil.which(words.split()[0])), "")
+    release = OS_RELEASE.read_text("utf-8") if OS_RELEASE.exists() else ""
+    is_ubuntu = family == "debian" and re.search(r"^ID(_LIKE)?=.*ubuntu", release, re.MULTILINE)
+    return "ubuntu" if is_ubuntu else family
+
+
+def require(programs: "Sequence[Program]") -> None:
+    """Get the programs that are missing, or stop with one message about all of them."""
+    missing = install_missing(programs)
+    if missing:
+        raise Stop(describe_missing(missing))
+
+
+def install_missing(programs: "Sequence[Program]") -> "list[Program]":
+    """Install what is missing if this is root on Debian or Ubuntu, and return what is still missing."""
+    missing = [program for program in programs if not program.is_present()]
+    family = find_family()
+    packages = _list_packages(missing, family)
+    if packages and family in APT_FAMILIES and os.geteuid() == 0:
+        _install_with_apt(packages)
+        return [program for program in missing if not program.is_present()]
+    return missing
+
+
+def describe_missing(missing: "Sequence[Program]") -> str:
+    """Name some missing programs, the command of this distribution that installs them, and the other ways."""
+    family = find_family()
+    lines = [translate("Missing: {names}.", names=join_names(program.name for program in missing))]
+    packages = _list_packages(missing, family)
+    if packages:
+        command = " ".join([*(["sudo"] if os.geteuid() else []), INSTALLERS[family], *packages])
+        lines.append(translate("From your distribution:  {command}", command=command))
+    unknown = [program.name for program in missing if family not in program.packages]
+    if unknown:
+        lines.append(translate("No package of your distribution is known for: {names}.", names=join_names(unknown)))
+    lines += dict.fromkeys(translate(way) for program in missing for way in program.alternatives)
+    return "\n".join(lines)
+
+
+def join_names(names: "Iterable[str]") -> str:
+    """Join some names as the language does."""
+    return translate(", ").join(names)
+
+
+def _list_packages(programs: "Sequence[Program]", family: str) -> "list[str]":
+    return [package for program in programs for package in program.packages.get(family, "").split()]
+
+
+def _install_with_apt(packages: "Sequence[str]") -> None:
+    services = [SERVICES[package] for package in packages if package in SERVICES]
+    # A service that exists already, such as that of another version of PostgreSQL, may be in use.
+    new_services = [service for service in services if not Path("/etc/init.d", service).exists()]
+    say("Installing {names} …", names=join_names(packages))
+    quiet = {"DEBIAN_FRONTEND": "noninteractive"}
+    processes.call("apt-get", "update", "-qq", env=quiet)
+    processes.call("apt-get", "install", "-y", "-qq", "--no-install-recommends", *packages, env=quiet)
+    for service in new_services:
+        processes.capture(["invoke-rc.d", service, "stop"])
+        processes.capture(["update-rc.d", service, "disable"])
