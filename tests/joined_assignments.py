@@ -2,10 +2,10 @@
 
 import ast
 import sys
-from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[1]
-FOLDERS = ("taizhang", "bench", "bundle", "tests")
+from tests.sources import ROOT, list_sources
+
+FOLDERS = ("taizhang", "bench", "bundle", "development", "tests")
 
 
 def find_joined_assignments(source: str) -> list[int]:
@@ -29,11 +29,10 @@ def _list_parts(node: ast.Tuple | ast.List) -> list[str]:
 
 def main() -> int:
     """Print every joined assignment of the project, and return 1 if there is one."""
-    paths = [ROOT / "dev", *(path for folder in FOLDERS for path in sorted((ROOT / folder).rglob("*.py")))]
+    paths = [ROOT / "dev", *(path for folder in FOLDERS for path in list_sources(ROOT / folder, ".py"))]
     places = [
         f"{path.relative_to(ROOT)}:{line}"
         for path in paths
-        if "migrations" not in path.parts
         for line in find_joined_assignments(path.read_text("utf-8"))
     ]
     for place in places:

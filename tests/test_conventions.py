@@ -20,10 +20,11 @@ from taizhang.web.ui import navigation
 from taizhang.web.ui.pages import PAGES
 from tests.joined_assignments import find_joined_assignments
 from tests.site_routes import addresses
+from tests.sources import list_sources
 
 pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
-FOLDERS = [ROOT / name for name in ("taizhang", "bench", "bundle", "tests")]
+FOLDERS = [ROOT / name for name in ("taizhang", "bench", "bundle", "development", "tests")]
 LINES = {".py": 500, ".html": 120, ".css": 250, ".js": 250}
 FUNCTION = 40
 PARAMETERS = 6
@@ -59,12 +60,14 @@ ROUTED = {
 }  # fmt: skip
 
 
-def files(*endings: str) -> Iterator[Path]:
-    """Our own files with these endings; not what others wrote or machines generate."""
-    for folder in FOLDERS:
-        for path in sorted(folder.rglob("*")):
-            if path.suffix in endings and not {"vendor", "migrations", "__pycache__"} & set(path.parts):
-                yield path
+def files(*endings: str) -> list[Path]:
+    """List our own files with these endings."""
+    return [path for path in list_own_files() if path.suffix in endings]
+
+
+@cache
+def list_own_files() -> list[Path]:
+    return [path for folder in FOLDERS for path in list_sources(folder, *LINES)]
 
 
 @dataclass(frozen=True, slots=True)
@@ -180,8 +183,8 @@ def test_no_class_is_longer_than_its_limit():
 
 def test_nothing_lies_in_a_drawer():
     """It belongs to a noun: find the noun."""
-    named = [path for path in files(".py", ".html", ".css", ".js") if {path.stem, *path.parts} & DRAWERS]
-    assert [short(path) for path in named] == []
+    paths = [path.relative_to(ROOT) for path in list_own_files()]
+    assert [str(path) for path in paths if {path.stem, *path.parts} & DRAWERS] == []
 
 
 def test_every_folder_of_web_is_named_after_a_domain_app_or_serves_all_subjects():

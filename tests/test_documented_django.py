@@ -9,6 +9,8 @@ from django.core.cache.backends.filebased import FileBasedCache
 from django.db.models import Model, QuerySet
 from django.db.models.sql import Query
 
+from tests.sources import list_sources
+
 PACKAGE = Path(__file__).parents[1] / "taizhang"
 OF_QUERY = frozenset(dir(Query(None)))
 DOCUMENTED = frozenset({"_meta", "_state", "_base_manager", "_default_manager", "_fields"})  # the last of named tuples
@@ -60,6 +62,6 @@ def test_a_use_of_the_insides_is_found(source):
 
 
 def test_the_product_uses_nothing_of_the_insides():
-    files = [path for path in PACKAGE.rglob("*.py") if "migrations" not in path.parts]
+    files = list_sources(PACKAGE, ".py")
     uses = {f"{path.relative_to(PACKAGE)}: {use}" for path in files for use in find_uses(path.read_text("utf-8"))}
     assert uses == EXCUSED

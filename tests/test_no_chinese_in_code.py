@@ -8,6 +8,8 @@ import pytest
 from django.utils import translation
 from django.utils.translation import gettext
 
+from tests.sources import list_sources
+
 pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
 PACKAGE = Path(__file__).resolve().parents[1] / "taizhang"
 CHINESE = re.compile("[\u4e00-\u9fff]+")
@@ -79,11 +81,6 @@ DATA = {
 SIGNS = {"台", "简", "繁"}  # the mark of the product; the languages, each in itself
 
 
-def ours(ending: str) -> list[Path]:
-    apart = {"vendor", "migrations", "__pycache__"}
-    return [path for path in sorted(PACKAGE.rglob(f"*{ending}")) if not apart & set(path.parts)]
-
-
 def excused(path: Path) -> bool:
     name = str(path.relative_to(PACKAGE))
     return any(name == one or name.startswith(one + "/") for one in DATA)
@@ -114,7 +111,7 @@ def messages(tree: ast.Module) -> set[str]:
 
 def test_no_chinese_is_written_into_code():
     found = {}
-    for path in ours(".py"):
+    for path in list_sources(PACKAGE, ".py"):
         text = path.read_text("utf-8")
         if excused(path) or not (CHINESE.search(text) or "\\u" in text or "\\N" in text):  # also when spelled out
             continue
@@ -129,7 +126,7 @@ def test_no_chinese_is_written_into_code():
 def test_no_chinese_is_written_into_pages(ending):
     comments = re.compile(r"\{#.*?#\}|/\*.*?\*/|^\s*//.*?$", re.DOTALL | re.MULTILINE)
     found = {}
-    for path in ours(ending):
+    for path in list_sources(PACKAGE, ending):
         text = comments.sub("", path.read_text("utf-8"))
         said = re.sub(r"_\(\"[^\"]*\"\)", "", text)  # English that cites a name
         wrong = set(CHINESE.findall(said)) - SIGNS
@@ -141,7 +138,7 @@ def test_no_chinese_is_written_into_pages(ending):
 def test_scripts_say_nothing_by_themselves():
     """A script takes its words from the page, which has them in the reader's language."""
     sentence = re.compile(r"""(["'`])(?=[A-Z][a-z]+ [a-z])[^"'`\n]*\1""")
-    found = {path.name: sentence.search(path.read_text("utf-8")) for path in ours(".js")}
+    found = {path.name: sentence.search(path.read_text("utf-8")) for path in list_sources(PACKAGE, ".js")}
     assert {name: hit[0] for name, hit in found.items() if hit} == {}
 
 

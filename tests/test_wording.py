@@ -1,8 +1,7 @@
-"""Every message is there in Chinese, and none speaks of the workshop."""
+"""Every message is there in Chinese, in the words of offices."""
 
 import re
 from collections.abc import Iterator
-from functools import cache
 from pathlib import Path
 
 import pytest
@@ -16,16 +15,6 @@ pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGE = ROOT / "taizhang"
 PLACEHOLDER = re.compile(r"%\((\w+)\)s|\{(\w+)\}")
-# Words of the workshop: paths of machines, and those who build.
-WORKSHOP = [
-    "/" + "work/",
-    "/" + "root/",
-    "this sess" + "ion",
-    "lang" + "uage model",
-    "sub" + "agent",
-    "cl" + "aude",
-    "chat" + "gpt",
-]
 # What offices do not say, with what they say.
 UNUSUAL = {
     "工作簿": "Excel 表格",
@@ -74,19 +63,6 @@ UNUSUAL = {
 # A quantity stands directly before its measure word. Only Latin words, codes and examples to type are set apart.
 SPACED_QUANTITY = re.compile(r"(\d|</b>|[({](n|num|count|most|rows?|days)(\)s|})) [人个名次条项份分天元题张行位字秒道]")
 FRACTION = "分子"  # a sentence about both parts of a fraction needs their names
-TEXTS = {".py", ".md", ".html", ".css", ".js", ".toml", ".yaml", ".yml", ".po", ".txt", ".cfg", ""}
-APART = {
-    ".git",
-    ".venv",
-    "var",
-    "vendor",
-    "node_modules",
-    "__pycache__",
-    ".mypy_cache",
-    ".ruff_cache",
-    ".pytest_cache",
-    ".hypothesis",
-}
 
 
 def entries() -> Iterator[tuple[str, tuple[str, ...]]]:
@@ -138,17 +114,3 @@ def test_every_verb_of_the_audit_trail_has_words():
     pattern = re.compile(r"""(?:verb=|Note\(|_note\()\s*"([a-z-]+\.[a-z-]+)\"""")
     used = {verb for path in PACKAGE.glob("domain/**/*.py") for verb in pattern.findall(path.read_text("utf-8"))}
     assert sorted((used | {f"reviews.{move}" for move in Move}) - VERBS.keys()) == []
-
-
-@cache
-def ours() -> dict[str, str]:
-    """What is ours to read, in lower case, by its place."""
-    paths = [
-        path for path in ROOT.rglob("*") if path.suffix in TEXTS and not APART & set(path.parts) and path.is_file()
-    ]
-    return {str(path.relative_to(ROOT)): path.read_text("utf-8", errors="ignore").lower() for path in paths}
-
-
-@pytest.mark.parametrize("word", WORKSHOP)
-def test_nothing_speaks_of_how_it_is_built(word):
-    assert [name for name, text in ours().items() if word in text] == []

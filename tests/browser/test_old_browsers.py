@@ -46,7 +46,8 @@ def test_no_template_needs_a_newer_browser():
 
 def test_no_script_needs_a_newer_browser():
     found = {path: {use[0] for use in NEWER_SCRIPT.finditer(read([path]))} for path in STATIC.glob("**/*.js")}
-    assert {path.name: uses for path, uses in found.items() if uses or "vendor" in path.parts} == GUARDED_IN_LIBRARIES
+    reported = {path.name: uses for path, uses in found.items() if uses or path.is_relative_to(STATIC / "vendor")}
+    assert reported == GUARDED_IN_LIBRARIES
 
 
 @pytest.mark.parametrize(

@@ -24,6 +24,7 @@ from tests.domain.records.test_evidence import picture
 from tests.factories import burden, duties
 from tests.factories.records import Upload
 from tests.refusals.speech import refused_in_chinese
+from tests.sources import list_sources
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
@@ -144,7 +145,7 @@ def test_there_is_nothing_to_install_and_no_page_counts_how_it_is_used(cast):
     pages = [client.get(page, follow=True).content.decode() for page in ("/", "/records/new/?organization=HJ1", "/me/")]
     assert not any("manifest" in page or "serviceWorker" in page for page in pages)
     assert all('name="viewport"' in page for page in pages)
-    ours = [path for path in STATIC.rglob("*.js") if "vendor" not in path.parts]
+    ours = list_sources(STATIC, ".js")
     scripts = {path: path.read_text("utf-8") for path in ours}
     assert [(path.name, way) for path, text in scripts.items() for way in WATCHING if way in text] == []
     assert {path.parent.name for path, text in scripts.items() if "serviceWorker" in text} == {"field"}
@@ -163,8 +164,8 @@ def test_the_page_that_may_stand_on_a_phone_is_the_same_without(cast):
     """One page names a manifest; nothing asks for it, and neither scripts nor styles can tell whether it was used."""
     page = browser_of(cast.street_officer).get("/field/")
     assert page.status_code == 200 and 'rel="manifest"' in page.content.decode()
-    ours = [path for path in STATIC.parents[1].rglob("*") if path.suffix in (".html", ".js", ".css")]
-    texts = {path.name: path.read_text("utf-8") for path in ours if "vendor" not in path.parts}
+    ours = list_sources(STATIC.parents[1], ".html", ".js", ".css")
+    texts = {path.name: path.read_text("utf-8") for path in ours}
     assert [name for name, text in texts.items() if 'rel="manifest"' in text] == ["field.html"]
     telling = ("display-mode: standalone", "navigator.standalone", "appinstalled", "getInstalledRelatedApps")
     assert [(name, way) for name, text in texts.items() for way in telling if way in text] == []

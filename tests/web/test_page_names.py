@@ -1,15 +1,14 @@
 """Each page has one name, in the menu, its heading, its browser title, trails and the site map."""
 
 import re
-from pathlib import Path
 
 import pytest
 from django.urls import resolve
 from lxml import html
 
-import taizhang
 from taizhang.web.ui.page_names import NAMES, get_page_name
 from tests.factories import registers
+from tests.sources import PACKAGE, list_sources
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -114,7 +113,7 @@ def test_every_role_meets_each_page_under_one_name(town):
 def test_no_trail_names_a_page_in_words_of_its_own():
     targets = [*(f'"{url}"' for url in NAMES), *(f'url("{resolve(url).view_name}")' for url in NAMES)]
     step = re.compile(rf"[\[ ]\((?:_|pgettext)\([^()]+\), (?:{'|'.join(map(re.escape, targets))})\)")
-    templates = [path for path in Path(taizhang.__file__).parent.rglob("*.html") if "gallery" not in str(path)]
+    templates = [path for path in list_sources(PACKAGE, ".html") if "gallery" not in str(path.relative_to(PACKAGE))]
     assert [str(path) for path in templates if step.search(path.read_text())] == []
 
 

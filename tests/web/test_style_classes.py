@@ -3,6 +3,8 @@
 import re
 from pathlib import Path
 
+from tests.sources import list_sources
+
 PACKAGE = Path(__file__).parents[2] / "taizhang"
 SOURCE_ENDINGS = {".html", ".js", ".py"}
 NO_SELECTOR = re.compile(r'/\*.*?\*/|url\(.*?\)|"[^"\n]*"', re.DOTALL)
@@ -27,7 +29,7 @@ def list_words(source: str) -> set[str]:
 
 
 def test_every_class_of_a_style_sheet_is_used():
-    sources = (path for path in PACKAGE.rglob("*") if path.suffix in SOURCE_ENDINGS and "vendor" not in path.parts)
+    sources = list_sources(PACKAGE, *SOURCE_ENDINGS)
     words = list_words("\n".join(path.read_text("utf-8") for path in sources))
     sheets = (PACKAGE / "web" / "static" / "css").glob("*.css")
     unused = {path.name: find_unused_classes(path.read_text("utf-8"), words) for path in sheets}
