@@ -13,11 +13,8 @@ from django.db import connection
 
 from taizhang.core import actions, cache
 from taizhang.domain.indicators import catalogue
+from tests.settings import REAL_CACHES
 
-REAL_CACHES = {
-    name: {"BACKEND": "django.core.cache.backends.locmem.LocMemCache", "LOCATION": name, "TIMEOUT": None}
-    for name in ("counts", "shapes")
-}
 WRITES = ("INSERT", "UPDATE", "DELETE")
 
 
@@ -33,7 +30,7 @@ class FactoryWatcher:
     def __call__(self, execute: Callable[..., Any], sql: str, *arguments: Any) -> Any:
         is_by_product = self.is_in_request or actions._pending.get() is not None
         if not is_by_product and str(sql).startswith(WRITES) and "django_session" not in str(sql):
-            _clear_caches()
+            clear_caches()
         return execute(sql, *arguments)
 
     def note_request(self, signal: object, **_details: Any) -> None:
@@ -47,14 +44,14 @@ def real_cache(settings: Any) -> Iterator[None]:
     request_started.connect(watcher.note_request)  # The signals hold it weakly, so it ends with the test.
     request_finished.connect(watcher.note_request)
     settings.CACHES = {**settings.CACHES, **REAL_CACHES}
-    _clear_caches()
+    clear_caches()
     with pytest.MonkeyPatch.context() as patch, connection.execute_wrapper(watcher):
         patch.setattr(cache, "transaction", SimpleNamespace(get_autocommit=_may_cache))
         patch.setattr(cache, "OVERVIEW_AGE", timedelta())  # Every test would be a busy day.
         yield
 
 
-def _clear_caches() -> None:
+def clear_caches() -> None:
     for name in REAL_CACHES:
         caches[name].clear()
     catalogue._LATEST_BUILDS.clear()

@@ -22,8 +22,8 @@ from taizhang.kernel import isolation
 from taizhang.kernel.errors import Refused
 from tests import databases
 from tests.harness.file_readers import run_directly
-from tests.harness.page_cache import REAL_CACHES
 from tests.harness.repeatable import clock_at, seeded_randomness
+from tests.settings import REAL_CACHES
 from tests.years.checks import balances, indicators, locks, storage, visibility, waiting
 from tests.years.district import District, NoSubject
 from tests.years.events import load_events
