@@ -4,6 +4,7 @@ import re
 from collections import Counter
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import lru_cache
 
 import pytest
 from django.db import connection
@@ -11,14 +12,15 @@ from psycopg.sql import quote
 
 from taizhang.core.statements import execution
 from taizhang.core.statements.instances import select_columns
-from taizhang.core.statements.writing import Steps, build_queryset, write_sql
+from taizhang.core.statements.writing import MOST_SHAPES, Steps, build_queryset, write_sql
 
 COMPARED_CALLS = 3  # of each statement in one process, since building a queryset takes longer than most tests
 PARAMETER = re.compile(r"\$(\d+)")
+DAY = re.compile(r"\d{4}-(\d\d-\d\d|[MQHW]\d+)")
 WORD = re.compile(r"'(?:[^']|'')*'|[^\s(),']+")
 
 write_prepared_call = execution.write_prepared_call
-compared: Counter[str] = Counter()
+compared: Counter[object] = Counter()
 
 
 def list_words(sql: str) -> Counter[str]:
@@ -44,12 +46,19 @@ def compare(steps: Steps, call: execution.Call) -> None:
         assert not rows._prefetch_related_lookups, steps[0][0]
 
 
+@lru_cache(maxsize=MOST_SHAPES)
+def name_statement(sql: str) -> int:
+    """Give one name to the statements that differ only in their days and periods."""
+    return hash(DAY.sub("", sql))
+
+
 def write_compared_call(steps: Steps) -> execution.Call | None:
     if connection.queries_logged:  # A test that captures queries looks for their tables, which EXECUTE does not name.
         return None
     call = write_prepared_call(steps)
     if call:
-        name = call.template.name if call.template else repr([function for function, _arguments in steps])
+        functions = tuple(function for function, _arguments in steps)
+        name = name_statement(call.template.sql) if call.template else functions
         if compared[name] < COMPARED_CALLS:
             compare(steps, call)
             compared[name] += 1
