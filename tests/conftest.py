@@ -1,21 +1,23 @@
-"""What every test may ask for: a database, a database of its own, a served site, a browser."""
+"""What every test may ask for: a database, a database of its own, a served site."""
 
 import gc
 import os
 import shutil
 import sys
 import tempfile
+import time
 from collections.abc import Iterator
 from importlib import import_module
 from itertools import count
 from pathlib import Path
 from urllib.request import urlopen
 
+from development.needs import FONT_PACKAGES
+
 # Settings read these when they are imported, which is why they stand before every other import.
 CONTROLLER = "PYTEST_XDIST_WORKER" not in os.environ
-# bytes.
 MEMORY = Path("/dev/shm")
-ENOUGH = 4 << 30
+ENOUGH = 4 << 30  # bytes
 if CONTROLLER:
     # Two hundred databases come and go; ext4 is slow to make a file where many were just deleted.
     roomy = MEMORY.is_dir() and shutil.disk_usage(MEMORY).free > ENOUGH
@@ -27,12 +29,13 @@ if sys.dont_write_bytecode:
     os.environ["PYTHONPYCACHEPREFIX"] = sys.pycache_prefix
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 # The settings of an installation, which a developer's shell may export, must not reach the tests.
-FOR_TESTS = {"TAIZHANG_HOME", "TAIZHANG_PG_BIN", "TAIZHANG_DEMO_URL", "TAIZHANG_SCREENSHOTS"}
+FOR_TESTS = {"TAIZHANG_HOME", "TAIZHANG_PG_BIN", "TAIZHANG_CHROMIUM", "TAIZHANG_DEMO_URL", "TAIZHANG_SCREENSHOTS"}
 for name in [name for name in os.environ if name.startswith("TAIZHANG_") and name not in FOR_TESTS]:
     del os.environ[name]
 os.environ["DJANGO_SETTINGS_MODULE"] = "tests.settings"
 os.environ["TAIZHANG_LANGUAGE"] = "zh-hans"  # whatever the terminal speaks
-os.environ["FONTCONFIG_FILE"] = str(Path(__file__).with_name("fonts.conf"))  # whatever fonts the machine has
+if Path(FONT_PACKAGES["fonts-noto-cjk"]).exists():  # The slow tests measure text, and require this font.
+    os.environ["FONTCONFIG_FILE"] = str(Path(__file__).with_name("fonts.conf"))
 # Playwright keeps an event loop in the test's thread, which Django would take for asynchronous code.
 os.environ["DJANGO_ALLOW_ASYNC_UNSAFE"] = "true"
 
@@ -46,23 +49,21 @@ from django.db import connections
 from django.http import HttpRequest
 from django.http.response import HttpResponseBase
 from django.utils import translation
-from playwright.sync_api import Browser, BrowserContext, Page, sync_playwright
 from pytest_django.live_server_helper import LiveServer
 
 from taizhang.config import catalogues
 from taizhang.kernel.stack import call_with_room
-from tests import databases, programs
-from tests.chromium import CHROMIUM, FLAGS
-from tests.harness.loaded_pages import input_after_loading
+from tests import databases
 
 pytest_plugins = [
+    "tests.chromium",
     "tests.harness.durations",
     "tests.harness.file_readers",
     "tests.harness.repeatable",
     "tests.harness.selection",
     "tests.harness.action_writes",  # after the plugin that it imports
 ]
-PAGE_TESTS = ("tests/browser/", "tests/modules/", "tests/web/")
+PAGE_FOLDERS = ("authorization", "browser", "invariants", "modules", "refusals", "web")
 NUMBERS = count(1)
 SHARED_DATABASE = "test_" + os.environ.get("PYTEST_XDIST_WORKER", "main")
 VACUUM_EVERY = 20  # tests in the shared database
@@ -146,10 +147,11 @@ def own_database(django_db_setup: None, django_db_blocker: object) -> Iterator[s
 
 
 @pytest.fixture
-def live(own_database: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
+def live(own_database: str, monkeypatch: pytest.MonkeyPatch, pytestconfig: pytest.Config) -> Iterator[str]:
     """The address of the whole site, served by a thread from a database of its own."""
     # As the pool of the real site: a new connection reads the definitions of all tables that its page touches.
     monkeypatch.setitem(settings.DATABASES["default"], "CONN_MAX_AGE", None)
+    monkeypatch.setattr(KeptFiles, "script_delay", pytestconfig.option.delay_scripts)
     server = LiveServer("127.0.0.1", start=False)
     server.thread.static_handler = KeptFiles
     server.start()
@@ -161,49 +163,15 @@ def live(own_database: str, monkeypatch: pytest.MonkeyPatch) -> Iterator[str]:
 class KeptFiles(StaticFilesHandler):
     """Style sheets and scripts that a browser keeps, as it does those of the real site, instead of asking for each."""
 
+    script_delay = 0.0  # seconds
+
     def serve(self, request: HttpRequest) -> HttpResponseBase:
         """Serve a file that stays fresh for decades: the browser counts its age from the server's fixed date."""
+        if self.script_delay and request.path.endswith(".js"):
+            time.sleep(self.script_delay)
         answer = super().serve(request)
         answer.headers["Cache-Control"] = "max-age=2000000000"
         return answer
-
-
-@pytest.fixture(scope="session")
-def browser() -> Iterator[Browser]:
-    """Debian's Chromium, built without windows: a fifth faster."""
-    programs.require("chromium-headless-shell", CHROMIUM)
-    # Within Playwright's event loop Django has other connections; a forked process would be back at these.
-    connections.close_all()
-    with sync_playwright() as playwright, input_after_loading():
-        chromium = playwright.chromium.launch(executable_path=CHROMIUM, args=FLAGS)
-        yield chromium
-        chromium.close()
-
-
-@pytest.fixture
-def page(browser: Browser) -> Iterator[Page]:
-    """A page on a desk: 1280×800. The test fails when a script on it fails."""
-    yield from _page(browser, 1280, 800)
-
-
-@pytest.fixture
-def phone(browser: Browser) -> Iterator[Page]:
-    """A page in a hand: 390×844, with touch."""
-    yield from _page(browser, 390, 844, has_touch=True, is_mobile=True)
-
-
-def _page(browser: Browser, width: int, height: int, **more: bool) -> Iterator[Page]:
-    viewport = {"width": width, "height": height}
-    context: BrowserContext = browser.new_context(
-        locale="zh-CN", timezone_id="Asia/Shanghai", viewport=viewport, **more
-    )
-    context.set_default_timeout(10_000)
-    page = context.new_page()
-    errors = []
-    page.on("pageerror", lambda error: errors.append(str(error)))
-    yield page
-    context.close()
-    assert not errors
 
 
 @pytest.fixture(autouse=True)
@@ -230,7 +198,7 @@ def empty_caches() -> None:
 def cached_pages(request: pytest.FixtureRequest) -> Iterator[None]:
     """Page tests run with the real cache of counts, unless they are marked `uncached` or set up their own."""
     is_exempt = request.node.get_closest_marker("uncached") or "caching" in request.fixturenames
-    if is_exempt or not request.node.nodeid.startswith(PAGE_TESTS):
+    if is_exempt or request.node.nodeid.split("/")[1] not in PAGE_FOLDERS:
         yield
         return
     with import_module("tests.harness.page_cache").real_cache(request.getfixturevalue("settings")):

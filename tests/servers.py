@@ -73,7 +73,7 @@ def wait_until(condition: Callable[[], object]) -> None:
     deadline = time.monotonic() + ENOUGH
     while not condition():
         assert time.monotonic() < deadline
-        time.sleep(0.2)
+        time.sleep(0.05)
 
 
 def reserve_port() -> int:

@@ -11,6 +11,7 @@ from taizhang.domain.orgs.kinds import Kind
 from taizhang.web.additions import ToDo, home_page
 from tests.browser.page_checks import HEIGHT, looked
 from tests.factories import duties, orgs
+from tests.servers import wait_until
 from tests.web.district import enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -34,7 +35,7 @@ def test_an_office_with_few_or_many_units_needs_no_scrolling(district, live, pag
     enter(page, live, district.street_officer)
     page.goto(f"{live}/")
     expect(page.locator("#concerns li").first).to_be_visible()
-    assert page.locator(".tz-units > li").count() == (31 if added else 2)
+    expect(page.locator(".tz-units > li")).to_have_count(31 if added else 2)
     expect(page.locator(".tz-units > li").last).to_be_in_viewport(ratio=0.99)
     assert page.evaluate(HEIGHT) <= 800
     assert not any(looked(page).values()), looked(page)
@@ -47,8 +48,7 @@ def test_a_part_that_is_fetched_says_that_it_waits_or_has_failed(district, live,
     page.goto(f"{live}/")
     card = page.locator("#concerns")
     expect(card.get_by_text("正在加载")).to_be_visible()
-    while not held:
-        page.wait_for_timeout(20)
+    wait_until(lambda: page.title() and held)  # Playwright calls the handler only while the test calls Playwright.
     held[0].abort()
     expect(card.get_by_text("此部分未能加载")).to_be_visible()
     card.locator(".tz-fetch a").click()

@@ -90,7 +90,7 @@ def test_the_first_stop_leads_past_the_menu_and_escape_closes_what_is_open(distr
     still.keyboard.press("Enter")
     expect(still.locator("#main")).to_be_focused()
     still.keyboard.press("Tab")
-    assert still.evaluate("document.querySelector('#main').contains(document.activeElement)")
+    expect(still.locator("#main :focus")).to_have_count(1)
     for opener, opened in (
         (".tz-me summary", ".tz-me .tz-menu-box"),
         (".tz-drop > summary", ".tz-drop .tz-drop-box"),

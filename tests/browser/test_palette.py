@@ -30,9 +30,9 @@ def test_keys_open_it_find_and_follow(seat: Page):
         assert [one for one in too_small(seat) if "palette" in one] == []
     first = box.get_attribute("aria-activedescendant")
     seat.keyboard.press("ArrowDown")
-    assert box.get_attribute("aria-activedescendant") != first
+    expect(box).not_to_have_attribute("aria-activedescendant", first)
     seat.keyboard.press("ArrowUp")
-    assert box.get_attribute("aria-activedescendant") == first
+    expect(box).to_have_attribute("aria-activedescendant", first)
     seat.keyboard.press("Enter")
     seat.wait_for_url("**/organizations/HJ*/")
     seat.wait_for_load_state("networkidle")
@@ -58,7 +58,7 @@ def test_nothing_found_is_said_aloud_and_a_lost_line_too(seat: Page):
     box = seat.locator("#palette input[type=search]")
     box.fill("xyzzy")
     expect(seat.locator("#palette [role=status]")).to_have_text("未找到该名称，也未能识别为问题。")
-    assert box.get_attribute("aria-expanded") == "false"
+    expect(box).to_have_attribute("aria-expanded", "false")
     seat.context.set_offline(True)
     box.fill("hj")
     expect(seat.locator("#palette [role=status]")).to_contain_text("无法连接服务器")

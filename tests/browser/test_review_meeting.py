@@ -113,7 +113,7 @@ def _vote(live: str, screen: Page, code: str, grade: str, look) -> None:
     screen.goto(live + "/accounts/login/")  # a new page: what stands behind the # alone loads nothing
     screen.goto(live + f"/panel/#{code}")
     expect(screen.get_by_label("评议码")).to_have_value(code)
-    assert "#" not in screen.url
+    expect(screen).not_to_have_url(re.compile("#"))
     press(screen, "打开测评表")
     screen.get_by_role("radio", name=grade, exact=True).check(force=True)
     look("review-ballot")

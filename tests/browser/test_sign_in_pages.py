@@ -1,5 +1,7 @@
 """The pages before and beside the site for every eye and hand: the first day, and codes to sign in with."""
 
+import re
+
 import pytest
 from django.core.cache import cache
 from django.templatetags.static import static
@@ -86,11 +88,11 @@ def test_the_request_of_the_badge_does_not_replace_the_secret_that_an_administra
         "async (badge, script) => (await import(script)).enhance(badge)", live + static("js/badge.js")
     )
     pass_second_step(page, "wang", PASSWORD)
-    assert "/activate/" not in page.url
+    expect(page).not_to_have_url(re.compile("/activate/"))
 
 
 def test_htmx_and_the_modules_start_with_the_generated_settings(live, page: Page):
     page.goto(live + "/accounts/login/")
     assert page.evaluate("htmx.config").items() >= HTMX_CONFIG.items()
-    assert page.locator("head style").count() == 0  # htmx adds its styles unless it has the settings in time.
+    expect(page.locator("head style")).to_have_count(0)  # htmx adds its styles unless it has the settings in time.
     expect(page.locator("[data-theme-choice]")).to_be_visible()

@@ -82,7 +82,8 @@ def test_the_message_is_copied_where_browsers_keep_their_clipboard_from_a_page_t
         screen.get_by_text("发给支部群的简讯").first.click()
     message.fill("")
     message.press("Control+V")
-    assert message.input_value() == copied != ""
+    assert copied
+    expect(message).to_have_value(copied)
 
 
 def test_a_theme_day_is_done_once_handed_in_and_mended_when_sent_back(district, home, screen, photograph):

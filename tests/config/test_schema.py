@@ -3,7 +3,6 @@
 import os
 import subprocess
 import sys
-import time
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
@@ -15,6 +14,7 @@ from taizhang.config import schema
 from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.config.schema import TABLE, expected_state
 from tests import databases
+from tests.servers import wait_until
 
 pytestmark = pytest.mark.slow
 LEDGERS = sorted(schema.append_only_tables())
@@ -100,8 +100,7 @@ def test_who_migrates_second_waits_for_the_first(own_database: str) -> None:
         first.execute("SELECT pg_advisory_lock(%s)", [schema.MIGRATING])
         second = pool.submit(migrate, owner)
         waiting = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = %s AND NOT granted"
-        while not second.done() and first.execute(waiting, [schema.MIGRATING]).fetchone() == (0,):
-            time.sleep(0.05)
+        wait_until(lambda: second.done() or first.execute(waiting, [schema.MIGRATING]).fetchone() != (0,))
         assert not second.done()
         first.execute("SELECT pg_advisory_unlock_all()")
         assert second.result().returncode == 0

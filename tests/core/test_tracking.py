@@ -26,6 +26,7 @@ from tests import databases
 from tests.domain.refusals import refused
 from tests.factories.audit import act
 from tests.factories.orgs import SEED, branch, person
+from tests.servers import wait_until
 
 pytestmark = pytest.mark.slow
 FIRST = date(2031, 1, 1)
@@ -165,8 +166,7 @@ def test_an_action_that_waited_for_another_on_the_same_row_is_no_discrepancy(own
     def first():
         rename("第一")
         waiting.start()
-        while waiting.is_alive() and not owner.execute("SELECT FROM pg_locks WHERE NOT granted").rowcount:
-            waiting.join(0.01)
+        wait_until(lambda: not waiting.is_alive() or owner.execute("SELECT FROM pg_locks WHERE NOT granted").rowcount)
 
     holiday()
     waiting = threading.Thread(target=second)

@@ -1,7 +1,7 @@
 """The administrators confirm what the register already says."""
 
 import pytest
-from playwright.sync_api import Locator
+from playwright.sync_api import Locator, expect
 
 from tests.daily_work.hand import Hand
 
@@ -33,4 +33,4 @@ def test_the_rights_of_a_leaver_end(hand):
     hand.expect_text(f"{name}：已终止")
     hand.took_at_most(clicks=1)
     hand.become("hejianzhen")
-    assert hand.find(f"停用账号 {name}").is_visible()
+    expect(hand.find(f"停用账号 {name}")).to_be_visible()

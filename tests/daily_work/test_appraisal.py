@@ -35,7 +35,7 @@ def test_a_member_sees_the_gatherings_behind_the_own_points(hand):
     hand.become("tianyulin")
     row = hand.page.locator(".tz-mine-lines a[href^='/me/points/']")
     points = row.locator("b").inner_text()
-    assert hand.page.locator(".tz-mine-lines li").count() <= 6
+    expect(hand.page.locator(".tz-mine-lines li").nth(6)).to_have_count(0)
     hand.tap(row)
     expect(hand.page.locator(".tz-figure-value")).to_have_text(points)
     hand.tap(hand.page.locator("main .tz-fold > summary"))

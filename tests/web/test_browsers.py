@@ -92,5 +92,5 @@ def test_only_wechat_gets_the_hint_and_once_for_a_row_of_downloads(live, phone):
     phone.reload()
     row = phone.locator(".tz-line", has=phone.locator("[href*='?about=']"))
     expect(row.locator("+ .tz-download-hint")).to_contain_text(DOWNLOAD_HINT)
-    assert row.get_by_role("link").count() > 1
+    expect(row.get_by_role("link").nth(1)).to_be_visible()
     expect(row.locator("~ .tz-download-hint")).to_have_count(1)

@@ -95,11 +95,11 @@ def test_dark_is_remembered_and_the_keyboard_finds_search_and_closes_menus(page:
     shown.serve(page)
     shown.visit(page, "work")
     page.keyboard.press("Control+k")
-    assert page.evaluate("document.activeElement.name") == "q"
+    expect(page.locator(":focus")).to_have_attribute("name", "q")
     page.keyboard.press("Escape")
     page.click(".tz-me .tz-menu > summary")
     page.click("[data-theme-choice] button[value=dark]")
-    assert page.evaluate("document.documentElement.dataset.bsTheme") == "dark"
+    expect(page.locator("html")).to_have_attribute("data-bs-theme", "dark")
     assert {one["name"]: one["value"] for one in page.context.cookies()}["theme"] == "dark"
     page.keyboard.press("Escape")
     expect(page.locator(".tz-me .tz-menu-box")).to_be_hidden()

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import Page
+from playwright.sync_api import Page, expect
 
 from tests.web import shown
 
@@ -28,16 +28,15 @@ def test_no_style_sheet_sets_letters_below_14_pixels():
 
 @pytest.mark.browser
 def test_large_letters_are_remembered_and_fit_a_phone(page: Page):
-    size = "getComputedStyle(document.body).fontSize"
     shown.serve(page)
     shown.visit(page, "work")
     page.set_viewport_size({"width": 390, "height": 844})
-    assert page.evaluate(size) == "16px"
+    expect(page.locator("body")).to_have_css("font-size", "16px")
     page.click(".tz-me summary")
     page.get_by_role("button", name="大字").click()
     shown.visit(page, "ledger")
-    assert page.evaluate(size) == "19px"
+    expect(page.locator("body")).to_have_css("font-size", "19px")
     page.click(".tz-me summary")
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
     page.get_by_role("button", name="大字", pressed=True).click()
-    assert page.evaluate(size) == "16px"
+    expect(page.locator("body")).to_have_css("font-size", "16px")

@@ -195,7 +195,7 @@ def test_while_the_server_restarts_the_last_screen_stays_and_is_marked(served, l
         page.clock.fast_forward(61_000)
         expect(stale).to_be_visible()
         expect(page.locator(".tz-scene-keys")).to_contain_text("制度任务完成率")
-        assert latest.get_attribute("href") == earlier  # Also where the first part of the screen has come.
+        expect(latest).to_have_attribute("href", earlier)  # Also where the first part of the screen has come.
         page.unroute(address)
         minute(page)
         expect(stale).to_be_hidden()

@@ -1,11 +1,24 @@
 // Fetches a module only when the page holds something for it, again after htmx has brought new pieces.
 // Their addresses come from js/settings.js, which web/ui/assets.py generates.
 
+// The root element has the attribute data-ready while nothing is left to start. Browser tests wait for it.
+let starting = 0;
+const track = (work) => {
+  const markReady = () => document.documentElement.toggleAttribute("data-ready", starting === 0);
+  starting += 1;
+  markReady();
+  work.finally(() => {
+    starting -= 1;
+    markReady();
+  });
+};
+
 const start = (root) => {
   for (const [selector, address] of Object.entries(window.scriptModules)) {
     const found = [...root.querySelectorAll(selector)];
     if (root.matches?.(selector)) found.push(root);
-    if (found.length) import(address).then((module) => found.forEach((element) => once(module, element, selector)));
+    if (!found.length) continue;
+    track(import(address).then((module) => found.forEach((element) => once(module, element, selector))));
   }
 };
 
@@ -60,5 +73,7 @@ document.addEventListener("htmx:afterRequest", ({ detail: { elt, successful } })
   status.firstElementChild.textContent = status.dataset.failure;
 });
 
+// htmx itself starts only after this file has run.
+track(new Promise((resolve) => (document.readyState === "complete" ? resolve() : addEventListener("load", resolve))));
 start(document);
 document.addEventListener("htmx:load", (event) => start(event.detail.elt));

@@ -1,9 +1,11 @@
 """The pages of keys, on a desk and in a hand, as axe-core sees them."""
 
+import re
 from datetime import date
 from typing import Any
 
 import pytest
+from playwright.sync_api import expect
 
 from taizhang.domain.access.roles import Permission
 from tests.factories import access
@@ -37,7 +39,7 @@ def test_a_key_is_made_by_hand_and_nobody_stumbles(live, page, phone, settings):
         window.fill("[name=name]", "月报汇总程序")
         window.locator("[name=permissions]").first.check()
         window.locator("main form.tz-card button").first.click()
-        assert window.locator("[name=secret]").input_value().startswith("tz_")
+        expect(window.locator("[name=secret]")).to_have_value(re.compile("^tz_"))
         look(window)
         enter(window, live, cast.reloaded("security_admin"))
         window.goto(f"{live}/keys/")

@@ -49,7 +49,7 @@ def test_a_roster_is_sent_previewed_and_imported(size, signed_in, request):
     choose(page, workbook(*(member(serial) for serial in range(400))))
     expect(page.get_by_role("button", name="确认导入400项")).to_be_visible(timeout=20_000)
     sound(page, size)
-    assert "999***********" in page.content()
+    expect(page.locator("main")).to_contain_text("999***********")
     page.get_by_role("button", name="确认导入400项").click()
     expect(page.get_by_text("文件内容已全部导入")).to_be_visible(timeout=20_000)
     assert Person.objects.filter(born_on=BORN).count() == 400
