@@ -21,7 +21,7 @@ from tests.snapshots import once_built
 from tests.web.axe import violations
 from tests.web.district import actor, gathering
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["page"], indirect=True), pytest.mark.release]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["page"], indirect=True), pytest.mark.slow]
 Q1 = Period.parse("2018-Q1")
 HELD = date(2018, 3, 15)
 CLOSED = date(2018, 4, 3)

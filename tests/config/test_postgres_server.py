@@ -28,8 +28,9 @@ from taizhang.config.postgres_server import (
     PostgresServer,
     socket_folder,
 )
+from tests.servers import wait_until
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 ROOT_ONLY = pytest.mark.skipif(os.geteuid() != 0, reason="only root changes who it is")
 
 
@@ -283,8 +284,7 @@ def comes_back(server: PostgresServer, seconds: float = 30) -> bool:
 def test_a_watched_server_comes_back_whatever_ended_it(watched: PostgresServer, ending: signal.Signals) -> None:
     dead = pid_of(watched)
     os.kill(dead, ending)
-    while watched.answers() and pid_of(watched) == dead:
-        time.sleep(0.01)
+    wait_until(lambda: not watched.answers() or pid_of(watched) != dead)
     assert comes_back(watched)
     assert pid_of(watched) != dead
 

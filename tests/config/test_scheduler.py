@@ -32,7 +32,7 @@ from taizhang.kernel.periods import Period, Span
 from taizhang.web.ui import clock
 from tests.factories import access, audit, duties, records
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 SHANGHAI = ZoneInfo("Asia/Shanghai")
 FOUNDED = date(2018, 12, 3)
 LAST_DAY = date(2019, 4, 3)

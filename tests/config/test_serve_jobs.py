@@ -23,7 +23,7 @@ from tests.config.test_static_files import pretend_collected
 from tests.factories import audit, records
 from tests.servers import ENOUGH, reserve_port, wait_until
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 WORKERS = 2
 Start = Callable[..., "subprocess.Popen[str]"]
 

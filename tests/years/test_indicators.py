@@ -20,7 +20,7 @@ from tests.years.district import LASTING_BRANCH, STREETS, TOP
 from tests.years.life import live
 from tests.years.script import Step, draw_tour
 
-pytestmark = pytest.mark.release
+pytestmark = pytest.mark.slow
 
 
 def check_catalogue(district):
