@@ -1,13 +1,19 @@
-"""Browsers ask with the tag of the page that they hold: whatever changed for the reader is sent."""
+"""A browser that asks with the tag of what it holds gets whatever has changed for its user.
+
+A whole page never repeats its tag, because its CSRF token changes. These tests therefore use a part that htmx fetches.
+"""
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 
 from taizhang.domain.access.roles import Role
+from taizhang.domain.orgs.kinds import Kind
 from tests.web.cast import browser_of, hold, someone, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-PLACES = "/organizations/"
+PLACES = "/organizations/tree/"
+PART = {"HX-Request": "true"}
 
 
 @pytest.fixture
@@ -15,49 +21,51 @@ def officer(tree):
     account = someone("officer")
     hold(account, Role.DISTRICT_OFFICE, tree.district)
     client = browser_of(account)
-    client.get(PLACES)  # the first visit of a session writes its sign of life
+    client.get(PLACES)  # The first visit of a session writes its sign of life.
     return client
 
 
-def test_a_row_more_is_a_page_anew(officer, tree):
-    from taizhang.domain.orgs.kinds import Kind
+@pytest.fixture
+def again(officer) -> dict[str, str]:
+    """The headers that ask for the list again, which is answered with 304 as long as nothing has changed."""
+    first = officer.get(PLACES, headers=PART)
+    assert {"no-cache", "private"} <= set(first.headers["Cache-Control"].split(", "))
+    headers = {**PART, "If-None-Match": first.headers["ETag"]}
+    assert officer.get(PLACES, headers=headers).status_code == 304
+    return headers
 
-    before = officer.get(PLACES)
-    assert "no-cache" in before.headers["Cache-Control"]
-    assert "private" in before.headers["Cache-Control"]
-    tag = before.headers["ETag"]
-    stand("E3", "东街第三支部", Kind.BRANCH, tree.east)
-    response = officer.get(PLACES, headers={"If-None-Match": tag})
+
+def read(client: Client, headers: dict[str, str]) -> str:
+    response = client.get(PLACES, headers=headers)
     assert response.status_code == 200
-    assert "东街第三支部" in response.content.decode()
+    return response.text
 
 
-def test_another_language_is_another_page(officer):
-    tag = officer.get(PLACES).headers["ETag"]
-    response = officer.get(PLACES, headers={"If-None-Match": tag, "Accept-Language": "en"})
-    other = officer.get(PLACES, headers={"Accept-Language": "en"})
-    assert (response.status_code, other.headers["ETag"] == tag) == (200, False)
+def test_a_list_with_another_row_is_sent_again(officer, tree, again):
+    stand("N", "北街", Kind.STREET, tree.district)
+    assert "北街" in read(officer, again)
 
 
-def test_another_person_never_meets_the_tag_of_somebody_else(officer, tree):
-    tag = officer.get(PLACES).headers["ETag"]
+def test_a_list_in_another_language_is_sent_again(officer, again):
+    assert "members" in read(officer, {**again, "Accept-Language": "en"})
+
+
+def test_a_user_with_another_scope_gets_their_own_list(officer, tree, again):
     other = someone("other", name=officer.account.person.name)
-    hold(other, Role.DISTRICT_OFFICE, tree.district)
-    client = browser_of(other)
-    client.get(PLACES)
-    assert client.get(PLACES, headers={"If-None-Match": tag}).status_code == 200
+    hold(other, Role.OFFICE, tree.east)
+    assert "西街" in read(officer, PART)
+    assert "西街" not in read(browser_of(other), again)
 
 
-def test_a_sentence_shown_once_is_neither_lost_nor_told_again(officer):
-    first = officer.get("/me/filters/")
-    kept = {"address": PLACES, "query": "kind=branch", "name": "支部"}
+def test_the_tag_of_a_part_is_no_answer_to_a_whole_page(officer, again):
+    assert "<html" not in read(officer, PART)
+    assert "<html" in read(officer, {"If-None-Match": again["If-None-Match"]})
+
+
+def test_a_message_is_shown_exactly_once(officer):
+    kept = {"address": "/organizations/", "query": "kind=branch", "name": "支部"}
     assert officer.post("/me/filters/", kept).status_code == 303
-    told = officer.get("/me/filters/", headers={"If-None-Match": first.headers["ETag"]})
-    assert told.status_code == 200
-    assert "已保存为" in told.content.decode()
-    later = officer.get("/me/filters/", headers={"If-None-Match": told.headers["ETag"]})
-    assert later.status_code == 200
-    assert "已保存为" not in later.content.decode()
+    assert ["已保存为" in officer.get("/me/filters/").text for _visit in range(2)] == [True, False]
 
 
 def test_a_page_that_must_not_be_kept_has_no_tag(sign_in, tree):
@@ -66,11 +74,6 @@ def test_a_page_that_must_not_be_kept_has_no_tag(sign_in, tree):
     response = client.post(reverse("access_account_password", args=[held.pk]))
     assert response.headers["Cache-Control"] == "no-store"
     assert "ETag" not in response.headers
-
-
-def test_what_htmx_asked_for_is_no_answer_to_a_whole_page(officer):
-    tag = officer.get(PLACES, headers={"HX-Request": "true"}).headers["ETag"]
-    assert officer.get(PLACES, headers={"If-None-Match": tag}).status_code == 200
 
 
 @pytest.mark.parametrize("address", ["/people/", "/ledger/?view=records", "/me/", "/search/?q=w", "/api/v1/people"])
