@@ -33,9 +33,8 @@ def seed(words: list[str]) -> int:
     """Load the demo district again."""
     libraries.install("base")
     libraries.cache_bytecode()
-    return processes.call(BIN / "taizhang", "migrate", "--quiet") or processes.become(
-        [BIN / "taizhang", "seed", "--again", *words]
-    )
+    failure = processes.call(BIN / "taizhang", "migrate", "--quiet")
+    return failure or processes.become([BIN / "taizhang", "seed", "--again", *words])
 
 
 def bench(words: list[str]) -> int:
@@ -57,9 +56,8 @@ def soak(words: list[str]) -> int:
     """Test the installation on several machines; see docs/developing/special-tests.md."""
     libraries.install("dev")
     libraries.cache_bytecode()
-    return processes.call(BIN / "taizhang", "catalogues") or processes.become(
-        [BIN / "python", "-m", "tests.soak", *words]
-    )
+    failure = processes.call(BIN / "taizhang", "catalogues")
+    return failure or processes.become([BIN / "python", "-m", "tests.soak", *words])
 
 
 def bundle(words: list[str]) -> int:

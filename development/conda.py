@@ -30,7 +30,7 @@ def install(folder: Path, package: str, version: object) -> bool:
     client = find_client()
     if not client:
         return False
-    say("Installing {names} …", names=f"{package} {version}")
+    say("Installing {names} ...", names=f"{package} {version}")
     shutil.rmtree(folder, ignore_errors=True)  # The clients refuse what an interrupted installation has left.
     options = ("--yes", "--quiet", "--override-channels", "--channel", "conda-forge")
     result = processes.capture([client, "create", *options, "--prefix", folder, f"{package}={version}"])

@@ -56,7 +56,7 @@ def get_libraries(lock: str) -> None:
     """Make .venv hold what requirements/<lock>.txt says."""
     for file in VENV.glob("*.sha256"):
         file.unlink()
-    say("Installing the libraries into .venv …")
+    say("Installing the libraries into .venv ...")
     get_pip()
     locked = ROOT / "requirements" / f"{lock}.txt"
     if not install_with_own_uv(locked):
@@ -69,12 +69,12 @@ def get_libraries(lock: str) -> None:
 
 def install_with_own_uv(lock: Path) -> bool:
     """Get uv and let it install a lock and the project, which is faster than pip; tell whether that worked."""
-    own_pip = [BIN / "python", "-m", "pip"]
+    own_pip: list[str | Path] = [BIN / "python", "-m", "pip"]
     if shutil.which("uv") or needs_pip():
         return False
     folder = VENV / "installer"
     words = ("install", "--no-compile", "--no-deps", "--require-hashes", "-r")
-    commands = [
+    commands: list[list[str | Path]] = [
         [*own_pip, *words, ROOT / "requirements" / "installer.txt", "--upgrade", "--target", folder],
         [folder / "bin" / "uv", "pip", *words, lock],
         [folder / "bin" / "uv", "pip", *INSTALL_PROJECT],
@@ -174,7 +174,7 @@ def get_spark() -> Path:
     folder = VENV / "spark"
     stamp = folder / "spark.sha256"
     if not stamp.exists() or stamp.read_text() != lock_state("spark"):
-        say("Installing {names} …", names="PySpark")
+        say("Installing {names} ...", names="PySpark")
         shutil.rmtree(folder, ignore_errors=True)
         pip("install", "--target", str(folder), "--no-deps", "--require-hashes", "-r", "requirements/spark.txt")
         stamp.write_text(lock_state("spark"))

@@ -21,7 +21,7 @@ PACKAGES = {
     "suse": "postgresql-server postgresql-contrib",
     "arch": "postgresql",
 }
-ELSEWHERE = N_("If PostgreSQL is installed elsewhere, set TAIZHANG_PG_BIN to its folder “bin”.")
+ELSEWHERE = N_("If PostgreSQL is installed elsewhere, set TAIZHANG_PG_BIN to the folder of its programs.")
 
 
 def describe_postgres() -> system.Program:

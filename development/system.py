@@ -98,7 +98,7 @@ def _install_with_apt(packages: "Sequence[str]") -> None:
     services = [SERVICES[package] for package in packages if package in SERVICES]
     # A service that exists already, such as that of another version of PostgreSQL, may be in use.
     new_services = [service for service in services if not Path("/etc/init.d", service).exists()]
-    say("Installing {names} …", names=join_names(packages))
+    say("Installing {names} ...", names=join_names(packages))
     quiet = {"DEBIAN_FRONTEND": "noninteractive"}
     processes.call("apt-get", "update", "-qq", env=quiet)
     processes.call("apt-get", "install", "-y", "-qq", "--no-install-recommends", *packages, env=quiet)

@@ -124,12 +124,10 @@ def lowest(words: list[str]) -> int:
         raise Stop(translate("Only uv can choose the lowest versions. Install it, for example:  pipx install uv"))
     libraries.install("base")
     choice = ("--resolution", "lowest-direct", "--group", "dev", "--editable", ROOT)
-    if processes.call(uv, "venv", "-q", "--clear", "--python", sys.executable, place) or processes.call(
-        uv, "pip", "install", "-q", "--python", place, *choice
-    ):
+    failure = processes.call(uv, "venv", "-q", "--clear", "--python", sys.executable, place)
+    if failure or processes.call(uv, "pip", "install", "-q", "--python", place, *choice):
         raise Stop(translate("The lowest versions could not be installed; the lines above say which one to raise."))
     (place / "postgresql").symlink_to(VENV / "postgresql")
     path = f"{place / 'bin'}{os.pathsep}{os.environ['PATH']}"
-    return processes.call(
-        place / "bin" / "pytest", *(words or SMOKE_TESTS), env={"PATH": path, "VIRTUAL_ENV": str(place)}
-    )
+    variables = {"PATH": path, "VIRTUAL_ENV": str(place)}
+    return processes.call(place / "bin" / "pytest", *(words or SMOKE_TESTS), env=variables)
