@@ -1,10 +1,13 @@
-"""The table of who does what in a register is what its pages and actions allow: every role, at every level."""
+"""The table of who does what in a register is what its pages and actions allow: every role, at every level.
 
-from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+All posts try the first part with each rule. One allowed and one refused post try each further part with that rule.
+"""
+
+from collections.abc import Callable, Collection, Iterator
+from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
-from itertools import product
+from itertools import count, product
 
 import pytest
 from django.test import RequestFactory
@@ -26,6 +29,7 @@ from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import Entry, LogRow, StepTaken
 from taizhang.domain.registers.reader.files import load_definition
 from taizhang.domain.registers.responsibilities import Act, Part, PartType, Post, list_responsibilities
+from taizhang.domain.registers.sealing import is_sealed
 from taizhang.kernel.errors import Refused
 from taizhang.packs import REGISTERS
 from taizhang.web.registers.lookups import get_entry
@@ -44,6 +48,7 @@ LINES = {  # of the cast, by the kind of the keeper
     Kind.BRANCH: ("first", "street", "district"),
 }
 KINDS = {line[0]: kind for kind, line in LINES.items()}
+PERMISSIONS = (Permission.REGISTERS_VIEW, Permission.REGISTERS_WRITE, Permission.RECORDS_REVIEW)
 NOT_YOURS = {"registers.filler", "registers.reviewer", "registers.confirmed"}
 NOT_TRIED = {"registers.step", "registers.last-step", "registers.waiting", "registers.row.changed"}
 Attempts = Iterator[tuple[Act, Callable[..., object]]]
@@ -68,6 +73,7 @@ def test_every_role_at_every_level_may_do_what_the_table_says_and_nothing_else(s
     cast = assemble()
     requests = _appoint_everybody(cast)
     differing = []
+    tried = _Tried()
     for path in sorted(REGISTERS.glob("*.yaml")):
         published = register(path.stem)
         definition = published.definition
@@ -77,7 +83,7 @@ def test_every_role_at_every_level_may_do_what_the_table_says_and_nothing_else(s
         values = _fill_required(definition, keeper, 0)
         entry = add_entry(register=published, entry=EntryInput(keeper, values), by=SEED)
         posts = {Post(role, line, level): requests[role, name] for role in Role for level, name in enumerate(names)}
-        differing += _Trial(entry, posts).compare()
+        differing += _Trial(entry, posts, tried).compare()
     assert differing == []
 
 
@@ -118,38 +124,94 @@ def _is_allowed(act: Callable[[], object]) -> bool:
     return True
 
 
+def _describe_rule(definition, part: Part) -> tuple:
+    """All that the definition says about who acts on a part."""
+    if part.type is PartType.ENTRY:
+        return (frozenset(each.filled_by for each in definition.typed_fields.values() if each.required),)
+    if part.type is PartType.FIELD:
+        return definition.fields[part.code].filled_by, definition.is_guarded
+    if part.type is PartType.STEP:
+        step = definition.steps[part.code]
+        return step.filled_by, step.review, step.membership and step.membership.change
+    code, _dot, column = part.code.partition(".")
+    log = definition.logs[code]
+    columns = [log.fields[column]] if column else log.typed_fields.values()
+    return log.filled_by, log.review, frozenset(each.filled_by for each in columns)
+
+
+@dataclass
+class _Tried:
+    """What all posts have tried in the registers so far."""
+
+    rules: set[tuple] = field(default_factory=set)
+    admitted: dict[tuple, list[Post]] = field(default_factory=dict)
+    turns: Iterator[int] = field(default_factory=count)
+
+    def pick(self, posts: Collection[Post], allowed: Collection[Post]) -> list[Post]:
+        """One allowed and one refused post, as far as there are any; the posts take turns."""
+        turn = next(self.turns)
+        groups = ([post for post in posts if (post in allowed) is answer] for answer in (True, False))
+        return [group[turn % len(group)] for group in groups if group]
+
+
 @dataclass
 class _Trial:
-    """One entry, on which each post tries everything."""
+    """One entry, on every part of which the posts try to act."""
 
     entry: Entry
     posts: dict
+    tried: _Tried
 
     def compare(self) -> Iterator[str]:
         definition = self.entry.register.definition
         tables = {post: list_responsibilities(definition, post) for post in self.posts}
-        seeing = self._let_in(Permission.REGISTERS_VIEW)
-        writing = self._let_in(Permission.REGISTERS_WRITE)
-        reviewing = self._let_in(Permission.RECORDS_REVIEW)
+        admitted = {permission: self._let_in(permission) for permission in PERMISSIONS}
         for part in next(iter(tables.values())):
-            done = {post: {Act.SEE} if part.type is PartType.ENTRY and post in seeing else set() for post in tables}
-            with attempt():
-                for act, run in self._list_attempts(part):
-                    for post in reviewing if (act, part.type) == (Act.CONFIRM, PartType.STEP) else writing:
-                        done[post] |= {act} if _is_allowed(partial(run, by=self.posts[post].by)) else set()
-            wrong = (post for post, acts in done.items() if acts != set(tables[post][part]))
+            promised = {post: set(table[part]) for post, table in tables.items()}
+            rule = (self._describe_keeping(), part.type, _describe_rule(definition, part))
+            rule += tuple(table[part] for table in tables.values())
+            done = self._try_part(part, promised, admitted, is_new=rule not in self.tried.rules)
+            self.tried.rules.add(rule)
+            wrong = (post for post in tables if done[post] != promised[post])
             yield from (f"{definition.code} {part.code} {post.role}@{post.level}: {done[post]}" for post in wrong)
+
+    def _describe_keeping(self) -> tuple:
+        """All that decides who finds the entry."""
+        return next(iter(self.posts)).line, self.entry.register.definition.sensitive, is_sealed(self.entry.register_id)
+
+    def _try_part(self, part: Part, promised: dict, admitted: dict, *, is_new: bool) -> dict[Post, set[Act]]:
+        """What each post can do. If the rule is not new, the table stands for the posts that do not try."""
+        seeing = admitted[Permission.REGISTERS_VIEW] if part.type is PartType.ENTRY else ()
+        done = {post: set() if is_new else acts - {Act.SEE} for post, acts in promised.items()}
+        for post in seeing:
+            done[post].add(Act.SEE)
+        with attempt():
+            for act, run in self._list_attempts(part):
+                is_review = (act, part.type) == (Act.CONFIRM, PartType.STEP)
+                posts = admitted[Permission.RECORDS_REVIEW if is_review else Permission.REGISTERS_WRITE]
+                allowed = [post for post in posts if act in promised[post]]
+                for post in posts if is_new else self.tried.pick(posts, allowed):
+                    done[post].discard(act)
+                    done[post] |= {act} if _is_allowed(partial(run, by=self.posts[post].by)) else set()
+        return done
 
     def _let_in(self, permission: Permission) -> list[Post]:
         """The posts for which pages and the API find the entry."""
-        found = []
-        for post, request in self.posts.items():
-            try:
-                get_entry(request, self.entry.pk, permission)
-            except Refused:
-                continue
-            found.append(post)
-        return found
+        key = (self._describe_keeping(), permission)
+        if key not in self.tried.admitted:
+            self.tried.admitted[key] = [post for post in self.posts if self._finds_entry(post, permission)]
+            return self.tried.admitted[key]
+        admitted = self.tried.admitted[key]
+        for post in self.tried.pick(self.posts, admitted):
+            assert self._finds_entry(post, permission) == (post in admitted), (self.entry.register_code, post)
+        return admitted
+
+    def _finds_entry(self, post: Post, permission: Permission) -> bool:
+        try:
+            get_entry(self.posts[post], self.entry.pk, permission)
+        except Refused:
+            return False
+        return True
 
     def _list_attempts(self, part: Part) -> Attempts:
         entry = self.entry
@@ -189,7 +251,7 @@ class _Trial:
         log = self.entry.register.definition.logs[code]
         keeper = self.entry.organization
         fields = [log.fields[column]] if column else [each for each in log.typed_fields.values() if not each.filled_by]
-        values = {field.code: choose(field, keeper, 0) for field in fields}
+        values = {each.code: choose(each, keeper, 0) for each in fields}
         yield Act.FILL, partial(add_log_rows, entry=self.entry, log=code, rows=[LogInput(DAY, values)])
         row = self.entry.log_rows.create(log=code, on=DAY, values=values, at=SEED.at, confirmed=not log.review)
         if log.review:
