@@ -11,11 +11,13 @@ from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.steps import confirm_step, return_step, take_step, undo_step
 from taizhang.domain.registers.actions.takeover import EntryProgress, take_over_progress
 from taizhang.domain.registers.measures import measure_register
+from taizhang.domain.registers.models import Entry
 from taizhang.kernel.errors import Refused
 from tests.domain.registers.offices import Offices, acting, standing
 from tests.domain.registers.test_entries import state
 from tests.factories.orgs import DAY
 from tests.factories.registers import entry, register
+from tests.snapshots import once_built
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 5)
@@ -40,21 +42,25 @@ steps: {granted: {label: {zh: 批准}, review: true, requires: total(costs.amoun
 
 @pytest.fixture
 def offices() -> Offices:
-    return Offices.of()
+    return once_built("offices", Offices.of)
+
+
+@pytest.fixture
+def centre(offices) -> Entry:
+    """A centre that the district has graded."""
+    return once_built("graded centre", offices.grade_centre)
 
 
 @pytest.mark.parametrize(
     "values", [{"grade": "A"}, {"audited": 2_500_000}, {"payee": "别人"}, {"kind": "non_public"}, {"audited": ""}]
 )
-def test_the_street_changes_nothing_that_the_grade_rests_on(offices, values):
-    centre = offices.grade_centre()
+def test_the_street_changes_nothing_that_the_grade_rests_on(offices, centre, values):
     with pytest.raises(Refused, match="is closed: 二七区委 confirmed “Graded by the district”"):
         change_entry(entry=centre, values=values, by=acting(offices.street))
     assert state(centre).value("subsidy") == 720_000
 
 
-def test_the_street_neither_undoes_the_grade_nor_pays_nor_removes_the_centre(offices):
-    centre = offices.grade_centre()
+def test_the_street_neither_undoes_the_grade_nor_pays_nor_removes_the_centre(offices, centre):
     street = acting(offices.street)
     with pytest.raises(Refused, match="only they can undo it"):
         undo_step(step=standing(centre, "graded"), because="重来", by=street)
@@ -98,8 +104,7 @@ def test_whoever_entered_a_value_does_not_confirm_it(offices):
         change_entry(entry=centre, values={"payee": "别人"}, by=acting(offices.street))
 
 
-def test_a_correction_by_the_district_reopens_the_grade_and_what_was_paid_in_full_no_longer_is(offices):
-    centre = offices.grade_centre()
+def test_a_correction_by_the_district_reopens_the_grade_and_what_was_paid_in_full_no_longer_is(offices, centre):
     offices.pay(centre, 720_000)
     take_step(entry=centre, step="subsidised", on=DAY, by=acting(offices.district))
     change_entry(entry=centre, values={"grade": "A"}, by=acting(offices.district, JUNE))
@@ -121,8 +126,7 @@ def test_a_correction_by_the_district_reopens_the_grade_and_what_was_paid_in_ful
     assert [each.step for each in state(centre, DAY).steps][-2:] == ["graded", "subsidised"]
 
 
-def test_a_correction_that_is_returned_is_taken_back(offices):
-    centre = offices.grade_centre()
+def test_a_correction_that_is_returned_is_taken_back(offices, centre):
     change_entry(entry=centre, values={"grade": "A", "name": "新名"}, by=acting(offices.district, JUNE))
     return_step(step=standing(centre, "graded"), because="没有依据", by=acting(offices.district_colleague, JUNE, 11))
     now = state(centre, JUNE)
@@ -130,8 +134,7 @@ def test_a_correction_that_is_returned_is_taken_back(offices):
     assert measure_register("building-sites", JUNE).values["due"] == 720_000
 
 
-def test_a_step_that_is_taken_again_counts_once_on_every_day(offices):
-    centre = offices.grade_centre()
+def test_a_step_that_is_taken_again_counts_once_on_every_day(offices, centre):
     undo_step(step=standing(centre, "graded"), because="日期有误", by=acting(offices.district, JUNE))
     again = take_step(entry=centre, step="graded", on=DAY, by=acting(offices.district, JUNE))
     confirm_step(step=again, by=acting(offices.district_colleague, JUNE))
@@ -139,8 +142,7 @@ def test_a_step_that_is_taken_again_counts_once_on_every_day(offices):
         assert [each.step for each in state(centre, day).steps].count("graded") == 1
 
 
-def test_a_needed_value_is_not_emptied(offices):
-    centre = offices.grade_centre()
+def test_a_needed_value_is_not_emptied(offices, centre):
     with pytest.raises(Refused, match="is missing"):
         change_entry(entry=centre, values={"audited": ""}, by=acting(offices.district))
 

@@ -49,23 +49,27 @@ def scatter(found: Register, random: Random) -> None:
     """Add entries with random values, steps and log rows; some are empty, taken back, waiting or of later days."""
     place = street()
     definition = found.definition
+    rows = []
     for serial in range(1, ENTRIES + 1):
         numbered = {"register_code": found.code, "organization": place, "year": 2018, "serial": serial, "name": serial}
         values = some_values(definition.typed_fields, random)
         days = {"opened_on": some_day(random), "added_at": SEED.at}
-        made = Entry.objects.create(register=found, values=values, **numbered, **days)
+        made = Entry(register=found, values=values, **numbered, **days)
+        rows.append(made)
         for _correction in range(random.randrange(3)):
             before = some_values(definition.typed_fields, random)
             at = end_of_day(some_day(random))
-            Correction.objects.create(entry=made, before=before, fields=[], at=at)
+            rows.append(Correction(entry=made, before=before, fields=[], at=at))
         taken = sorted(some_day(random) for _step in range(random.randrange(len(definition.order) + 1)))
         for number, on in enumerate(taken):
             fate = {"confirmed": random.random() < 0.9, "removed_at": SEED.at if random.random() < 0.1 else None}
             step = {"step": definition.order[number], "place": number, "on": on, "at": SEED.at}
-            StepTaken.objects.create(entry=made, **step, **fate)
+            rows.append(StepTaken(entry=made, **step, **fate))
         for log in [log for log in definition.logs.values() for _row in range(random.randrange(4))]:
             written = some_values(log.fields, random)
-            LogRow.objects.create(entry=made, log=log.code, on=some_day(random), values=written, at=SEED.at)
+            rows.append(LogRow(entry=made, log=log.code, on=some_day(random), values=written, at=SEED.at))
+    for model in (Entry, Correction, StepTaken, LogRow):
+        model.objects.bulk_create([row for row in rows if isinstance(row, model)])
 
 
 def flatten(measures: Mapping[str, Any]) -> list[Any]:

@@ -21,6 +21,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories.access import account, actor, grant
 from tests.factories.orgs import DAY, SEED, district, street
 from tests.factories.registers import entry, register
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
@@ -94,6 +95,7 @@ def later(by: Actor, days: int) -> Actor:
 
 
 @pytest.fixture
+@built_once
 def project() -> Grant:
     keeper = street()
     top = district()

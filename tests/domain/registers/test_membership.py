@@ -1,6 +1,7 @@
 """Steps that change memberships: joining over the years, transfers, and floating members."""
 
 from datetime import date
+from uuid import UUID
 
 import pytest
 
@@ -22,7 +23,7 @@ from tests.domain.registers.offices import acting, standing
 from tests.domain.registers.test_entries import at, state
 from tests.factories.orgs import DAY, SEED, branch, person
 from tests.factories.registers import entry, register, step_taken
-from tests.people import assemble
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ADMITTED = date(2019, 6, 20)
@@ -52,6 +53,23 @@ def admit(found: Entry) -> Entry:
     take_all(found, "contacts_named", date(2018, 6, 1))
     take_all(found, "pre_examined", date(2019, 6, 3))
     take_all(found, "interviewed", ADMITTED)
+    return found
+
+
+@built_once
+def admitted() -> Entry:
+    return admit(applicant())
+
+
+def probationer() -> Entry:
+    """The entry of a probationary member who has asked for confirmation."""
+    return ask_for_confirmation(admitted().pk)
+
+
+@built_once
+def ask_for_confirmation(key: UUID) -> Entry:
+    found = Entry.objects.get(pk=key)
+    take_all(found, "asked", date(2019, 7, 1))
     return found
 
 
@@ -110,9 +128,8 @@ def test_an_application_that_ends_owes_nothing(end):
 
 
 def test_probation_is_extended_once_by_six_months_to_a_year():
-    found = admit(applicant())
+    found = probationer()
     year = date(2020, 6, 20)
-    take_all(found, "asked", date(2019, 7, 1))
     assert [step.code for step in state(found, year).next_steps] == ["confirmed", "extended", "cancelled"]
     with pytest.raises(Refused):
         change_entry(entry=found, values={"extension": 5}, by=at(year))
@@ -127,16 +144,11 @@ def test_probation_is_extended_once_by_six_months_to_a_year():
 
 
 def test_a_cancelled_membership_ends():
-    found = admit(applicant())
+    found = admitted()
     take(found, "approved", ADMITTED)
     take(found, "cancelled", date(2020, 3, 1))
     assert Membership.objects.get(person__name="刘新").ends_on == date(2020, 2, 29)
     assert Membership.objects.get(person__name="刘新").ending == "left_party"
-
-
-@pytest.fixture
-def cast():
-    return assemble()
 
 
 def send(cast, **values) -> Entry:
@@ -236,9 +248,8 @@ def test_who_floats_by_the_list_of_members_comes_into_the_register():
 
 @pytest.mark.parametrize("code", ["confirmation_approved", "extended", "cancelled"])
 def test_a_waiting_step_of_the_probation_is_taken_back_when_the_member_moves(code):
-    found = admit(applicant())
+    found = probationer()
     year = date(2020, 6, 20)
-    take_all(found, "asked", date(2019, 7, 1))
     change_entry(entry=found, values={"extension": 6}, by=at(year))
     if code == "confirmation_approved":
         take(found, "confirmed", year)

@@ -12,8 +12,9 @@ def files(settings, tmp_path):
 def committed(own_database: str, settings):
     """The cast in a database of its own, where what is committed stays: an import has two connections."""
     from tests.people import assemble
+    from tests.snapshots import once_built
 
-    return assemble()
+    return once_built("cast", assemble)
 
 
 @pytest.fixture(autouse=True)

@@ -15,8 +15,10 @@ from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Membership, Placement, Post
 from tests.domain.orgs.imports.offering import sheet
 from tests.factories.orgs import DAY, SEED, id_number, organization
+from tests.people import Cast, assemble
+from tests.snapshots import built_once
 
-pytestmark = [pytest.mark.usefixtures("county"), pytest.mark.slow]
+pytestmark = [pytest.mark.usefixtures("cast"), pytest.mark.slow]
 GIVEN = {"where": WholeTree(), "by": SEED, "fictional": True}
 HEADS = ["姓名", "身份证号码", "入党时间", "转正时间"]
 
@@ -25,14 +27,21 @@ def person(serial: int, *cells: str, joined: str = "1998-07-01", confirmed: str 
     return [f"赵{'甲乙丙丁戊己庚辛'[serial % 8]}", id_number(serial), joined, confirmed, *cells]
 
 
-@pytest.fixture
-def county(cast):
-    """Two towns, each with a village called 南关村, and one village more."""
+@built_once
+def found_county() -> Cast:
+    """The cast and two towns, each with a village called 南关村, and one village more."""
+    cast = assemble()
     for code, town in (("T1", "大安镇"), ("T2", "柳林镇")):
         above = organization(Kind.STREET, cast.district, name=f"{town}党委", code=code, short_name=town, category="B")
         organization(Kind.BRANCH, above, name="南关村党支部", short_name="南关村", code=f"{code}-01", category="B")
         if code == "T1":
             organization(Kind.BRANCH, above, name="赵庄村党支部", short_name="赵庄村", code="T1-02", category="B")
+    return cast
+
+
+@pytest.fixture
+def cast(db):
+    return found_county()
 
 
 def offered(files: dict[str, list[list[str]]], **answers: str):

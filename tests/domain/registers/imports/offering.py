@@ -13,7 +13,10 @@ from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun, Organization
 from taizhang.domain.registers.models import Entry
 from taizhang.domain.registers.written import give_out, list_misfits
+from tests.factories import registers
 from tests.factories.orgs import SEED
+from tests.people import Cast, assemble
+from tests.snapshots import built_once
 
 WELLS = """
 register: wells
@@ -60,6 +63,14 @@ fields:
   pay: {type: money, label: {zh: 实发（元）}}
   way: {type: choice, label: {zh: 发放方式}, options: {bank: {zh: 转账}, cash: {zh: 现金}}}
 """
+
+
+@built_once
+def assemble_with_wells() -> Cast:
+    """The cast, with the register of wells published."""
+    cast = assemble()
+    registers.register(text=WELLS)
+    return cast
 
 
 def workbook(

@@ -5,15 +5,24 @@ from datetime import date
 import pytest
 
 from taizhang.kernel.errors import Refused
-from tests.domain.registers.imports.offering import WELLS, entries, keys, misfits, offer, take_in, workbook
+from tests.domain.registers.imports.offering import (
+    WELLS,
+    assemble_with_wells,
+    entries,
+    keys,
+    misfits,
+    offer,
+    take_in,
+    workbook,
+)
 from tests.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)
-def wells(cast):
-    return register(text=WELLS)
+def cast(db):
+    return assemble_with_wells()
 
 
 @pytest.mark.parametrize(

@@ -4,7 +4,7 @@ import pytest
 
 from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.registers.models import Entry
-from tests.domain.registers.imports.offering import WELLS, keys, offer, take_in, workbook
+from tests.domain.registers.imports.offering import WELLS, assemble_with_wells, keys, offer, take_in, workbook
 from tests.factories.orgs import branch, organization
 from tests.factories.registers import register
 
@@ -15,8 +15,8 @@ WEST = ["西井", 8]
 
 
 @pytest.fixture(autouse=True)
-def wells(cast):
-    return register(text=WELLS)
+def cast(db):
+    return assemble_with_wells()
 
 
 @pytest.fixture

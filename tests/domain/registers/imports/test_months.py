@@ -6,15 +6,15 @@ import pytest
 
 from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.written import give_out, list_misfits
-from tests.domain.registers.imports.offering import WELLS, offer, take_in, workbook
+from tests.domain.registers.imports.offering import WELLS, assemble_with_wells, offer, take_in, workbook
 from tests.factories.registers import register
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)
-def wells(cast):
-    return register(text=WELLS)
+def cast(db):
+    return assemble_with_wells()
 
 
 def rows(log: str) -> list[tuple]:

@@ -5,8 +5,9 @@ from datetime import date
 import pytest
 
 from taizhang.domain.registers.models import Entry
-from tests.domain.registers.imports.offering import WELLS, entries, keys, offer, take_in, workbook
-from tests.factories.registers import register
+from tests.domain.registers.imports.offering import assemble_with_wells, entries, keys, offer, take_in, workbook
+from tests.people import Cast
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 HEADS = ["机井名称", "编号", "造价（元）", "工程状态"]
@@ -18,10 +19,16 @@ MAY = [
 ]
 
 
-@pytest.fixture(autouse=True)
-def may(cast):
-    register(text=WELLS)
+@built_once
+def import_may() -> Cast:
+    cast = assemble_with_wells()
     take_in(workbook(HEADS, *MAY), cast.street)
+    return cast
+
+
+@pytest.fixture(autouse=True)
+def cast(db):
+    return import_may()
 
 
 def test_the_same_file_changes_nothing(cast):
