@@ -26,7 +26,7 @@ from taizhang.kernel.tables.vocabulary import plain_heading
 from tests.domain.registers.converting import RIGHTS, apply_draft, convert, list_values, preview_draft, print_rows
 from tests.domain.registers.imports.offering import workbook
 from tests.factories.office_files import OfficeList
-from tests.factories.office_lists import IDS, LISTS, PETITIONS
+from tests.factories.office_lists import PETITIONS
 
 pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
@@ -66,13 +66,6 @@ def spoken(register: Register) -> dict[str, dict[str, str]]:
 def fields_word(fields, label: str, value) -> str:
     field = next(each for each in fields.values() if each.label.zh == label)
     return open_protected(value) if field.type in PROTECTED else field.words(value, "zh-hans")
-
-
-@pytest.mark.django_db
-@pytest.mark.parametrize("office", LISTS, ids=IDS)
-def test_every_list_becomes_a_register_with_every_value_right(cast, office):
-    said = {name: {plain_heading(head): text for head, text in cells.items()} for name, cells in office.said().items()}
-    assert spoken(converted(office)) == said
 
 
 @pytest.mark.parametrize(

@@ -46,21 +46,24 @@ def test_whoever_is_marked_as_there_in_any_word_was_there(branch, filled):
     assert (record.expected, record.present) == (9, 9)
 
 
-@pytest.mark.parametrize("word", ["未到", "没来", "缺", "Ｘ", "×", "9"])
-def test_whoever_is_marked_as_missing_was_absent_and_not_on_leave(branch, filled, word):
+def mark_members(branch, filled, words) -> list[tuple[str, str]]:
+    """Enter a sheet with a word beside each of some members; return the presence and the reason of each."""
     book, hand = filled
-    hand.put("B1党员3", word)
-    assert entered(branch, book).attendances.get(person__name="B1党员3").presence == "absent"
+    names = [f"B1党员{number}" for number in range(3, 3 + len(words))]
+    for name, word in zip(names, words, strict=True):
+        hand.put(name, word)
+    lines = entered(branch, book).attendances.values_list("presence", "reason")
+    return [lines.get(person__name=name) for name in names]
 
 
-@pytest.mark.parametrize(
-    ("word", "reason"), [("2", "事假"), ("因公出差", "因公出差"), ("请假：看孩子", "请假：看孩子"), ("住院", "住院")]
-)
-def test_a_reason_is_leave(branch, filled, word, reason):
-    book, hand = filled
-    hand.put("B1党员3", word)
-    line = entered(branch, book).attendances.get(person__name="B1党员3")
-    assert (line.presence, line.reason) == ("leave", reason)
+@pytest.mark.parametrize("words", [["未到", "没来", "缺"], ["Ｘ", "×", "9"]])
+def test_whoever_is_marked_as_missing_was_absent_and_not_on_leave(branch, filled, words):
+    assert [presence for presence, _reason in mark_members(branch, filled, words)] == ["absent"] * 3
+
+
+def test_a_reason_is_leave(branch, filled):
+    reasons = {"2": "事假", "因公出差": "因公出差", "请假：看孩子": "请假：看孩子", "住院": "住院"}
+    assert mark_members(branch, filled, reasons) == [("leave", reason) for reason in reasons.values()]
 
 
 def test_none_is_no_guest_no_topic_and_no_decision(branch, filled):

@@ -1,4 +1,4 @@
-"""Next month's files of twelve lists: a renamed column and a missing row are asked about, and every value is right."""
+"""Twelve lists over two months: a renamed column and a missing row are asked about, and every value is right."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -16,8 +16,9 @@ pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.mark.parametrize("office", [pytest.param(each, id=name) for name, each in zip(IDS, LISTS, strict=True)])
-def test_the_file_of_june_updates_the_list_of_may(cast, office):
+def test_the_list_of_may_becomes_a_register_that_the_file_of_june_updates(cast, office):
     register = converted(office)
+    assert spoken(register) == say(office)
     given = {"where": WholeTree(), "by": replace(SEED, at=SEED.at + timedelta(days=20)), "fictional": True}
     file = BytesIO(office.file(next_month=True))
     run = import_runs.preview(kind="register", file=file, name=f"{office.name}6月.xlsx", **given).run
