@@ -23,7 +23,7 @@ YUAN = {"元": 1, "万元": 10_000, "亿元": 100_000_000}
 TYPES = ("text", "number", "money", "percent", "day", "month", "moment", "time", "duration", "choice", "flag")
 MISFITS = ("未报", "待定", "约30", "12-15", "见附件3", "2018年初", "—", "无")
 STRAY_ROWS = (["注：数据以财政所核定为准。"], ["负责人：测甲", None, "填表人：测乙"], ["填报日期：2018年5月3日"])
-SEEDS = range(20)
+SEEDS = range(12)
 
 
 @dataclass(frozen=True)

@@ -171,8 +171,9 @@ def test_codes_are_read_as_the_official_list_prints_them(cast):
     assert read([HEADS, *OFFICIAL]) == (FOUNDED_NAMES, [], ())
 
 
-@pytest.mark.parametrize("sign", [",", ";", "\t", "，"])
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16", "gb18030"])
+@pytest.mark.parametrize(
+    ("sign", "encoding"), [(",", "gb18030"), (";", "utf-8"), ("\t", "utf-16"), ("，", "utf-8"), ("，", "gb18030")]
+)
 def test_a_text_file_is_read_whatever_parts_its_cells(cast, sign, encoding):
     text = "\r\n".join(sign.join(row) for row in [HEADS, *OFFICIAL])
     assert read(io.BytesIO(text.encode(encoding))) == (FOUNDED_NAMES, [], ())

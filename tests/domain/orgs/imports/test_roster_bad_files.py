@@ -110,8 +110,8 @@ def test_fifty_megabytes_are_the_most(files):
     assert list(files.iterdir()) == []
 
 
-def test_a_hundred_thousand_rows_are_refused_with_the_remedy():
-    rows = [TITLES, *([["赵", "1"]] * 100_000)]
+def test_more_than_fifty_thousand_rows_are_refused_with_the_remedy():
+    rows = [TITLES, *([["赵", "1"]] * 50_001)]
     with refused("imports.rows") as refusal:
         offer(sheet(rows))
     assert "50,000" in refusal.value.sentence() and "street" in refusal.value.sentence()
