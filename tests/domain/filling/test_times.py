@@ -4,9 +4,15 @@ from datetime import date
 
 import pytest
 
+from taizhang.domain.filling.context import Clerk
+from taizhang.domain.filling.days import build_context
+from taizhang.domain.filling.dialogue import Dialogue
+from taizhang.kernel.filling.files import read_form_file
+from taizhang.kernel.filling.layout import outline_form
 from tests.domain.filling.clerks import Desk
 from tests.factories.filling import blank_form
-from tests.web.district import gathering
+from tests.factories.orgs import NOW
+from tests.web.district import actor, gathering
 
 pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 31)
@@ -46,18 +52,22 @@ NOTES = {
 }
 
 
-def find_day(town, title="统计表", note=""):
-    form = blank_form(["党支部", "党员总数"], title=title, prepare=lambda sheet: sheet.write("A7", note))
-    desk = Desk(town.secretary, form)
-    return ASKED if "day" in desk.questions else desk.filling.context.day
+def find_day(town, folder, title="统计表", note=""):
+    """Settle the day of a form without filling it."""
+    path = folder / "统计表.xlsx"
+    path.write_bytes(blank_form(["党支部", "党员总数"], title=title, prepare=lambda sheet: sheet.write("A7", note)))
+    dialogue = Dialogue({})
+    clerk = Clerk(actor(town.secretary, NOW), town.secretary)
+    context = build_context(list(outline_form(read_form_file(path), {})), dialogue, clerk)
+    return ASKED if any(question.key == "day" for question in dialogue.open_questions) else context.day
 
 
-def test_the_time_in_a_title_is_used_or_asked(town):
-    assert {title: find_day(town, title) for title in TITLES} == TITLES
+def test_the_time_in_a_title_is_used_or_asked(town, tmp_path):
+    assert {title: find_day(town, tmp_path, title) for title in TITLES} == TITLES
 
 
-def test_the_time_in_a_note_is_used_or_asked_unless_it_is_about_something_else(town):
-    assert {note: find_day(town, note=note) for note in NOTES} == NOTES
+def test_the_time_in_a_note_is_used_or_asked_unless_it_is_about_something_else(town, tmp_path):
+    assert {note: find_day(town, tmp_path, note=note) for note in NOTES} == NOTES
 
 
 @pytest.mark.parametrize(

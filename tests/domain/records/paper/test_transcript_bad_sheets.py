@@ -18,7 +18,7 @@ from tests.domain.refusals import refused
 from tests.factories import records as made
 from tests.factories.records import Upload
 
-pytestmark = [pytest.mark.django_db, pytest.mark.child_process, pytest.mark.slow]
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
 
 
@@ -67,6 +67,7 @@ def identity(book, **changes) -> None:
     cell.value = f"{mark} {json.dumps({**json.loads(rest), **changes}, ensure_ascii=False)}"
 
 
+@pytest.mark.child_process
 def test_the_same_workbook_twice_records_nothing_twice(branch, filled):
     book, _hand = filled
     for _time in range(3):
@@ -165,6 +166,7 @@ def test_a_name_written_over_is_refused(branch, filled):
 
 
 @pytest.mark.parametrize("spoil", ["delete", "key", "twice", "merge", "seats", "far"])
+@pytest.mark.child_process
 def test_a_rebuilt_sheet_is_refused(branch, filled, spoil):
     book, hand = filled
     sheet = hand.sheet
@@ -244,12 +246,14 @@ def test_one_wrong_sheet_keeps_the_others_of_the_upload_out_too(branch, filled):
         (b"PK\x03\x04 broken", "imports.no-workbook"),
     ],
 )
+@pytest.mark.child_process
 def test_what_is_no_workbook_is_refused(branch, content, code):
     with refused(code):
         offer(branch, Upload("表.xlsx", content))
     assert not PaperUpload.objects.exists()
 
 
+@pytest.mark.child_process
 def test_macros_and_bombs_are_refused(branch, filled):
     parts = unpacked(sent(filled[0]).content)
     with refused("imports.macros"):
@@ -260,6 +264,7 @@ def test_macros_and_bombs_are_refused(branch, filled):
     assert not PaperUpload.objects.exists()
 
 
+@pytest.mark.child_process
 def test_too_much_at_once_is_refused(branch, filled):
     book, _hand = filled
     with refused("paper.too-many"):
