@@ -2,25 +2,27 @@
 
 import json
 from collections.abc import Iterator
+from contextlib import contextmanager
 from datetime import date
 from itertools import product
 from typing import NamedTuple
 from urllib.parse import urlencode
-from zlib import crc32
 
 import pytest
 from django.db import connection, transaction
 from django.test import Client
 
+from taizhang.core.cache import watch_reads
 from taizhang.domain.access.models import Account
 from tests.authorization import cheap_requests
 from tests.authorization.matrix import ROWS, Row
 from tests.authorization.rights import ANONYMOUS, BELOW, MIXED, PLACES, ROLES
 from tests.authorization.routes import LIBRARY, enter
 from tests.authorization.world import World, world
+from tests.harness.page_cache import clear_caches
 from tests.harness.quick import name_app
 from tests.site_routes import Address, addresses, locate
-from tests.snapshots import once_built
+from tests.snapshots import READS, once_built
 from tests.web.district import browser_of, seen_lately
 
 enter()
@@ -44,13 +46,16 @@ CELLS = [
 ]
 
 
-class ReadCounter:
-    """Counts the statements of a request, apart from the savepoints around it."""
+class FirstWrite:
+    """Sets a savepoint before the first statement that is no query. Most requests send none."""
 
-    count = 0
+    is_seen = False
+    savepoint = None
 
     def __call__(self, execute, sql, *arguments):
-        self.count += "SAVEPOINT" not in str(sql)
+        if not self.is_seen and not str(sql).startswith(READS):
+            self.is_seen = True
+            self.savepoint = transaction.savepoint()
         return execute(sql, *arguments)
 
 
@@ -91,24 +96,12 @@ def sign_in_roles(there: World) -> dict[str, Client]:
     return {**clients, ANONYMOUS: Client()}
 
 
-def divide_cells(one: Address) -> tuple[list[Cell], list[Cell]]:
-    """Divide a route's cells into the refused ones with one permitted cell, and the other permitted ones.
-
-    The route's name chooses that cell, so that every role has its turn.
-    """
-    right = ROWS[one.name].right
-    permitted = [cell for cell in CELLS if right.allows(cell.letter, cell.relation)]
-    if permitted:
-        del permitted[crc32(one.name.encode()) % len(permitted)]
-    return [cell for cell in CELLS if cell not in permitted], permitted
-
-
-def list_wrong(there: World, one: Address, cells: list[Cell], clients: dict[str, Client]) -> Iterator[str]:
+def list_wrong(there: World, one: Address, clients: dict[str, Client]) -> Iterator[str]:
     """The cells of a route that are not as the table says."""
     row = ROWS[one.name]
-    asked_at = {place: build_request(one, row, there, place) for place in sorted({cell.place for cell in cells})}
+    asked_at = {place: build_request(one, row, there, place) for place in sorted({cell.place for cell in CELLS})}
     for (letter, client), method in product(clients.items(), one.gate.methods if one.gate else ("GET",)):
-        own = [cell for cell in cells if cell.letter == letter]
+        own = [cell for cell in CELLS if cell.letter == letter]
         statuses = _ask_each(client, method, [asked_at[cell.place] for cell in own], json=row.json)
         for cell, status in zip(own, statuses, strict=True):
             if status >= 500 or (status in DENIED) == row.right.allows(letter, cell.relation):
@@ -118,14 +111,13 @@ def list_wrong(there: World, one: Address, cells: list[Cell], clients: dict[str,
 def _ask_each(client: Client, method: str, requests: list[tuple[str, str]], *, json: bool) -> list[int]:
     """Return the status of each request of one user to one route, without sending those whose status is known.
 
-    A user who is turned away before anything is read from the database is turned away whichever row they name.
+    A user who is turned away before anything is read, even from the cache, is turned away whichever row they name.
     """
     statuses: dict[tuple[str, str], int] = {}
     for request in dict.fromkeys(requests):
-        reads = ReadCounter()
-        with connection.execute_wrapper(reads):
+        with watch_reads() as reads:
             status = statuses[request] = send_request(client, method, *request, json=json)
-        if status in TURNED_AWAY and not reads.count:
+        if status in TURNED_AWAY and not reads.queries and not reads.states:
             return [statuses.get(other, status) for other in requests]
     return [statuses[request] for request in requests]
 
@@ -143,20 +135,34 @@ def list_wrong_for_mixed(there: World, one: Address, row: Row, clients: dict[str
 def build_request(one: Address, row: Row, there: World, place: str) -> tuple[str, str]:
     """The address of a route for a noun of a place, and what is sent along."""
     at = there.places[place]
+    known_nouns = len(there.kept)
     body = row.body(at) if row.body else {}
     query = row.query(at) if callable(row.query) else row.query
     address = locate(one.name, row.keys(there, at) if row.keys else None, query)
+    if len(there.kept) > known_nouns:
+        clear_caches()  # An account is read only once, and with it the states that would expire the cache.
     return address, json.dumps(body) if row.json else urlencode(body)
 
 
 def send_request(client: Client, method: str, address: str, body: str, *, json: bool) -> int:
     """How a request ends; what it did is taken back. Sent to the sign-in page is 401."""
     kind = "application/json" if json else "application/x-www-form-urlencoded"
-    with transaction.atomic():
+    with _rolled_back():
         if method == "GET":
             answer = client.get(address, follow=True, headers=BRIEF)
         else:
             answer = client.generic(method, address, body, kind, headers=BRIEF)
-        transaction.set_rollback(True)
     sent_on = [to for to, _code in getattr(answer, "redirect_chain", ())] or [answer.headers.get("Location", "")]
     return 401 if any(to.startswith("/accounts/login/") for to in sent_on) else answer.status_code
+
+
+@contextmanager
+def _rolled_back() -> Iterator[None]:
+    """Undo what is written meanwhile. An atomic block would switch the cache off, and cost three statements."""
+    write = FirstWrite()
+    with connection.execute_wrapper(write):
+        yield
+    transaction.set_rollback(False)
+    if write.savepoint:
+        transaction.savepoint_rollback(write.savepoint)
+        transaction.savepoint_commit(write.savepoint)

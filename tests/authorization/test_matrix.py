@@ -1,19 +1,14 @@
-"""Every role is refused what is not its own, wherever it lies in the tree; a route without a row fails."""
+"""Every route has a row in the permission matrix. A sample is asked here, and all in test_whole_matrix.py."""
 
 import pytest
 
 from tests.authorization.matrix import ROWS
-from tests.authorization.matrix_requests import (
-    apps,
-    divide_cells,
-    list_cases,
-    list_wrong,
-    routes,
-    sign_in_roles,
-)
 from tests.authorization.matrix_requests import built as built
+from tests.authorization.matrix_requests import list_wrong, routes, sign_in_roles
 
 pytestmark = pytest.mark.django_db
+# Pages and endpoints that read and that write, with and without a record in their address.
+SAMPLE = ("people", "person", "organization", "records:draft", "api:people", "api:activity_withdrawal")
 
 
 def test_every_route_has_its_row():
@@ -22,10 +17,9 @@ def test_every_route_has_its_row():
     assert not ROWS.keys() - named, f"rows of routes that do not exist: {sorted(ROWS.keys() - named)}"
 
 
-@pytest.mark.parametrize("app", list_cases())
-def test_every_role_is_refused_the_routes_that_are_not_its_own(app, built):
-    """One permitted request to each route shows that the refusals are not those of a route that refuses everybody."""
+def test_every_role_opens_only_its_own_routes_of_a_sample(built):
     there, _mixed = built
     clients = sign_in_roles(there)
-    wrong = [line for one in apps()[app] for line in list_wrong(there, one, divide_cells(one)[0], clients)]
+    routes_by_name = {one.name: one for one in routes()}
+    wrong = [line for name in SAMPLE for line in list_wrong(there, routes_by_name[name], clients)]
     assert not wrong, "\n".join(["", *wrong])
