@@ -18,6 +18,7 @@ from tests.authorization.matrix import ROWS
 from tests.authorization.moved_member import EARLIER, KEPT, NEW, NEW_DUES, NEW_MARKERS, TODAY, get_mover
 from tests.authorization.sweeps import add_query, build_address, list_reading_routes, read
 from tests.authorization.world import World, world
+from tests.harness.page_cache import clear_caches
 from tests.response_texts import describe_difference
 from tests.site_routes import Address
 from tests.snapshots import once_built
@@ -87,6 +88,7 @@ def find_marked(texts: dict[str, str], markers: Iterable[str]) -> list[str]:
 
 def find_changed(there: World, client: Client, texts: dict[str, str]) -> list[str]:
     """Read again what named the member, and list what differs besides the new identifiers in forms."""
+    clear_caches()
     again = {address: read(client, address) for address, text in texts.items() if names_mover(there, address, text)}
     pairs = {address: (UUID.sub("", text), UUID.sub("", texts[address])) for address, text in again.items()}
     return [f"{address}: {describe_difference(*pair)}" for address, pair in pairs.items() if pair[0] != pair[1]]
@@ -113,10 +115,10 @@ def test_no_route_tells_the_former_branch_what_the_new_one_recorded(there):
     Expert.objects.filter(person=get_mover(there)).update(person=there.cast.member.person)
     moved_member.move(there)
     client = seen_lately(browser_of(there.cast.secretary))
-    with transaction.atomic():
-        moved_member.record_in_new_branch(there)
-        texts = dict(pair for address in dict.fromkeys(asked) for pair in read_variants(there, client, address))
-        transaction.set_rollback(True)
+    savepoint = transaction.savepoint()  # An atomic block would switch the cache off.
+    moved_member.record_in_new_branch(there)
+    texts = dict(pair for address in dict.fromkeys(asked) for pair in read_variants(there, client, address))
+    transaction.savepoint_rollback(savepoint)
     assert find_marked(texts, [KEPT])
     leaks = find_marked(texts, NEW_MARKERS) + find_changed(there, client, texts)
     assert not leaks, "\n".join(leaks)

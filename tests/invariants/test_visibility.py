@@ -5,10 +5,12 @@ The routes, printouts, figures, sources of forms and parts of archives are taken
 
 import re
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import fields
 from datetime import date
 
 import pytest
+from django.core.cache import caches
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import connection
 from django.test import Client
@@ -57,14 +59,39 @@ Texts = Iterator[tuple[str, str]]  # where something was read, and what
 
 
 class TableWatcher:
-    """Notices whether a request reads personal data other than the user's own account."""
+    """Counts the readings of personal data other than the user's own account, from the database or from the cache."""
 
-    is_personal = False
+    def __init__(self) -> None:
+        self.readings = 0
+        self.readings_at_lookup: dict[str, int] = {}  # by the key in the cache
+        self.personal_keys: set[str] = set()
 
     def __call__(self, execute, sql, *arguments):
         if PERSONAL_TABLES.search(str(sql)) and 'FROM "access_account"' not in str(sql):
-            self.is_personal = True
+            self.readings += 1
         return execute(sql, *arguments)
+
+    @contextmanager
+    def watch(self) -> Iterator[None]:
+        """Watch the database and the cache. A value is personal if such data was read while it was calculated."""
+        cache = caches["counts"]
+        look_up = cache.get
+        store = cache.set
+
+        def get(key, *arguments, **named):
+            self.readings += key in self.personal_keys
+            self.readings_at_lookup[key] = self.readings
+            return look_up(key, *arguments, **named)
+
+        def set_value(key, *arguments, **named):
+            if self.readings > self.readings_at_lookup.get(key, 0):
+                self.personal_keys.add(key)
+            store(key, *arguments, **named)
+
+        with pytest.MonkeyPatch.context() as patch, connection.execute_wrapper(self):
+            patch.setattr(cache, "get", get)
+            patch.setattr(cache, "set", set_value)
+            yield
 
 
 @pytest.fixture
@@ -114,18 +141,21 @@ def list_indicator_rows(own: Organization) -> Iterator[str]:
 
 def read_pages(client: Client, addresses: Iterable[str], days: Sequence[date]) -> Texts:
     """Read each address as of the first day; one that loads personal data also as a workbook and on the other days."""
+    watcher = TableWatcher()
     for address in addresses:
         for day in days:
             dated = address if day == TODAY else add_query(address, f"on={day}")
-            watcher = TableWatcher()
-            with connection.execute_wrapper(watcher):
+            readings = watcher.readings
+            with watcher.watch():
                 text = read(client, dated, with_refusals=True)
             yield dated, text
-            if not watcher.is_personal:
+            if watcher.readings == readings:
                 break
             if "format=xlsx" in text:
                 export = add_query(dated, "format=xlsx")
-                yield export, read(client, export)
+                with watcher.watch():
+                    text = read(client, export)
+                yield export, text
 
 
 def read_forms(account: Account) -> Texts:
@@ -202,11 +232,10 @@ def test_a_user_finds_exactly_the_facts_that_their_rules_allow(district, user):
 )
 def test_only_the_branch_finds_a_member_among_the_rows_of_dues_grades_and_hours(district, query):
     cast = district.world.cast
+    users = ("secretary", "recorder", "other_secretary", "street_officer", "district_officer", "leader")
+    clients = {user: browser_of(district.world.account(user)) for user in users}
     for address in ("/indicators/rows/?", "/indicators/rows/?format=xlsx&", "/api/v1/indicators/rows?"):
-        users = ("secretary", "recorder", "other_secretary", "street_officer", "district_officer", "leader")
-        texts = {
-            user: read(browser_of(district.world.account(user)), f"{address}{query}&organization=HJ1") for user in users
-        }
+        texts = {user: read(client, f"{address}{query}&organization=HJ1") for user, client in clients.items()}
         assert {user for user, text in texts.items() if cast.member.person.name in text} == {"secretary", "recorder"}
 
 
