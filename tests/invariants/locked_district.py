@@ -114,6 +114,17 @@ def load_district() -> District:
     return once_built("district before its lock", _build)
 
 
+def load_locked_district(kind: str) -> District:
+    """Return the district on the day of one of the `LOCKS`."""
+
+    def lock() -> District:
+        town = load_district()
+        town.lock(kind)
+        return town
+
+    return once_built(f"district with the lock of its {kind}", lock)
+
+
 def register(name: str, branch, by: Actor = orgs.SEED, **values) -> Person:
     """Register a member of long standing."""
     days = {"starts_on": orgs.FOUNDED, "joined_on": date(2005, 7, 1), "born_on": date(1970, 6, 1)}

@@ -52,14 +52,22 @@ from tests.domain.orgs.imports import offering
 from tests.domain.refusals import refused
 from tests.factories import orgs
 from tests.factories.filling import blank_form, read_rows
-from tests.invariants.locked_district import LOCKED_ON, MORNING, YEAR, december, load_district, register
+from tests.invariants.locked_district import (
+    LOCKED_ON,
+    MORNING,
+    YEAR,
+    december,
+    load_district,
+    load_locked_district,
+    register,
+)
 from tests.invariants.printouts import CORRECTED, list_silent_changes, print_all
 from tests.modules.dues.steps import find_balance, load_total
 from tests.response_texts import read_text
 from tests.web.district import browser_of, seen_lately
 from tests.years.users import User
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("locked district")]
 ROSTER = "/people/?on=2018-12-31"
 GATHERINGS = "/indicators/rows/?i=gatherings.held&period=2018&organization=B1"
 YEAR_BOOK = "/organizations/B2/printouts/year-book.docx?year=2018"
@@ -68,8 +76,7 @@ YEAR_BOOK = "/organizations/B2/printouts/year-book.docx?year=2018"
 @pytest.fixture
 def town(db, settings):
     """The district on the day on which it has locked its year; the first branch took in 560 yuan and sent up 81."""
-    town = load_district()
-    town.lock("year-end page")
+    town = load_locked_district("year-end page")
     settings.TODAY = LOCKED_ON
     return town
 
@@ -293,8 +300,7 @@ def test_the_return_that_was_saved_before_the_lock_cannot_be_replaced(town):
 
 
 def test_results_that_an_earlier_release_locked_without_a_seal_lock_their_year(db):
-    town = load_district()
-    town.lock("yearly assessment")
+    town = load_locked_district("yearly assessment")
     locked_at = Seal.objects.get().at
     Seal.objects.all().delete()
     for _run in range(2):

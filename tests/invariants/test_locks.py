@@ -10,18 +10,21 @@ from django.test.utils import CaptureQueriesContext
 
 from tests.domain.refusals import refused
 from tests.harness.action_writes import name_action
+from tests.harness.page_cache import clear_caches
 from tests.invariants import lock_cases, lock_rules, printouts
-from tests.invariants.locked_district import LOCKED_ON, LOCKS, District, load_district
+from tests.invariants.locked_district import LOCKED_ON, LOCKS, District, load_district, load_locked_district
 from tests.response_texts import describe_difference
+from tests.snapshots import once_built
 from tests.web.district import browser_of, seen_lately
 
-pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db, pytest.mark.xdist_group("locked district")]
 TABLE = re.compile(r'(?:FROM|JOIN) "?(\w+)')
 FILE_OR_API = re.compile(r"xlsx|docx|/api/")  # A page also reads what its menu needs.
 
 
 def read(town: District, settings, today: date = LOCKED_ON, addresses=()) -> dict[str, str]:
-    """Print some addresses, or all of the locked period."""
+    """Print some addresses, or all of the locked period, with every number counted again."""
+    clear_caches()
     settings.TODAY = today
     addresses = addresses or printouts.list_addresses(town.top.code, town.period, town.assessment)
     return printouts.print_all(seen_lately(browser_of(town.reader)), addresses, today, LOCKED_ON)
@@ -45,10 +48,28 @@ def list_unclassified_tables(queries: CaptureQueriesContext) -> set[str]:
     return models - lock_rules.list_classified_models()
 
 
+def load_printed_district(kind: str, settings) -> tuple[District, dict[str, str], set[str]]:
+    """Return a locked district, its printouts on that day, and the unclassified tables that their files read."""
+
+    def print_first() -> tuple[District, dict[str, str], set[str]]:
+        town = load_locked_district(kind)
+        addresses = printouts.list_addresses(town.top.code, town.period, town.assessment)
+        files = list(filter(FILE_OR_API.search, addresses))
+        with CaptureQueriesContext(connection) as queries:
+            texts = read(town, settings, addresses=files)
+        unclassified = list_unclassified_tables(queries)
+        if pages := [address for address in addresses if address not in files]:
+            texts |= read(town, settings, addresses=pages)
+        return town, texts, unclassified
+
+    printed = once_built(f"district with the printouts of its {kind}", print_first)
+    settings.TODAY = LOCKED_ON
+    return printed
+
+
 @pytest.mark.parametrize("kind", LOCKS)
 def test_what_would_rewrite_a_locked_period_is_refused(kind):
-    town = load_district()
-    town.lock(kind)
+    town = load_locked_district(kind)
     for code, case in lock_cases.list_refused(town):
         with refused(code):
             case.run(town)
@@ -56,15 +77,8 @@ def test_what_would_rewrite_a_locked_period_is_refused(kind):
 
 @pytest.mark.parametrize("kind", LOCKS)
 def test_what_is_learned_from_the_moment_of_the_lock_on_leaves_its_printouts_as_they_were(kind, settings):
-    town = load_district()
-    town.lock(kind)
-    addresses = printouts.list_addresses(town.top.code, town.period, town.assessment)
-    files = list(filter(FILE_OR_API.search, addresses))
-    with CaptureQueriesContext(connection) as queries:
-        before = read(town, settings, addresses=files)
-    assert list_unclassified_tables(queries) == set()
-    if pages := [address for address in addresses if address not in files]:
-        before |= read(town, settings, addresses=pages)
+    town, before, unclassified_tables = load_printed_district(kind, settings)
+    assert unclassified_tables == set()
     for case in lock_cases.list_additions(town):
         case.run(town)
     assert not (changes := list_changes(before, read(town, settings))), "\n".join(changes)
@@ -75,9 +89,7 @@ def test_what_is_learned_from_the_moment_of_the_lock_on_leaves_its_printouts_as_
 
 @pytest.mark.parametrize("kind", LOCKS)
 def test_a_list_whose_members_are_corrected_says_so(kind, settings):
-    town = load_district()
-    town.lock(kind)
-    before = read(town, settings)
+    town, before, _tables = load_printed_district(kind, settings)
     assert not [address for address, text in before.items() if printouts.CORRECTED in text]
     rosters = [f"/api/v1/people?organization={code}&on={town.period.last}" for code in ("B2", "B4")]
     cases = lock_cases.list_corrections(town)

@@ -25,6 +25,7 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.points import Entry, calculate_balance
 from tests.factories import records
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 WHY = "核对有误"
@@ -130,12 +131,18 @@ def the_trail_is_whole() -> None:
         assert submission.round == 1 + sum(one.move == "reopen" for one in steps)
 
 
+@pytest.fixture
+@built_once
+def branch(db) -> records.Branch:
+    return records.branch(3)
+
+
 @pytest.mark.parametrize("needed", [1, 2])
 @settings(max_examples=12, deadline=None, suppress_health_check=list(HealthCheck), derandomize=True)
 @given(steps=STEPS)
-def test_points_duties_and_the_trail_agree_with_what_stands(db, needed, steps):
+def test_points_duties_and_the_trail_agree_with_what_stands(branch, needed, steps):
     with transaction.atomic():
-        book = Book(records.branch(3))
+        book = Book(branch)
         Duty.objects.filter(institution="L05").update(needed=needed)
         for move, number in steps:
             with suppress(Refused):
@@ -146,8 +153,8 @@ def test_points_duties_and_the_trail_agree_with_what_stands(db, needed, steps):
         transaction.set_rollback(True)
 
 
-def test_a_waived_duty_that_is_met_all_the_same_counts_nowhere_until_it_is_owed_again(db):
-    book = Book(records.branch(3))
+def test_a_waived_duty_that_is_met_all_the_same_counts_nowhere_until_it_is_owed_again(branch):
+    book = Book(branch)
     book.do("submit", 0)
     book.do("waive", 0)
     book.do("approve", 0)
@@ -157,10 +164,10 @@ def test_a_waived_duty_that_is_met_all_the_same_counts_nowhere_until_it_is_owed_
     assert (duties.owed().count(), duties.unfinished().count()) == (1, 0)
 
 
-def test_the_day_on_which_two_gatherings_met_a_duty_is_the_later_whichever_was_approved_first(db):
+def test_the_day_on_which_two_gatherings_met_a_duty_is_the_later_whichever_was_approved_first(branch):
     for first, second in ((0, 1), (1, 0)):
         with transaction.atomic():
-            book = Book(records.branch(3))
+            book = Book(branch)
             Duty.objects.filter(institution="L05").update(needed=2)
             for number in (0, 1):
                 book.do("submit", number)

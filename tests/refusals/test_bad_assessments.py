@@ -35,16 +35,17 @@ from tests.domain.assessments.quarter import (
     visited,
 )
 from tests.domain.assessments.reviewed import G, voting
+from tests.people import assemble
 from tests.refusals.speech import refused_in_chinese
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
+@built_once
 def cast(db: None):
     """The cast in its first quarter, of which nothing was owed yet."""
-    from tests.people import assemble
-
     return assemble()
 
 

@@ -29,6 +29,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion
 from tests.factories import orgs
 from tests.factories.duties import MAY, actor, claimed, fulfil, pack, pack_file, waiver
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 YEAR = Period.of_year(2018)
@@ -76,6 +77,7 @@ class Tree:
 
 
 @pytest.fixture
+@built_once
 def tree(db) -> Tree:
     return Tree()
 
