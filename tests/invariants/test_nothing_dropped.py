@@ -21,13 +21,13 @@ from taizhang.core.actions import attempt
 from taizhang.domain.access.rights import ROLES
 from taizhang.domain.access.roles import Role
 from taizhang.domain.orgs.actions.merges import preview_merge
-from taizhang.domain.orgs.merges.references import Actors, Belongings
+from taizhang.domain.orgs.merges.references import Actors, Belongings, DatedReference, Reference
 from taizhang.domain.orgs.merges.rules import load_rules
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.records.models import Activity
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.appraisal.models import ScoreRound
-from tests.domain.orgs.merges.merging import merge, read_rows, undo
+from tests.domain.orgs.merges.merging import HISTORY_TABLES, merge, read_rows, undo
 from tests.factories import orgs
 from tests.factories.details import FIRST
 from tests.factories.orgs import SEED
@@ -151,6 +151,18 @@ class Twins:
     def preview(self) -> list[str]:
         return preview_merge(self.duplicate, self.survivor, SEED).conflicts
 
+    def list_concerned_rules(self, rows: set[tuple[str, str]]) -> list[Any]:
+        """List the rules whose table, or else whose app, names either record in some rows. The others are idle."""
+        tables = {table for table, row in rows if str(self.duplicate.pk) in row or str(self.survivor.pk) in row}
+
+        def is_concerned(rule: Any) -> bool:
+            is_of_one_table = isinstance(rule, Reference | DatedReference | Belongings)
+            owned = [rule.model] if is_of_one_table else apps.get_containing_app_config(rule.__module__).get_models()
+            names = (model._meta.db_table for model in owned)
+            return any(name in tables or name.startswith(HISTORY_TABLES) for name in names)
+
+        return list(filter(is_concerned, load_rules().merging))
+
     def list_surviving(self) -> list[Any]:
         rows = self.reference.model._base_manager.filter(pk__in=(self.row.pk, self.kept.pk))
         return list(rows.filter(**{self.reference.name: self.survivor}))
@@ -192,7 +204,7 @@ class Twins:
 
 
 @pytest.mark.parametrize("reference", list_references(), ids=str)
-def test_each_fact_is_kept_or_named_to_those_who_may_see_it_and_undoing_restores_it(reference):
+def test_each_fact_is_kept_or_named_to_those_who_may_see_it_and_undoing_restores_it(reference, monkeypatch):
     twins = Twins(reference)
     before = read_rows()
     done = merge(twins.duplicate, twins.survivor)
@@ -201,8 +213,11 @@ def test_each_fact_is_kept_or_named_to_those_who_may_see_it_and_undoing_restores
     assert surviving
     assert read_rows() == before
 
-    if set(surviving) != {twins.row, twins.kept}:
-        said = twins.preview()
+    is_dropped = set(surviving) != {twins.row, twins.kept}
+    said = twins.preview() if is_dropped else []
+    monkeypatch.setattr(load_rules(), "merging", twins.list_concerned_rules(before))  # Many previews follow.
+    if is_dropped:
+        assert twins.preview() == said
         assert len(said) > (twins.label == "learning.Invitation"), "A row is dropped without a word."
         assert [column.name for column in twins.list_facts() if not twins.is_kept_or_named(column, said)] == []
 
