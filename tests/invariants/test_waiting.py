@@ -9,6 +9,7 @@ from django.conf import settings as django_settings
 from django.test import RequestFactory
 
 from taizhang.core.actions import attempt
+from taizhang.core.cache import request_cache
 from taizhang.domain.access.actions.grants import end_grant
 from taizhang.domain.access.models import Account
 from taizhang.domain.notices.kinds import Kind
@@ -31,12 +32,24 @@ from taizhang.web.ui.desk import desks
 from taizhang.web.ui.pages import Gate, prepare_request
 from tests.factories import orgs
 from tests.invariants.waiting_district import TODAY, build_district
-from tests.invariants.waiting_matters import DUTIES, MATTERS, WHY, WITHOUT_ROW
+from tests.invariants.waiting_matters import APART_FROM_MEMBERS, DUTIES, MATTERS, WHY, WITHOUT_ROW
 from tests.snapshots import once_built
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 STAFF = ("secretary", "colleague")
+EVENTS_OF_A_MEMBER = {"member left", "member moved", "move undone", "member merged", "member withdrawn"}
+
+
+class LazyCopy:
+    """A copy of the town, which an action may change. A part is copied when it is first used."""
+
+    def __init__(self, town) -> None:
+        self._town = town
+        self._copies: dict[int, object] = {}
+
+    def __getattr__(self, name: str):
+        return deepcopy(getattr(self._town, name), self._copies)
 
 
 @pytest.fixture
@@ -129,6 +142,7 @@ def build_request(town, part):
     return prepare_request(request, Gate())
 
 
+@request_cache()
 def find_addresses(town, matter, request) -> set[str]:
     """Return where the lines of a matter on a user's list lead."""
     mark = matter.mark.format(town=town)
@@ -145,11 +159,19 @@ def settle(town, matter, request, act, by):
     """Yield what is wrong when a matter is settled, and roll that back."""
     try:
         with attempt():
-            act(deepcopy(town), by)
+            act(LazyCopy(town), by)
             if find_addresses(town, matter, request):
                 yield f"{matter}: stays after it was settled"
     except Refused as refusal:
         yield f"{matter}: refused with {refusal.code}"
+
+
+def open_pages(town, pages: set[tuple[str, str]]):
+    """Yield what is wrong when some holders open the addresses of their lines."""
+    clients = {holder: browser_of(Account.objects.get(pk=getattr(town, holder).pk)) for holder in sorted(dict(pages))}
+    for holder, address in sorted(pages):
+        if (status := clients[holder].get(address, follow=True).status_code) != 200:
+            yield f"{address}: answers {status} to {holder}"
 
 
 def test_every_source_of_lines_and_every_listed_notice_has_a_row():
@@ -171,14 +193,12 @@ def test_after_an_event_each_line_is_with_somebody_who_can_open_and_settle_it(to
             continue
         request = request_of(holder)
         addresses = find_addresses(town, matter, request)
-        pages |= {(holder, address) for address in addresses}
         if not addresses:
             faults.append(f"{matter}: is not listed for {holder}")
-        elif matter.answer:
-            faults += settle(town, matter, request, matter.answer, request.by)
-    for holder, address in sorted(pages):
-        if (status := browser_of(request_of(holder).account).get(address, follow=True).status_code) != 200:
-            faults.append(f"{address}: answers {status} to {holder}")
+        elif event not in EVENTS_OF_A_MEMBER or matter.source not in APART_FROM_MEMBERS:
+            pages |= {(holder, address) for address in addresses}
+            faults += settle(town, matter, request, matter.answer, request.by) if matter.answer else ()
+    faults += open_pages(town, pages)
     assert not faults, "\n".join(faults)
 
 

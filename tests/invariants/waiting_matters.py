@@ -51,6 +51,13 @@ WHY = "情况有变"
 # The sources that yield only links below the list, and the one whose rows are the kinds of notice.
 WITHOUT_ROW = {"inspections", "register shortcuts", "shortcuts", "messages"}
 DUTIES = "duties"  # the lines that the list adds to those of its sources
+# The matters of these sources name no ordinary member. After an event of one, it is enough that they are still listed.
+APART_FROM_MEMBERS = {
+    *(*WARNINGS, Kind.CIRCULAR, Kind.RECOVERY_REQUESTED, Kind.ADMINISTRATOR_LEFT, Kind.LETTER_ISSUED),
+    *(Kind.ADVICE_WANTED, Kind.SCORE_PREVIEW, Kind.OBJECTION_RAISED, Kind.DEVIATION_PROPOSED),
+    *("year end", "drafts", "help", "explanations", "second looks", "findings", "visits", "tours", "reports"),
+    *("decisions", "assigned", "readings", "assignments", "committees"),
+}
 FOLLOWS_BRANCH = {"branch moved": "new_officer", "office merged": "new_officer"}
 FOLLOWS_MEMBER = {**FOLLOWS_BRANCH, "member moved": "new_officer"}
 ENDS_WITH_BRANCH = {"branch merged": None, "branch closed": None}
