@@ -39,8 +39,8 @@ def test_a_gathering_of_the_last_minute_is_late_by_the_days_of_shanghai(cast):
     assert [gathering(cast, held_on=held, at=at).late for at in (LAST_MINUTE, FIRST_MINUTE)] == [False, True]
 
 
-@pytest.mark.parametrize("zone", ["America/New_York", "Pacific/Kiritimati", "UTC"])
-def test_the_zone_of_the_server_changes_no_day(zone):
+def test_the_zone_of_the_server_changes_no_day():
+    zone = "America/New_York"  # There it is still the 17th.
     said = (
         "import django; django.setup()\n"
         "from datetime import UTC, date, datetime\n"

@@ -50,8 +50,7 @@ def test_a_vote_needs_no_picture_of_it(cast):
 
 
 @pytest.mark.parametrize("address", ["/points/below/", "/organizations/"])
-@pytest.mark.parametrize("column", ["total", "points", "awards", "completion", "light", "unfinished"])
-def test_no_list_of_organisations_is_ordered_by_what_they_achieved(cast, address, column):
+def test_no_list_of_organisations_is_ordered_by_what_they_achieved(cast, address):
     activity = gathering(cast)
     approve_records(submission_ids=[activity.submission_id], by=actor(cast.street_officer))
     client = browser_of(cast.district_officer)
@@ -62,8 +61,11 @@ def test_no_list_of_organisations_is_ordered_by_what_they_achieved(cast, address
         page = answer.content.decode()
         return sorted(names, key=page.rfind) if answer.status_code == 200 else None
 
-    assert order(column) in (None, order(""))
-    assert order(f"-{column}") in (None, order(""))
+    usual = order("")
+    assert usual
+    for column in ("total", "points", "awards", "completion", "light", "unfinished"):
+        assert order(column) in (None, usual), column
+        assert order(f"-{column}") in (None, usual), column
 
 
 def test_who_is_exempt_by_article_23_or_floating_lowers_no_rate(cast):
