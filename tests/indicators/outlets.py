@@ -27,13 +27,14 @@ class Outlets:
     place: Placement
     period: Period
 
-    def compare(self, numbers):
-        """Assert that every outlet states these numbers."""
-        pairs = [*self.ask_box(numbers), *self.write_report(numbers)]
-        for start in range(0, len(numbers), MOST_TERMS):
-            some = numbers[start : start + MOST_TERMS]
-            query = Query(tuple(number.term for number in some), self.place, self.period)
-            pairs += [*self.open_page(query, some), *self.call_api(query, some), *self.fill_form(some)]
+    def compare(self, numbers, *, in_turn=False):
+        """Assert that every outlet states these numbers. `in_turn`, each goes to the report and one other outlet."""
+        pairs = list(self.write_report(numbers))
+        outlets = (self.ask_box, self.open_page, self.call_api, self.fill_form)
+        for turn, outlet in enumerate(outlets):
+            own = numbers[turn :: len(outlets)] if in_turn else numbers
+            for start in range(0, len(own), MOST_TERMS):
+                pairs += outlet(own[start : start + MOST_TERMS])
         differences = [
             f"{outlet}, {number.term.code}: {said} instead of {right}"
             for outlet, number, said, right in pairs
@@ -41,14 +42,18 @@ class Outlets:
         ]
         assert not differences, "\n".join([f"{self.place.short_name}, {self.period}", *differences])
 
-    def open_page(self, query, numbers):
-        shown = reading.read_table(self.user.client, build_table_url(query))
+    def build_query(self, numbers):
+        return Query(tuple(number.term for number in numbers), self.place, self.period)
+
+    def open_page(self, numbers):
+        shown = reading.read_table(self.user.client, build_table_url(self.build_query(numbers)))
         for number, cell in zip(numbers, [cell for row in shown.values() for cell in row], strict=True):
             yield "page", number, cell.text, number.text
             if number.part:
                 yield "page of rows", number, reading.read_headline(self.user.client, cell.url), number.text
 
-    def call_api(self, query, numbers):
+    def call_api(self, numbers):
+        query = self.build_query(numbers)
         values = self.user.read(f"indicators/table?{urlencode(query.list_parameters())}")["total"]["values"]
         for number, value in zip(numbers, values, strict=True):
             yield "API", number, value["text"], number.text

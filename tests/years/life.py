@@ -21,6 +21,7 @@ from taizhang.core.statements.writing import find_writer
 from taizhang.kernel import isolation
 from taizhang.kernel.errors import Refused
 from tests import databases
+from tests.harness import statements
 from tests.harness.file_readers import run_directly
 from tests.harness.repeatable import clock_at, seeded_randomness
 from tests.settings import REAL_CACHES
@@ -47,6 +48,7 @@ AT_THE_END = (
     storage.check_audit_trail,
     storage.check_backup,
 )
+ON_THE_LAST_DAY = tuple(dict.fromkeys(chain(AFTER_EACH_EVENT, AFTER_EACH_MONTH, *IN_TURN, AT_THE_END)))
 
 
 @dataclass(frozen=True)
@@ -111,7 +113,7 @@ def _plan_checks(script: Script) -> Iterator[tuple[str, Collection]]:
     for day in list_days(date.fromisoformat(script.first_day), last - ONE_DAY):
         if (day + ONE_DAY).day == 1:
             yield f"{day} 22:00", (*AFTER_EACH_MONTH, *IN_TURN[(day.month + script.seed) % len(IN_TURN)])
-    yield f"{last} 22:00", dict.fromkeys(chain(AFTER_EACH_EVENT, AFTER_EACH_MONTH, *IN_TURN, AT_THE_END))
+    yield f"{last} 22:00", ON_THE_LAST_DAY
 
 
 def _let_happen(name: str, district: District, outcome: Outcome) -> tuple:
@@ -147,6 +149,7 @@ def new_installation() -> Iterator[None]:
         with override_settings(CACHES={**settings.CACHES, **REAL_CACHES}), pytest.MonkeyPatch.context() as patch:
             patch.setattr(cache, "OVERVIEW_AGE", timedelta())
             patch.setattr(isolation, "run_in_child", run_directly)
+            patch.setattr(statements, "COMPARED_CALLS", 1)  # A simulation runs many hundreds of different statements.
             for backend in caches.all():
                 backend.clear()
             find_writer.cache_clear()  # Writing a statement draws random bytes, so every seed must write its own.

@@ -1,7 +1,8 @@
-"""Enumerate the catalogue in a district that has lived through transfers, mergers and a lock."""
+"""Enumerate the catalogue in a district that has lived through transfers, mergers and a lock without an assessment."""
 
 from collections import Counter
 from dataclasses import replace
+from functools import partial
 from random import Random
 
 import pytest
@@ -13,14 +14,27 @@ from taizhang.kernel.periods import Period
 from tests.indicators.agreement import compare_with_naive
 from tests.indicators.laws.combinations import check_combinations
 from tests.indicators.laws.comparisons import check_comparisons
+from tests.indicators.laws.details import check_details
+from tests.indicators.laws.rates import check_rates
 from tests.indicators.laws.tables import list_queries
 from tests.indicators.laws.totals import check_totals
+from tests.indicators.rotation import Rotation
+from tests.years.checks import indicators, storage
 from tests.years.checks.indicators import compare_outlets, find_place, list_periods
 from tests.years.district import LASTING_BRANCH, STREETS, TOP
-from tests.years.life import live
+from tests.years.life import ON_THE_LAST_DAY, live
 from tests.years.script import Step, draw_tour
 
 pytestmark = pytest.mark.slow
+# The tour locks its year with an assessment, and the other two events do not succeed on the days that it draws.
+ADDED_STEPS = (
+    Step("2019-01-25 07:30", "lock_year"),
+    Step("2019-03-31 21:10", "admit"),
+    Step("2019-03-31 21:20", "plan_gathering"),
+)
+# The first is a sample of what this file checks, and test_every_event.py restores a backup.
+LEFT_OUT = (indicators.check_indicators, storage.check_backup)
+EARLIER_GROUPINGS = ("children", "month")
 
 
 def check_catalogue(district):
@@ -37,35 +51,98 @@ def check_catalogue(district):
     return ()
 
 
-def check_outlets(district):
-    [year] = [period for period in district.locks if period.kind is Kind.YEAR]
-    place = find_place(TOP, year, district)
-    compare_outlets(district, place, year, list(compare_with_naive(place, year, district.today).values()))
+def check_details_and_rates(district):
+    place, year = find_locked_year(district)
+    assert check_details(place, year, district.today)
+    assert check_rates(place, year, district.today)
     return ()
 
 
-def check_laws(district):
+def check_all_outlets(district, *, in_turn=False):
+    place, year = find_locked_year(district)
+    numbers = list(compare_with_naive(place, year, district.today).values())
+    compare_outlets(district, place, year, numbers, in_turn=in_turn)
+    return ()
+
+
+def check_outlets_in_turn(district):
+    return check_all_outlets(district, in_turn=True)
+
+
+def check_all_laws(district):
     """Check the tables of every subject in the running year, and the comparisons of the locked one too."""
     today = district.today
-    year = Period.of_year(today.year)
-    place = find_place(TOP, year, district)
+    running, earlier = list_queries_of_both_years(district)
     random = Random(0)
     counts = Counter()
-    for query in list_queries(place, year, today):
+    for query in running:
         counts["totals"] += check_totals(query, today)
         counts["changes"] += check_comparisons(query, today)
         counts["left out"] += check_combinations(query, today, lambda pairs: random.sample(pairs, 2))
-    for query in list_queries(place, parse_days(f"{year.year - 1}-02-15..{year.year - 1}-12-15"), today):
-        counts["totals"] += check_totals(query, today, lambda offered: {"children", "month"} & set(offered))
+    for query in earlier:
+        counts["totals"] += check_totals(query, today, keep_earlier_groupings)
         counts["changes"] += check_comparisons(query, today)
     assert min(counts.values()) > 20, counts
     return ()
 
 
-def test_every_indicator_equals_its_naive_count_and_its_rows_everywhere(committing):
+def check_laws_in_turn(district):
+    """Check each law for every subject. Groupings and comparisons take turns, and each occurs at least once."""
+    today = district.today
+    running, earlier = list_queries_of_both_years(district)
+    groupings = Rotation()
+    comparisons = Rotation()
+    random = Random(0)
+    counts = Counter()
+    for query in running:
+        counts["totals"] += check_totals(query, today, partial(choose_groupings, groupings, query))
+        counts["changes"] += check_comparisons(query, today, comparisons.choose_next)
+        counts["left out"] += check_combinations(query, today, lambda pairs: random.sample(pairs, 1))
+    for query in earlier:
+        counts["totals"] += check_totals(
+            query, today, lambda codes: groupings.choose_next(keep_earlier_groupings(codes))
+        )
+        counts["changes"] += check_comparisons(query, today, comparisons.choose_next)
+    assert min(counts.values()) > 20, counts
+    return ()
+
+
+def choose_groupings(rotation, query, offered):
+    """Tell the groupings apart by their labels too, because subjects use one code for different dimensions."""
+    labels = query.list_groupings()
+    return [code for code, _label in rotation.choose_new_and_next([(code, str(labels[code])) for code in offered])]
+
+
+def keep_earlier_groupings(offered):
+    return [code for code in offered if code in EARLIER_GROUPINGS]
+
+
+def find_locked_year(district):
+    [year] = [period for period in district.locks if period.kind is Kind.YEAR]
+    return find_place(TOP, year, district), year
+
+
+def list_queries_of_both_years(district):
+    """List the queries of the running year, and those of most days of the locked one."""
+    year = Period.of_year(district.today.year)
+    place = find_place(TOP, year, district)
+    earlier = parse_days(f"{year.year - 1}-02-15..{year.year - 1}-12-15")
+    return list_queries(place, year, district.today), list_queries(place, earlier, district.today)
+
+
+@pytest.mark.parametrize(
+    "sweeps",
+    [
+        pytest.param((check_outlets_in_turn, check_laws_in_turn), id="in turn"),
+        pytest.param((check_all_outlets, check_all_laws), id="all combinations", marks=pytest.mark.repetition),
+    ],
+)
+def test_every_indicator_equals_its_naive_count_and_its_rows_everywhere(committing, sweeps):
     script = draw_tour(seed=10)
     steps = [step for step in script.steps if "unlock" not in step.event and not step.event.startswith("assess_year")]
-    script = replace(script, steps=sorted([*steps, Step("2019-01-25 07:30", "lock_year")]))
-    checks = [check_catalogue, check_outlets, check_laws]
-    outcome = live(script, only=[check.__name__ for check in checks], more_checks=checks)
+    script = replace(script, steps=sorted([*steps, *ADDED_STEPS]))
+    checks = [check_catalogue, check_details_and_rates, *sweeps]
+    names = [check.__name__ for check in (*ON_THE_LAST_DAY, *checks) if check not in LEFT_OUT]
+    outcome = live(script, only=names, more_checks=checks)
     assert not outcome.failures, "\n".join(map(str, outcome.failures))
+    assert [step.event for step in ADDED_STEPS if not outcome.happened[step.event]] == []

@@ -2,6 +2,7 @@
 
 from calendar import monthrange
 from dataclasses import replace
+from itertools import product
 
 from django.utils.formats import date_format
 
@@ -13,25 +14,27 @@ from taizhang.kernel.periods import Period
 from tests.indicators.laws.tables import list_offered_groupings, view_all
 
 
-def check_comparisons(query, today):
-    """Assert the law for both comparisons of a query, also by months; return how many changes were shown."""
+def check_comparisons(query, today, choose=list):
+    """Assert the law for both comparisons of a query, also by months; return how many changes were shown.
+
+    `choose` may keep only some of these pairs of a comparison and a grouping.
+    """
     groupings = ["", *({"month"} & set(list_offered_groupings(query, today)))]
     faults = []
     changes = 0
-    for compare in COMPARISONS:
-        for grouping in groupings:
-            table = build_table(replace(query, by=grouping, compare=compare), view_all(today))
-            notes = " ".join(note.text for note in list_notes(table))
-            assert table.query.compare or table.omissions, "No note says why nothing is compared."
-            for row in (table.total, *table.rows) if table.query.compare else ():
-                for number, (earlier, change, _are_alike) in zip(row.numbers, row.comparisons, strict=True):
-                    if change is not None:
-                        changes += 1
-                        where = f"{number.term.code}, {number.extent.days} and {earlier.extent.days}"
-                        is_month = row is not table.total and isinstance(earlier.extent.days, Period)
-                        faults += [f"{where}: {fault}" for fault in find_faults(number, earlier, change, today)]
-                        if not is_month and name_days(earlier) not in notes:
-                            faults.append(f"{where}: no note names the earlier days")
+    for compare, grouping in choose(list(product(COMPARISONS, groupings))):
+        table = build_table(replace(query, by=grouping, compare=compare), view_all(today))
+        notes = " ".join(note.text for note in list_notes(table))
+        assert table.query.compare or table.omissions, "No note says why nothing is compared."
+        for row in (table.total, *table.rows) if table.query.compare else ():
+            for number, (earlier, change, _are_alike) in zip(row.numbers, row.comparisons, strict=True):
+                if change is not None:
+                    changes += 1
+                    where = f"{number.term.code}, {number.extent.days} and {earlier.extent.days}"
+                    is_month = row is not table.total and isinstance(earlier.extent.days, Period)
+                    faults += [f"{where}: {fault}" for fault in find_faults(number, earlier, change, today)]
+                    if not is_month and name_days(earlier) not in notes:
+                        faults.append(f"{where}: no note names the earlier days")
     assert not faults, "\n".join([query.place.short_name, *faults])
     return changes
 

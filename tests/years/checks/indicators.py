@@ -51,13 +51,13 @@ def check_some_tables(place, period: Period, today, numbers) -> None:
         check_combinations(query, today, lambda pairs: choose(pairs)[:1])
 
 
-def compare_outlets(district: District, place, period: Period, numbers) -> None:
+def compare_outlets(district: District, place, period: Period, numbers, *, in_turn: bool = False) -> None:
     """Compare those of some numbers that the district's office may see."""
     user = district.office()
     access = Access(Viewer(user.account, district.today, district.today), place)
     if visible := [number for number in numbers if access.may_see(number.term)]:
         with rolled_back():
-            Outlets(user, place, period).compare(visible)
+            Outlets(user, place, period).compare(visible, in_turn=in_turn)
 
 
 def list_periods(district: District) -> list[Period]:
