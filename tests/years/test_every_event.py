@@ -13,4 +13,5 @@ pytestmark = pytest.mark.slow
 def test_the_rules_hold_when_most_kinds_of_event_meet(committing):
     outcome = live(draw_tour(seed=BACKUP_ONE_IN))
     assert [str(failure) for failure in outcome.failures] == []
+    assert outcome.happened["lock_results"]  # test_indicators.py locks its year in the other way.
     assert len(outcome.happened) > len(load_events()) * 2 / 3  # The others find no subject within four months.
