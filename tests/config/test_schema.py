@@ -86,29 +86,20 @@ def _emptying(table: str) -> Iterator[str]:
     yield f"CREATE RULE quiet AS ON INSERT TO {table} DO INSTEAD NOTHING"
 
 
-def test_migrating_twice_changes_nothing_and_notes_the_state(own_database: str) -> None:
-    owner = databases.server().dsn(OWNER_ROLE, own_database)
-    for _ in range(2):
-        assert migrate(owner).returncode == 0
-    with psycopg.connect(databases.server().dsn(SERVING_ROLE, own_database)) as connection:
-        assert connection.execute(f"SELECT migrations FROM {TABLE}").fetchall() == [(expected_state(),)]
-
-
-def test_who_migrates_second_waits_for_the_first(own_database: str) -> None:
+def test_a_second_migration_waits_for_the_first_notes_one_state_and_warns_of_a_single_role(own_database: str) -> None:
     owner = databases.server().dsn(OWNER_ROLE, own_database)
     with psycopg.connect(owner, autocommit=True) as first, ThreadPoolExecutor() as pool:
+        first.execute(f"UPDATE {TABLE} SET migrations = 'of an earlier version'")
         first.execute("SELECT pg_advisory_lock(%s)", [schema.MIGRATING])
         second = pool.submit(migrate, owner)
         waiting = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND objid = %s AND NOT granted"
         wait_until(lambda: second.done() or first.execute(waiting, [schema.MIGRATING]).fetchone() != (0,))
         assert not second.done()
         first.execute("SELECT pg_advisory_unlock_all()")
-        assert second.result().returncode == 0
-
-
-def test_one_role_for_both_is_said_aloud(own_database: str) -> None:
-    done = migrate(databases.server().dsn(OWNER_ROLE, own_database))
-    assert "TAIZHANG_OWNER_URL" in done.stdout
+    assert second.result().returncode == 0
+    assert "TAIZHANG_OWNER_URL" in second.result().stdout
+    with psycopg.connect(databases.server().dsn(SERVING_ROLE, own_database)) as connection:
+        assert connection.execute(f"SELECT migrations FROM {TABLE}").fetchall() == [(expected_state(),)]
 
 
 def migrate(owner: str, **more: str) -> "subprocess.CompletedProcess[str]":

@@ -5,11 +5,13 @@ import signal
 import subprocess
 from collections.abc import Iterator
 from contextlib import suppress
+from datetime import timedelta
 from pathlib import Path
 
 import psutil
 import psycopg
 import pytest
+from django.utils import timezone
 
 from taizhang.config.postgres_server import PostgresServer
 from taizhang.config.setup_code import derive_setup_code
@@ -25,31 +27,37 @@ def home() -> Iterator[Path]:
         yield folder
 
 
-@pytest.fixture
-def own_home() -> Iterator[Path]:
-    with empty_folder() as folder:
-        yield folder
+@pytest.fixture(scope="module")
+def starting(home: Path) -> Iterator[list[Served]]:
+    """Two servers that were started on the same empty folder at the same moment."""
+    both = [start(home), start(home)]
+    yield both
+    for one in both:
+        one.stop()
 
 
 @pytest.fixture(scope="module")
-def served(home: Path) -> Iterator[list[Served]]:
-    """Two servers that were started on the same empty folder at the same moment."""
-    both = [start(home), start(home)]
-    try:
-        for one in both:
-            one.wait_for(200)
-        yield both
-    finally:
-        for one in both:
-            one.stop()
+def served(starting: list[Served]) -> list[Served]:
+    for one in starting:
+        one.wait_for(200)
+    return starting
 
 
-def start(home: Path) -> Served:
+def start(home: Path, **variables: str) -> Served:
     port = reserve_port()
     words = ("serve", "--empty", "--port", str(port))
-    return Served(
-        start_taizhang(home, *words, stdout=subprocess.PIPE, stderr=subprocess.PIPE, TAIZHANG_HTTPS="1"), port
-    )
+    output = {"stdout": subprocess.PIPE, "stderr": subprocess.PIPE}
+    return Served(start_taizhang(home, *words, **output, TAIZHANG_HTTPS="1", **variables), port)
+
+
+def test_it_answers_while_it_starts(home: Path, starting: list[Served]) -> None:
+    """The port stays open from the page of progress to the site, and the database does not hold it."""
+    wait_until(lambda: any(one.status() == 503 for one in starting))
+    [first] = [one for one in starting if one.status()]  # The other one waits for its turn.
+    wait_until(lambda: first.ask("/healthz").status != 503)  # A refused or lost connection raises an error.
+    assert first.status() == 200
+    database = psutil.Process(int((home / "pg" / "postmaster.pid").read_text().split()[0]))
+    assert database.net_connections("tcp") == []
 
 
 def test_two_first_starts_at_once_both_serve(served: list[Served]) -> None:
@@ -94,23 +102,17 @@ def test_told_to_stop_it_ends_well_and_the_last_takes_the_database_along(home: P
     assert not PostgresServer(home).answers()
 
 
-def follow_first_start(one: Served, home: Path) -> None:
-    """Check that the port stays open from the page of progress to the site, and that the database does not hold it."""
-    one.wait_for(503)
-    wait_until(lambda: one.ask("/healthz").status != 503)  # A refused or lost connection raises an error.
-    assert one.status() == 200
-    database = psutil.Process(int((home / "pg" / "postmaster.pid").read_text().split()[0]))
-    assert database.net_connections("tcp") == []
-
-
-def test_it_answers_while_it_starts_and_ends_well_when_systemd_stops_all_its_processes(own_home: Path) -> None:
+def test_it_ends_well_when_systemd_stops_all_its_processes(home: Path, served: list[Served]) -> None:
     """The database then ends under the jobs that make up for the night: they may log that, but nothing stays."""
-    home = own_home
-    one = start(home)
+    for earlier in served:
+        earlier.stop()
+    tomorrow = str(timezone.localdate() + timedelta(days=1))
+    one = start(home, TAIZHANG_TODAY=tomorrow)
     try:
-        follow_first_start(one, home)
+        one.wait_for(200)
         with psycopg.connect(PostgresServer(home).dsn(), autocommit=True) as connection:
-            wait_until(lambda: connection.execute("SELECT 1 FROM procrastinate_workers").fetchone())
+            queued = "SELECT 1 FROM procrastinate_periodic_defers WHERE periodic_id = %s"
+            wait_until(lambda: connection.execute(queued, [tomorrow]).fetchone())
         main = psutil.Process(one.process.pid)
         processes = [main, *main.children(recursive=True)]
         for process in processes:

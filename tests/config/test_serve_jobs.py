@@ -6,13 +6,15 @@ import socket
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from contextlib import suppress
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
 from datetime import date
 from http.client import HTTPConnection
 from pathlib import Path
 
 import psutil
 import pytest
+from django.conf import settings
 from procrastinate.contrib.django.models import ProcrastinateJob
 
 from taizhang.config.data_folder import demo_mark
@@ -25,29 +27,78 @@ from tests.servers import ENOUGH, reserve_port, wait_until
 
 pytestmark = pytest.mark.slow
 WORKERS = 2
+MORE_WORKERS = 3
+DATABASE = "without_jobs"
+TOKEN = "a-token-for-this-test"
 Start = Callable[..., "subprocess.Popen[str]"]
 
 
-@pytest.fixture
-def serve(own_database: str, tmp_path: Path) -> Iterator[Start]:
-    """Starts a server on 6 August 2018, for a database of the test; static files are taken for collected."""
-    pretend_collected(tmp_path)
-    (tmp_path / "keys").symlink_to(databases.HOME / "keys")
+@dataclass(frozen=True)
+class SharedServer:
+    """A server for several tests, with the first line that it printed and the address at which it listens."""
+
+    process: "subprocess.Popen[str]"
+    home: Path
+    first_line: str
+    address: str
+
+
+@contextmanager
+def servers_of(database: str, home: Path) -> Iterator[Start]:
+    """Starts a server on 6 August 2018, for a database of the tests; static files are taken for collected."""
+    pretend_collected(home)
+    (home / "keys").symlink_to(databases.HOME / "keys")
     environment = {name: value for name, value in os.environ.items() if name != "DJANGO_SETTINGS_MODULE"}
-    environment |= {"TAIZHANG_HOME": str(tmp_path), "TAIZHANG_TODAY": "2018-08-06", "TAIZHANG_WORKERS": str(WORKERS)}
+    environment |= {"TAIZHANG_HOME": str(home), "TAIZHANG_TODAY": "2018-08-06", "TAIZHANG_WORKERS": str(WORKERS)}
+    environment.pop("TAIZHANG_POOL", None)  # Importing the WSGI application sets it.
     started = []
 
-    def start(*options: str, address: str = databases.server().dsn(SERVING_ROLE, own_database), **more: str):
+    def start(*options: str, address: str = databases.server().dsn(SERVING_ROLE, database), **more: str):
         command = [sys.executable, "-m", "taizhang.config.cli", "serve", "--empty", "--port", str(reserve_port())]
         variables = environment | {"TAIZHANG_DATABASE_URL": address} | more
         output = {"stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
         started.append(subprocess.Popen([*command, *options], env=variables, text=True, **output))
         return started[-1]
 
-    yield start
-    for process in started:
-        process.terminate()
-        process.communicate(timeout=ENOUGH)
+    try:
+        yield start
+    finally:
+        for process in started:
+            process.terminate()
+            process.communicate(timeout=ENOUGH)
+
+
+@pytest.fixture
+def serve(own_database: str, tmp_path: Path) -> Iterator[Start]:
+    with servers_of(own_database, tmp_path) as start:
+        yield start
+
+
+@pytest.fixture(scope="module")
+def shared_database(django_db_setup, django_db_blocker) -> Iterator[str]:
+    """A database with one branch, to which only May has been issued."""
+    before = settings.DATABASES["default"]["NAME"]
+    databases.create(DATABASE)
+    with django_db_blocker.unblock():
+        databases.use(DATABASE)
+        records.branch()
+        yield DATABASE
+        databases.use(before)
+    databases.drop(DATABASE)
+
+
+@pytest.fixture(scope="module")
+def without_jobs(shared_database: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[SharedServer]:
+    """A server whose database could not be reached until it had printed its first line."""
+    home = tmp_path_factory.mktemp("home")
+    sockets = home / "s"
+    address = f"host={sockets} user={SERVING_ROLE} dbname={shared_database}"
+    options = ("--no-jobs", "--host", "127.0.0.2", "--allow-http", "--workers", str(MORE_WORKERS))
+    with servers_of(shared_database, home) as start:
+        process = start(*options, address=address, TAIZHANG_METRICS_TOKEN=TOKEN, TMPDIR=str(home))
+        first_line = process.stdout.readline()
+        sockets.symlink_to(socket_folder(databases.HOME))
+        yield SharedServer(process, home, first_line, read_address(process))
 
 
 def read_address(process: "subprocess.Popen[str]") -> str:
@@ -65,13 +116,13 @@ def find_workers(process: "subprocess.Popen[str]") -> list[psutil.Process]:
     return [child for child in psutil.Process(process.pid).children() if is_running(child) and is_worker(child)]
 
 
-def wait_for_supervision(process: "subprocess.Popen[str]") -> None:
+def wait_for_supervision(process: "subprocess.Popen[str]", workers: int = WORKERS) -> None:
     """Wait until the server has started all that it wants to: it replaces a killed child only after that."""
     parent = psutil.Process(process.pid)
-    wait_until(lambda: len(parent.children()) >= WORKERS)
+    wait_until(lambda: len(parent.children()) >= workers)
     killed = parent.children()[0]
     killed.kill()
-    wait_until(lambda: killed not in (children := parent.children()) and len(children) >= WORKERS)
+    wait_until(lambda: killed not in (children := parent.children()) and len(children) >= workers)
 
 
 def is_worker(process: psutil.Process) -> bool:
@@ -119,61 +170,19 @@ def test_it_makes_up_for_missed_months_restarts_its_worker_and_takes_it_along(se
     assert not any(map(is_running, children))
 
 
-def test_its_worker_ends_when_it_is_killed(serve):
-    process = serve()
-    wait_until(ProcrastinateJob.objects.exists)
-    children = psutil.Process(process.pid).children()
-    process.kill()
-    wait_until(lambda: not any(map(is_running, children)))
-
-
-def test_without_jobs_it_issues_nothing_and_answers_at_the_address_that_it_prints(serve):
-    """127.0.0.2 is this machine too, but none of the names that are always allowed."""
-    records.branch()
-    process = serve("--no-jobs", "--host", "127.0.0.2", "--allow-http")
-    address = read_address(process)
-    assert address.startswith("127.0.0.2:")
-    assert ask(address, "/api/v1/activities") == 401
-    wait_for_supervision(process)
-    assert find_workers(process) == []
-    assert issued_months() == ["2018-M05"]
-
-
-def test_a_demo_gets_no_worker(serve, tmp_path):
+def test_a_demo_gets_no_worker_and_that_of_a_district_ends_when_the_server_is_killed(serve, tmp_path):
     demo_mark(tmp_path).write_text("2018-05-31")
     process = serve()
     assert ask(read_address(process), "/healthz") == 200
     wait_for_supervision(process)
     assert find_workers(process) == []
 
-
-def test_it_waits_for_a_database_that_is_away(serve, own_database, tmp_path):
-    sockets = tmp_path / "s"
-    process = serve("--no-jobs", address=f"host={sockets} user={SERVING_ROLE} dbname={own_database}")
-    assert "TAIZHANG_DATABASE_URL" in process.stdout.readline()
-    sockets.symlink_to(socket_folder(databases.HOME))
-    assert ask(read_address(process), "/healthz") == 200
-
-
-def test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server(serve, tmp_path):
-    token = "a-token-for-this-test"
-    process = serve("--no-jobs", "--workers", "3", TAIZHANG_METRICS_TOKEN=token, TMPDIR=str(tmp_path))
-    address = read_address(process)
-    parent = psutil.Process(process.pid)
-    wait_until(lambda: len(parent.children()) == 3)
-    assert [ask(address, "/healthz") for _request in range(5)] == [200] * 5
-    workers = parent.children()
-    wait_until(lambda: stop_all(workers))
-    connection = HTTPConnection(address, timeout=ENOUGH)
-    connection.request("GET", "/metrics", headers={"Authorization": f"Bearer {token}"})
-    metrics = connection.getresponse().read().decode()
-    connection.close()
-    assert 'taizhang_requests_total{method="GET",route="other",status="200"} 5.0' in metrics
-    assert float(re.search(r"wait_seconds_sum (\S+)", metrics)[1]) > 0
-    [folder] = tmp_path.glob("taizhang-metrics-*")
-    process.terminate()
-    assert process.wait(ENOUGH) == 0
-    assert not folder.exists()
+    demo_mark(tmp_path).unlink()
+    wait_until(ProcrastinateJob.objects.exists)
+    assert len(find_workers(process)) == 1
+    children = psutil.Process(process.pid).children()
+    process.kill()
+    wait_until(lambda: not any(map(is_running, children)))
 
 
 def test_a_stopping_server_closes_its_port_and_answers_what_it_has_accepted(serve):
@@ -188,3 +197,37 @@ def test_a_stopping_server_closes_its_port_and_answers_what_it_has_accepted(serv
         client.sendall(b"Host: localhost\r\n\r\n")
         assert client.recv(1024).startswith(b"HTTP/1.1 200")
     assert process.wait(ENOUGH) == 0
+
+
+def test_it_waits_for_a_database_that_is_away(without_jobs):
+    assert "TAIZHANG_DATABASE_URL" in without_jobs.first_line
+    assert ask(without_jobs.address, "/api/v1/activities") == 401
+
+
+def test_without_jobs_it_issues_nothing_and_answers_at_the_address_that_it_prints(without_jobs):
+    """127.0.0.2 is this machine too, but none of the names that are always allowed."""
+    assert without_jobs.address.startswith("127.0.0.2:")
+    assert ask(without_jobs.address, "/api/v1/activities") == 401
+    wait_for_supervision(without_jobs.process, MORE_WORKERS)
+    assert find_workers(without_jobs.process) == []
+    assert issued_months() == ["2018-M05"]
+
+
+def test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server(without_jobs):
+    """This test comes last, because it ends the shared server."""
+    process = without_jobs.process
+    parent = psutil.Process(process.pid)
+    wait_until(lambda: len(parent.children()) == MORE_WORKERS)
+    assert [ask(without_jobs.address, "/healthz") for _request in range(5)] == [200] * 5
+    workers = parent.children()
+    wait_until(lambda: stop_all(workers))
+    connection = HTTPConnection(without_jobs.address, timeout=ENOUGH)
+    connection.request("GET", "/metrics", headers={"Authorization": f"Bearer {TOKEN}"})
+    metrics = connection.getresponse().read().decode()
+    connection.close()
+    assert 'taizhang_requests_total{method="GET",route="other",status="200"} 5.0' in metrics
+    assert float(re.search(r"wait_seconds_sum (\S+)", metrics)[1]) > 0
+    [folder] = without_jobs.home.glob("taizhang-metrics-*")
+    process.terminate()
+    assert process.wait(ENOUGH) == 0
+    assert not folder.exists()
