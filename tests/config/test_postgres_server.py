@@ -7,7 +7,6 @@ import stat
 import subprocess
 import sys
 import tempfile
-import time
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -18,7 +17,6 @@ from taizhang.config import postgres_server
 from taizhang.config.messages import InstallationError
 from taizhang.config.postgres_binaries import find_binaries
 from taizhang.config.postgres_server import (
-    AFTERMATH,
     LONGEST_LOG,
     NOBODY,
     OWNER_ROLE,
@@ -28,10 +26,12 @@ from taizhang.config.postgres_server import (
     PostgresServer,
     socket_folder,
 )
-from tests.servers import wait_until
+from tests.servers import empty_folder, wait_until
 
 pytestmark = pytest.mark.slow
 ROOT_ONLY = pytest.mark.skipif(os.geteuid() != 0, reason="only root changes who it is")
+SHORT_WAIT = 0.2  # seconds, in place of those for which the product waits
+WATCHER_LOG = "watcher.log"
 
 
 @pytest.fixture
@@ -40,6 +40,24 @@ def home() -> Iterator[Path]:
     with tempfile.TemporaryDirectory(prefix="tz-", ignore_cleanup_errors=True) as folder:
         Path(folder).chmod(0o755)
         yield Path(folder)
+
+
+@pytest.fixture(scope="module")
+def cluster() -> Iterator[Path]:
+    """What a first start leaves behind."""
+    with empty_folder() as folder:
+        server = PostgresServer(folder, durable=False)
+        server.enter()
+        server.leave()
+        yield server.data
+
+
+@pytest.fixture
+def stopped(home: Path, cluster: Path) -> PostgresServer:
+    """A server that has run before. To copy its cluster is several times faster than to create one."""
+    server = PostgresServer(home, durable=False)
+    shutil.copytree(cluster, server.data)
+    return server
 
 
 def ask(server: PostgresServer, question: str, role: str = SERVING_ROLE) -> object:
@@ -52,12 +70,11 @@ def pid_of(server: PostgresServer) -> int:
 
 
 @pytest.fixture
-def server(home: Path) -> Iterator[PostgresServer]:
-    server = PostgresServer(home, durable=False)
-    server.enter()
-    yield server
-    server.leave()
-    server.halt()
+def server(stopped: PostgresServer) -> Iterator[PostgresServer]:
+    stopped.enter()
+    yield stopped
+    stopped.leave()
+    stopped.halt()
 
 
 def test_serves_chinese_text_to_the_role_that_serves(server: PostgresServer) -> None:
@@ -131,7 +148,7 @@ def test_starts_again_after_a_kill(server: PostgresServer) -> None:
     second.leave()
 
 
-def test_a_killed_server_that_nobody_has_buried_is_no_obstacle(home: Path) -> None:
+def test_a_killed_server_that_nobody_has_buried_is_no_obstacle(home: Path, stopped: PostgresServer) -> None:
     """As in a container whose first process does not ask after the dead."""
     code = f"""
 import os, signal, time
@@ -145,15 +162,14 @@ time.sleep(60)
 """
     with subprocess.Popen([sys.executable, "-c", code], stdout=subprocess.PIPE) as parent:
         assert parent.stdout.readline()
-        dead = pid_of(PostgresServer(home))
-        server = PostgresServer(home, durable=False)
+        dead = pid_of(stopped)
         try:
-            server.enter()
+            stopped.enter()
             assert Path(f"/proc/{dead}").exists(), "somebody has buried it"
-            assert ask(server, "SELECT 1") == 1
+            assert ask(stopped, "SELECT 1") == 1
         finally:
             parent.kill()
-            server.halt()
+            stopped.halt()
 
 
 def test_a_lock_file_that_names_another_program_is_no_obstacle(server: PostgresServer) -> None:
@@ -249,13 +265,11 @@ def readable_binaries() -> Path:
     pytest.skip("every PostgreSQL here lies in a folder that only root can open")
 
 
-def test_says_what_is_wrong_when_it_cannot_start(home: Path) -> None:
-    server = PostgresServer(home, durable=False)
-    server.enter()
-    server.leave()
-    (server.data / "postgresql.conf").write_text("shared_buffers = 'a lot'\n")
+def test_says_what_is_wrong_when_it_cannot_start(stopped: PostgresServer, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(postgres_server, "AFTERMATH", SHORT_WAIT)
+    (stopped.data / "postgresql.conf").write_text("shared_buffers = 'a lot'\n")
     with pytest.raises(CannotStart, match="shared_buffers"):
-        server.enter()
+        stopped.enter()
 
 
 @pytest.fixture
@@ -265,19 +279,15 @@ def watched(server: PostgresServer) -> Iterator[PostgresServer]:
 import time
 from pathlib import Path
 from taizhang.config import postgres_server
+postgres_server.WATCH = postgres_server.AFTERMATH = {SHORT_WAIT}
 postgres_server.keep_running(Path({str(server.home)!r}))
 time.sleep(600)
 """
-    with subprocess.Popen([sys.executable, "-c", code]) as watcher:
+    with (server.home / WATCHER_LOG).open("w") as log:
+        watcher = subprocess.Popen([sys.executable, "-c", code], stderr=log)
+    with watcher:
         yield server
         watcher.kill()
-
-
-def comes_back(server: PostgresServer, seconds: float = 30) -> bool:
-    deadline = time.monotonic() + seconds
-    while not server.answers() and time.monotonic() < deadline:
-        time.sleep(0.1)
-    return server.answers()
 
 
 @pytest.mark.parametrize("ending", [signal.SIGKILL, signal.SIGQUIT, signal.SIGINT])
@@ -285,7 +295,7 @@ def test_a_watched_server_comes_back_whatever_ended_it(watched: PostgresServer, 
     dead = pid_of(watched)
     os.kill(dead, ending)
     wait_until(lambda: not watched.answers() or pid_of(watched) != dead)
-    assert comes_back(watched)
+    wait_until(watched.answers)
     assert pid_of(watched) != dead
 
 
@@ -295,6 +305,7 @@ def test_a_watched_server_comes_back_once_what_hindered_it_is_gone(watched: Post
     right = settings.read_text()
     settings.write_text("shared_buffers = 'a lot'\n")
     os.kill(pid_of(watched), signal.SIGKILL)
-    assert not comes_back(watched, seconds=AFTERMATH + 3)
+    wait_until(lambda: b"shared_buffers" in (watched.home / WATCHER_LOG).read_bytes())  # A start has been given up.
+    assert not watched.answers()
     settings.write_text(right)
-    assert comes_back(watched)
+    wait_until(watched.answers)
