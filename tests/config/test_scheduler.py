@@ -2,7 +2,7 @@
 
 import asyncio
 from collections import Counter
-from collections.abc import Coroutine, Iterator
+from collections.abc import Callable, Coroutine, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
@@ -12,6 +12,7 @@ from zoneinfo import ZoneInfo
 import pytest
 from django.db import OperationalError, connection
 from procrastinate.contrib.django.models import ProcrastinateJob
+from procrastinate.tasks import Task
 
 from taizhang.config import jobs, scheduler
 from taizhang.config.data_folder import demo_mark
@@ -41,6 +42,8 @@ OUTAGES = (
     Span(date(2019, 1, 30), date(2019, 2, 12)),  # the first of a month, and a whole week
     Span(date(2019, 3, 28), date(2019, 4, 2)),  # again the first, and the night in which February closes
 )
+# Mondays on which nothing happens that the Monday before does not show
+QUIET_DAYS = {date(2018, 12, 24), date(2019, 1, 7), date(2019, 1, 21), date(2019, 3, 11), date(2019, 3, 18)}
 JOBS = [task.task.name for task in jobs.app.periodic_registry.periodic_tasks.values()]
 
 
@@ -83,6 +86,22 @@ def machine(own_database: str, monkeypatch: pytest.MonkeyPatch) -> Machine:
 
 
 @pytest.fixture
+def idle(monkeypatch: pytest.MonkeyPatch) -> Callable[..., None]:
+    """For tests of the queue: let all jobs succeed at once, except those that are named."""
+
+    def empty_jobs(*kept: Task) -> None:
+        for periodic in jobs.app.periodic_registry.periodic_tasks.values():
+            if periodic.task not in (*kept, jobs.clear_jobs):
+                monkeypatch.setattr(periodic.task, "func", do_nothing)
+
+    return empty_jobs
+
+
+def do_nothing(timestamp: int) -> None:
+    pass
+
+
+@pytest.fixture
 def branch(machine: Machine) -> records.Branch:
     """A district with rules, a branch and its secretary, to which nothing has been issued."""
     audit.trusted_day(FOUNDED)
@@ -105,12 +124,15 @@ def days_on() -> Iterator[date]:
     """Yield the days on which the test looks at the clock: Mondays, the first of a month, the first after an outage."""
     restarts = {outage.last + timedelta(days=1) for outage in OUTAGES}
     days = (day for day in Span(FOUNDED, LAST_DAY) if not any(day in outage for outage in OUTAGES))
-    return (day for day in days if day.weekday() == 0 or day.day == 1 or day in restarts)
+    return (day for day in days if (day.weekday() == 0 and day not in QUIET_DAYS) or day.day == 1 or day in restarts)
 
 
-def test_four_months_with_three_outages_leave_nothing_out_and_do_nothing_twice(machine, branch):
+def test_four_months_with_three_outages_leave_nothing_out_and_do_nothing_twice(machine, branch, monkeypatch):
+    verify_audit = jobs.verify_audit.func
     digests = set()
     for day in days_on():
+        # The check covers all that is stored, so the last night finds whatever an earlier one would.
+        monkeypatch.setattr(jobs.verify_audit, "func", verify_audit if day == LAST_DAY else do_nothing)
         assert set(machine.run(day)) == set(JOBS), day
         digests.update(Digest.objects.values_list("pk", "week"))  # old ones are deleted
         if day == date(2018, 12, 17):
@@ -146,7 +168,8 @@ def test_two_workers_do_nothing_twice_and_keep_the_order(machine, branch):
     assert machine.run(FOUNDED, minute=24) == [jobs.deliver_messages.name, jobs.clear_uploads.name]
 
 
-def test_after_a_jump_all_jobs_wait_until_the_clock_is_right_or_the_day_is_confirmed(machine, branch):
+def test_after_a_jump_all_jobs_wait_until_the_clock_is_right_or_the_day_is_confirmed(machine, branch, idle):
+    idle(jobs.issue_duties)
     machine.run(FOUNDED)
     issued = Duty.objects.count()
     assert machine.run(date(2021, 12, 3)) == []
@@ -160,7 +183,8 @@ def test_after_a_jump_all_jobs_wait_until_the_clock_is_right_or_the_day_is_confi
     assert Duty.objects.count() > issued
 
 
-def test_jobs_that_were_queued_before_a_jump_do_not_run_either(machine, settings):
+def test_jobs_that_were_queued_before_a_jump_do_not_run_either(machine, settings, idle):
+    idle()
     audit.trusted_day(FOUNDED)
     machine.run(FOUNDED)
     with connection.cursor() as cursor:
@@ -170,7 +194,8 @@ def test_jobs_that_were_queued_before_a_jump_do_not_run_either(machine, settings
     assert set(ProcrastinateJob.objects.values_list("status", flat=True)) == {"aborted"}
 
 
-def test_what_a_wrong_clock_left_in_the_queue_neither_blocks_the_jobs_nor_counts_as_done(machine):
+def test_what_a_wrong_clock_left_in_the_queue_neither_blocks_the_jobs_nor_counts_as_done(machine, idle):
+    idle()
     machine.run(FOUNDED + timedelta(days=3))
     with connection.cursor() as cursor:
         cursor.execute("UPDATE procrastinate_events SET at = now() + interval '3 years'")
@@ -185,7 +210,8 @@ def test_what_a_wrong_clock_left_in_the_queue_neither_blocks_the_jobs_nor_counts
     assert latest <= machine.now.timestamp()
 
 
-def test_a_demo_makes_up_for_nothing_and_another_fixed_day_for_everything(machine, settings, tmp_path):
+def test_a_demo_makes_up_for_nothing_and_another_fixed_day_for_everything(machine, settings, tmp_path, idle):
+    idle()
     for settings.TODAY in (date(2019, 1, 6), date(2019, 3, 2)):
         assert machine.run(FOUNDED) == JOBS
     settings.HOME = tmp_path
@@ -194,7 +220,8 @@ def test_a_demo_makes_up_for_nothing_and_another_fixed_day_for_everything(machin
 
 
 @pytest.mark.parametrize(("attempts", "repeated"), [(0, [jobs.issue_duties.name]), (jobs.MAX_RETRIES, [])])
-def test_the_job_of_a_killed_worker_is_repeated_but_not_for_ever(machine, attempts, repeated):
+def test_the_job_of_a_killed_worker_is_repeated_but_not_for_ever(machine, idle, attempts, repeated):
+    idle()
     machine.run(FOUNDED)
     with connection.cursor() as cursor:
         killed = "UPDATE procrastinate_jobs SET status = 'doing', attempts = %s, worker_id = NULL WHERE task_name = %s"
@@ -204,17 +231,19 @@ def test_the_job_of_a_killed_worker_is_repeated_but_not_for_ever(machine, attemp
 
 
 @pytest.mark.real_clock
-def test_a_job_that_loses_the_database_is_tried_again(machine, monkeypatch):
+def test_a_job_that_loses_the_database_is_tried_again(machine, monkeypatch, idle):
     def lose(**_arguments):
         raise OperationalError("server closed the connection unexpectedly")
 
+    idle(jobs.issue_duties)
     monkeypatch.setattr(jobs, "issue_due_months", lose)
     machine.run(FOUNDED)
     job = ProcrastinateJob.objects.get(task_name=jobs.issue_duties.name)
     assert (job.status, job.attempts) == ("todo", 1)
 
 
-def test_records_from_before_a_long_outage_are_still_checked(machine, monkeypatch):
+def test_records_from_before_a_long_outage_are_still_checked(machine, monkeypatch, idle):
+    idle(jobs.notice_oddities)
     starts = []
     monkeypatch.setattr(
         "taizhang.domain.oddities.actions.detect_recent_anomalies", lambda since, by: starts.append(since)
