@@ -11,6 +11,7 @@ import yaml
 from tests.authorization import cheap_requests
 from tests.authorization.routes import enter
 from tests.authorization.world import world
+from tests.harness.page_cache import real_cache
 from tests.releases.export_headings import Collector, find_writing_functions
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -38,7 +39,8 @@ def test_every_export_has_the_promised_sheets_and_headings(settings, caplog, mon
     collector = Collector(world())
     cheap_requests.enable(settings, caplog, monkeypatch)
     collector.watch(monkeypatch)
-    collector.collect_all()
+    with real_cache(settings):
+        collector.collect_all()
 
     promised = format_list(yaml.safe_load(PROMISED.read_text("utf-8")))
     current = format_list(collector.headings)

@@ -24,8 +24,10 @@ from taizhang.config.postgres_server import OWNER_ROLE, SERVING_ROLE
 from taizhang.core.comparisons import find_discrepancies
 from taizhang.domain.access.models import Account
 from tests import databases
+from tests.harness.page_cache import clear_caches
 from tests.releases import reading
 from tests.releases.servers import create_empty_database
+from tests.settings import REAL_CACHES
 
 RELEASES = (
     "904d05f",
@@ -82,8 +84,9 @@ def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> I
     before = settings.DATABASES["default"]["NAME"]
     with (
         django_db_blocker.unblock(),
-        override_settings(**keys, MEDIA_ROOT=home / "files", TODAY=DAY),
+        override_settings(**keys, MEDIA_ROOT=home / "files", TODAY=DAY, CACHES={**settings.CACHES, **REAL_CACHES}),
     ):
+        clear_caches()
         databases.use(name)
         yield District(corrected(kept), reading.rows())
         databases.use(before)
