@@ -18,6 +18,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.web.notices import problems
 from tests.factories import duties
 from tests.people import assemble
+from tests.snapshots import built_once
 from tests.web.district import MOMENT, actor, browser_of, district, gathering
 from tests.web.test_cached_counts import caching  # noqa: F401
 
@@ -60,10 +61,15 @@ def read_digests(account=None, due=None) -> dict:
 
 @pytest.fixture
 def late(cast, settings):
-    """Three records that the street has let wait, and a fourth that is late only since today."""
+    settings.TODAY = LAST_DAY.date()
+    return let_records_wait(cast)
+
+
+@built_once
+def let_records_wait(cast):
+    """Return three records that the street has let wait; a fourth is late only since the last day of May."""
     Organization.objects.filter(pk=cast.street.pk).update(contact_phone="0371-1234567", contact_name="周建国")
     records = [gathering(cast, "L14", held_on=date(2018, 5, day), title=f"第{day}次") for day in (1, 2, 3)]
-    settings.TODAY = LAST_DAY.date()
     gathering(cast, "L14", at=MOMENT.replace(day=23))
     return records
 
@@ -153,9 +159,9 @@ def test_cached_concerns_are_part_of_the_page_until_something_changes(own_databa
     assert UNRECORDED not in office.get("/").text
 
 
-@pytest.mark.parametrize(
-    ("address", "heading"),
-    [
+def test_the_sentence_above_a_table_is_about_its_rows(signed_in, late):
+    leader = signed_in("leader")
+    for address, heading in (
         ("/indicators/?i=duties.rate&period=2018-M04&by=children", UNRECORDED),
         ("/indicators/?i=duties.rate&period=2018-M04&on=2018-04-20", ""),  # The month was running.
         ("/indicators/?i=duties.rate&period=2018-04-01..2018-05-10", ""),
@@ -168,10 +174,8 @@ def test_cached_concerns_are_part_of_the_page_until_something_changes(own_databa
         ("/ledger/?month=4", UNRECORDED),
         ("/ledger/?institution=all&organization=410103010", UNRECORDED),
         ("/ledger/?institution=L05", ""),
-    ],
-)
-def test_the_sentence_above_a_table_is_about_its_rows(signed_in, late, address, heading):
-    assert read_sentence(signed_in("leader"), address).partition("。")[0] == heading
+    ):
+        assert read_sentence(leader, address).partition("。")[0] == heading, address
 
 
 def test_a_printout_has_no_sentence(signed_in):

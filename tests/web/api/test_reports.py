@@ -3,7 +3,8 @@
 import pytest
 
 from taizhang.domain.reports.models import Report
-from tests.web.api.programs import new, problem
+from tests.snapshots import built_once
+from tests.web.api.programs import new, problem, program_of
 from tests.web.api.reported import ITEM
 
 pytestmark = pytest.mark.slow
@@ -11,9 +12,11 @@ APRIL = {"kind": "monthly-report", "organization": "410103010", "period": "2018-
 
 
 @pytest.fixture
-def draft(program) -> str:
+@built_once
+def draft(cast) -> str:
     """The address of what the street's officer has drafted."""
-    return f"reports/{program('street_officer').post('reports', {'id': new(), **APRIL}).json()['id']}"
+    officer = program_of(cast.reloaded("street_officer"))
+    return f"reports/{officer.post('reports', {'id': new(), **APRIL}).json()['id']}"
 
 
 @pytest.fixture(autouse=True)

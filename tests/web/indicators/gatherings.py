@@ -6,10 +6,12 @@ import pytest
 
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
+from tests.snapshots import built_once
 from tests.web.district import actor, gathering
 
 
 @pytest.fixture
+@built_once
 def life(cast):
     """In May, the first branch held two gatherings, of which one is approved, and the second one. April has one."""
     met = gathering(cast, "L05", "L04", decisions=(DecisionEntry(text="修路灯"),))

@@ -20,14 +20,15 @@ from taizhang.domain.orgs.models.import_run import ImportState
 from tests.domain.orgs.imports.offering import BORN, divisions, member, sheet, workbook
 from tests.factories.orgs import SEED, id_number
 from tests.first_year.pages import open_page
+from tests.people import assemble
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 
 
 @pytest.fixture
-def cast(db, settings):
-    from tests.people import assemble
-
+@built_once
+def cast(db):
     return assemble()
 
 
@@ -202,7 +203,6 @@ def test_progress_is_a_bar_while_it_lasts(committed, enter):
 
 
 def test_a_connection_that_breaks_in_mid_upload_leaves_nothing(live, files):
-    from tests.people import assemble
     from tests.web.cast import browser_of
 
     client = browser_of(assemble().street_officer)
