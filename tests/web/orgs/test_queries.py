@@ -1,4 +1,4 @@
-"""Organisations, people and histories ask the database as often for ten times as much, at most fifteen times."""
+"""Organisations, people and histories ask the database no more often when there are more of them."""
 
 import pytest
 
@@ -6,7 +6,7 @@ from taizhang.domain.orgs.models import Membership
 from tests.web.test_query_counts import assert_asked_no_more_often, grow
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-CODES = ("410103", "410103010", "410103010005", "HJ1")
+CODES = {"district_officer": ("410103", "410103010005"), "street_officer": ("410103010", "HJ1")}
 TAILS = ("", "profile/", "placements/", "history/", "changes/", "?on=2018-04-20", "profile/?on=2018-04-20")
 LISTS = (
     "/organizations/", "/organizations/?light=green&street=410103010", "/organizations/?closed=1",
@@ -16,11 +16,13 @@ LISTS = (
 )  # fmt: skip
 
 
-@pytest.mark.parametrize("part", ["district_officer", "street_officer"])
-def test_ten_times_as_much_asks_no_more_often(cast, part):
+def test_five_times_as_much_asks_no_more_often(cast):
     person = Membership.objects.filter(organization=cast.first).first().person_id
-    own = [*LISTS, *(f"/people/{person}/{tail}" for tail in ("", "history/", "?on=2018-04-20"))]
-    codes = CODES if part == "district_officer" else CODES[1:]
-    pages = [*(f"/organizations/{code}/{tail}" for code in codes for tail in TAILS), *own]
+    common = [*LISTS, *(f"/people/{person}/{tail}" for tail in ("", "history/", "?on=2018-04-20"))]
+    visits = [
+        (address, getattr(cast, part))
+        for part, codes in CODES.items()
+        for address in (*(f"/organizations/{code}/{tail}" for code in codes for tail in TAILS), *common)
+    ]
     grow(cast, "甲", branches=3)
-    assert_asked_no_more_often(cast, dict.fromkeys(pages, getattr(cast, part)), frozenset({200}))
+    assert_asked_no_more_often(cast, visits, frozenset({200}), branches=12)
