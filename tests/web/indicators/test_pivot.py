@@ -3,10 +3,18 @@
 import json
 import re
 from html import unescape
+from random import Random
+from urllib.parse import parse_qsl, urlsplit
 
 import pytest
+from django.test import RequestFactory
 
+from taizhang.core.cache import request_cache
 from taizhang.domain.indicators.supplied import EMPTY, TABLES
+from taizhang.web.indicators.headings import list_heading_rows
+from taizhang.web.indicators.lookups import Inquiry
+from taizhang.web.indicators.views import VIEW
+from taizhang.web.ui.pages import Gate, prepare_request
 from tests.web.indicators.gatherings import life as life
 from tests.web.indicators.reading import add_up_rows, open_page, read_sheet, read_table
 from tests.web.indicators.test_page import find_link
@@ -138,11 +146,33 @@ def test_rows_and_columns_can_be_exchanged(life, signed_in):
     assert read_texts(client, exchanged)["2018-M05"] == ["2", "1", "3"]
 
 
-@pytest.mark.parametrize("table", sorted(TABLES.keys() - {EMPTY}))
-def test_every_choice_of_the_controls_leads_to_numbers(life, signed_in, table):
-    client = signed_in("street_officer")
+def list_choices(client, table):
     controls = client.get(f"/indicators/?table={table}").text.partition('class="tz-query"')[2].partition("</nav>")[0]
     choices = {unescape(url) for url in re.findall(r'<a class="tz-chip" href="([^"]+)"', controls)}
-    assert len(choices) > 15
-    for address in sorted(choices):
-        assert read_table(client, address)["*"], address
+    assert len(choices) > 15, table
+    return choices
+
+
+def calculate_totals(account, address):
+    """Calculate and lay out the table of an address without its page, and return the numbers of its total."""
+    request = RequestFactory().get(address)
+    request.user = account
+    with request_cache():
+        grid = Inquiry(prepare_request(request, Gate(VIEW))).calculate_grid()
+        assert list_heading_rows(grid, grid.page_columns), address
+        totals, *_rows = [grid.list_cells(row) for row in grid.rows]
+    return [cell.number for cell in totals if cell.number]
+
+
+def test_every_choice_of_the_controls_leads_to_numbers(life, signed_in):
+    """Each value of a parameter is shown on one page; its combinations with the other tables are only calculated."""
+    client = signed_in("street_officer")
+    choices = sorted({address for table in TABLES.keys() - {EMPTY} for address in list_choices(client, table)})
+    shown = set()
+    for address in Random(0).sample(choices, len(choices)):  # The pages are thus spread over all tables.
+        parameters = set(parse_qsl(urlsplit(address).query))
+        if parameters <= shown:
+            assert calculate_totals(life.street_officer, address), address
+        else:
+            assert read_table(client, address)["*"], address
+        shown |= parameters
