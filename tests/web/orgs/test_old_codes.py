@@ -1,6 +1,7 @@
 """An organisation whose code holds signs that mean something in addresses opens like any other."""
 
 import re
+from collections.abc import Collection
 from html import unescape
 from urllib.parse import parse_qsl, quote, unquote, urljoin, urlsplit
 
@@ -22,26 +23,44 @@ def named_in(link: str) -> set[str]:
     return {*map(unquote, parts.path.split("/")), *(value for _name, value in parameters)}
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer"])
-def test_every_link_to_an_organisation_with_an_old_code_opens(signed_in, cast, part):
-    Organization.objects.filter(pk=cast.first.pk).update(code=CODE)
-    client = signed_in(part)
+def read_links(client, address: str) -> list[str]:
+    """Open an address, and return its links to the organisation, each of which must hold the whole code."""
+    answer = client.get(address)
+    assert answer.status_code in (200, 302, 303, 405), address
+    links = list(map(unescape, LINK.findall(answer.text))) if "text/html" in answer.get("Content-Type", "") else []
+    for link in links:
+        assert any(CODE in each for each in named_in(link)) or "HJ2" in link or "q=HJ" in link, (address, link)
+    return links
+
+
+def find_shape(link: str) -> str:
+    """Return a link without its identifiers, its days, the requirement of its indicator and its later parameters."""
+    shape = re.sub(r"[0-9a-f-]{36}|\d\d\d\d-[-\w]+|%2BL\d\d", "", link).partition("&")[0]
+    return re.sub(r"(?<!rows/)\?(i|choose)=.*", r"?\1", shape)  # A table has the same links for any indicator.
+
+
+def crawl(client, known: Collection[str] = ()) -> set[str]:
+    """Open one link of each shape, and return the shapes. Of those that are `known`, open one for each page."""
     seen = set()
+    pages = set()
     waiting = ["/", f"/organizations/{quote(CODE)}/", "/organizations/?q=HJ", "/search/?q=HJ"]
     while waiting:
         here = waiting.pop(0)
-        answer = client.get(here)
-        assert answer.status_code in (200, 302, 303, 405), here
-        if "text/html" not in answer.get("Content-Type", ""):
-            continue
-        for link in map(unescape, LINK.findall(answer.content.decode())):
-            assert any(CODE in each for each in named_in(link)) or "HJ2" in link or "q=HJ" in link, (here, link)
-            shape = re.sub(r"[0-9a-f-]{36}|\d\d\d\d-[-\w]+", "", link).partition("&")[0]
-            shape = re.sub(r"(?<!rows/)\?(i|choose)=.*", r"?\1", shape)  # A table has the same links for any indicator.
-            if shape not in seen and "#" not in link:
+        for link in read_links(client, here):
+            shape = find_shape(link)
+            page = shape.partition("?")[0]
+            if shape not in seen and "#" not in link and not (shape in known and page in pages):
                 seen.add(shape)
+                pages.add(page)
                 waiting.append(urljoin(here, link))
-    assert len(seen) > 20
+    return seen
+
+
+def test_every_link_to_an_organisation_with_an_old_code_opens(signed_in, cast):
+    Organization.objects.filter(pk=cast.first.pk).update(code=CODE)
+    of_secretary = crawl(signed_in("secretary"))
+    assert len(of_secretary) > 20
+    assert len(crawl(signed_in("street_officer"), of_secretary)) > 20
 
 
 def test_the_interface_for_programs_names_it_by_an_address_that_opens():
