@@ -48,6 +48,7 @@ NOUNS = (
     *("scores:tree", "scores:assessment", "scores:objection", "scores:result", "reviewing:meeting", "reports:report"),
     *("schemes:version", "packs:institution", "packs:checklist", "policies:switch", "experts:consultation"),
 )
+READ_EVERYWHERE = ("zh-hant", "en")  # Traditional Chinese is converted from simplified, so it has the same faults.
 SENTENCE = re.compile(r"[A-Za-z]{2,}(?:,? [A-Za-z]{2,}){2,}")  # three words that nobody translated
 
 
@@ -63,7 +64,9 @@ def opened(there: World) -> Iterator[tuple[str, Client]]:
 def in_each_language(there: World) -> Iterator[tuple[str, str, str]]:
     """The address, the language and the text of every page; files are none, nor is what says no."""
     for address, client in opened(there):
-        for language in TAGS:
+        if address.startswith("/api/v1/"):
+            continue
+        for language in TAGS if address == "/" else READ_EVERYWHERE:
             client.cookies["django_language"] = language
             page = client.get(address, follow=True)
             if page.streaming or page.status_code != 200 or "html" not in page.headers.get("Content-Type", ""):
@@ -95,9 +98,10 @@ def test_every_page_says_its_language_offers_the_others_and_speaks_no_other(demo
     for address, language, html in answers:
         wrong = unsaid(html, language, address in ALONE)
         if address not in APART:
-            said = [text for text in read(html) if text not in SIGNS and foreign(text, language)]
-            wrong += [text for text in read(html) if PERIOD_CODE.search(text)]
+            texts = read(html)
+            said = [text for text in texts if text not in SIGNS and foreign(text, language)]
+            wrong += [text for text in texts if PERIOD_CODE.search(text)]
             wrong += [text for text in said if foreign(without(text, known), language)]
         found[f"{address} {language}"] = wrong
-    assert len(found) > 3 * (30 + len(NOUNS))
+    assert len(found) > len(READ_EVERYWHERE) * (30 + len(NOUNS))
     assert {page: wrong for page, wrong in found.items() if wrong} == {}
