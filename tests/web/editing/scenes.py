@@ -32,7 +32,7 @@ REASON = {"because": "核对档案"}
 
 @dataclass(frozen=True)
 class Scene:
-    """`name` is an input with three other values for it; `other` is what the second editor types elsewhere."""
+    """`name` is an input with two or more other values; `other` is what the second editor types elsewhere."""
 
     account: Account
     page: str

@@ -37,8 +37,9 @@ def test_nothing_is_undone_unseen(route, town):
     if scene.merges:
         play.tick_one_each()
         return
-    play.change_one_field_each()
-    play.change_the_same_field()
+    late = play.open()
+    saved = play.change_one_field_each()
+    play.change_the_same_field(late, saved)
 
 
 class Play:
@@ -62,24 +63,24 @@ class Play:
             assert self.save(tab, {name: [*tab.values.get(name, ()), value]}) in SAVED
         assert set(self.scene.values) <= set(self.open().values[name])
 
-    def change_one_field_each(self) -> None:
+    def change_one_field_each(self) -> dict:
         first = self.open()
-        second = self.open()
-        mine = {self.scene.name: self.scene.values[0]}
-        assert self.save(first, mine) in SAVED, first.page.xpath("//*[@role='alert']//text()")
-        if self.scene.other:
-            assert self.save(second, self.scene.other) in SAVED, second.page.xpath("//*[@role='alert']//text()")
-        expected = mine | self.scene.other
-        after = self.open()
-        assert {name: after[name] for name in expected} == expected
+        theirs = {self.scene.name: self.scene.values[0]}
+        changes = [(first, theirs), *([(self.open(), self.scene.other)] if self.scene.other else [])]
+        for tab, change in changes:
+            assert self.save(tab, change) in SAVED, tab.page.xpath("//*[@role='alert']//text()")
+        return theirs | self.scene.other
 
-    def change_the_same_field(self) -> None:
+    def change_the_same_field(self, late: Tab, saved: dict) -> None:
+        """Change a field on a page that was opened before the others were saved."""
         name = self.scene.name
-        _before, theirs, mine = self.scene.values
-        first = self.open()
-        second = self.open()
-        assert self.save(first, {name: theirs}) in SAVED
-        assert self.save(second, {name: mine}) == 422
-        assert (len(second.conflicts), second[name], self.open()[name]) == (1, mine, theirs)
-        assert self.save(second, {}) in SAVED
-        assert self.open()[name] == mine
+        mine = self.scene.values[-1]
+        assert self.save(late, {name: mine}) == 422
+        assert (len(late.conflicts), late[name]) == (1, mine)
+        self.assert_shown(saved)
+        assert self.save(late, {}) in SAVED
+        self.assert_shown(saved | {name: mine})
+
+    def assert_shown(self, expected: dict) -> None:
+        tab = self.open()
+        assert {name: tab[name] for name in expected} == expected
