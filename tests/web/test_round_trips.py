@@ -48,11 +48,20 @@ def test_no_exported_list_is_misread(settings, caplog, monkeypatch, tmp_path):
     for name, file in export_all(there, clients, tmp_path):
         origin = read_origin(file)
         lists += origin is not None
-        may_be_questions = origin is None or name == "exams:bank"  # and all are new to another bank
-        kinds = [kind for kind in IMPORT_KINDS if kind != "questions" or not may_be_questions]
+        kinds = choose_kinds(name, origin, lists)
         wrong += [f"{name}, {kind}: {fault}" for kind in kinds if (fault := misread(file, kind, origin))]
     assert not wrong, "\n".join(wrong)
     assert lists > 50
+
+
+def choose_kinds(name: str, origin: Origin | None, turn: int) -> list[str]:
+    """Choose the imports that get a file. One check refuses a list that no kind takes back, so they take turns."""
+    may_be_questions = origin is None or name == "exams:bank"  # and all are new to another bank
+    kinds = [kind for kind in IMPORT_KINDS if kind != "questions" or not may_be_questions]
+    if origin is None or origin.taken_by:
+        return kinds
+    refusing = [kind for kind in kinds if not IMPORT_KINDS[kind].takes_any_export]
+    return [refusing[turn % len(refusing)], *(kind for kind in kinds if kind not in refusing)]
 
 
 def export_all(there: World, clients: dict[str, Client], folder: Path) -> Iterator[tuple[str, Path]]:
