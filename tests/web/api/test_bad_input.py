@@ -35,30 +35,25 @@ BROKEN = {
 }
 
 
-@pytest.mark.parametrize("kind", BROKEN)
-def test_what_cannot_be_read_is_answered_in_a_sentence(program, kind):
-    status, _code = problem(program("recorder").post("activities", BROKEN[kind]))
-    assert status in {400, 415, 422}  # what is empty has no form either
+def test_what_cannot_be_read_is_answered_in_a_sentence(program):
+    recorder = program("recorder")
+    for kind, body in BROKEN.items():
+        status, _code = problem(recorder.post("activities", body))
+        assert status in {400, 415, 422}, kind  # what is empty has no form either
 
 
 SIGNS = ["\0", "\ud800", "\u202e", "\u200b", "\u2066", "\ufeff", "\x07", "\x7f"]
 
 
-@pytest.mark.parametrize("sign", SIGNS)
-@pytest.mark.parametrize("field", ["title", "minutes", "organization"])
-def test_signs_that_hide_or_control_are_refused_with_their_field(program, sign, field):
-    body = raw(json.dumps({"id": new(), **BODY, field: f"学习{sign}党章"}))
-    answer = program("recorder").post("activities", body)
-    assert problem(answer) == (422, "api.shape")
-    assert [(each["field"], each["code"]) for each in answer.json()["errors"]] == [(f"body.{field}", "text_sign")]
-
-
-@pytest.mark.parametrize("sign", SIGNS)
-def test_such_signs_are_refused_in_the_name_of_a_guest_too(program, sign):
-    body = raw(json.dumps({"id": new(), **BODY, "guest_names": ["李老师", f"张{sign}党校"]}))
-    answer = program("recorder").post("activities", body)
-    assert problem(answer) == (422, "api.shape")
-    assert [(each["field"], each["code"]) for each in answer.json()["errors"]] == [("body.guest_names.1", "text_sign")]
+@pytest.mark.parametrize("field", ["title", "minutes", "organization", "guest_names.1"])
+def test_signs_that_hide_or_control_are_refused_with_their_field(program, field):
+    recorder = program("recorder")
+    for sign in SIGNS:
+        text = f"学习{sign}党章"
+        changed = {"guest_names": ["李老师", text]} if field == "guest_names.1" else {field: text}
+        answer = recorder.post("activities", raw(json.dumps({"id": new(), **BODY, **changed})))
+        assert problem(answer) == (422, "api.shape"), ascii(sign)
+        assert [(each["field"], each["code"]) for each in answer.json()["errors"]] == [(f"body.{field}", "text_sign")]
 
 
 @pytest.mark.parametrize("title", ["👨‍👩‍👧 学习", "𠮷田喆堃昇玥赟", "=1+1", "<b>粗</b>", "‘’“”", "ي学习"])
@@ -125,21 +120,20 @@ def test_another_method_is_told_which_are_answered(program):
     assert program("recorder").client.head("/api/v1/me", headers=program("recorder").headers).status_code == 200
 
 
-@pytest.mark.parametrize("where", ["", "nothing", "duties/", "duties/1", "organizations/HJ1/secrets", "people/x"])
-def test_what_is_not_there_is_said_to_be_not_there(program, where):
-    assert problem(program("recorder").get(where))[0] == 404
+def test_what_is_not_there_is_said_to_be_not_there(program):
+    recorder = program("recorder")
+    for where in ("", "nothing", "duties/", "duties/1", "organizations/HJ1/secrets", "people/x"):
+        assert problem(recorder.get(where))[0] == 404, where
 
 
-@pytest.mark.parametrize(
-    "query",
-    [
+def test_an_address_that_asks_something_else_is_refused(program):
+    recorder = program("recorder")
+    for query in (
         *("colour=red", "limit=0", "limit=201", "limit=ten", "limit=5&limit=6", "kind=castle", "closed=perhaps"),
         *("after=!!!", "after=WzFd", "after=W10", "after=WyJcdTAwMDAiLCAiXHVkODAwIl0", "before=bnVsbA", "on=tomorrow"),
         *("on=9999-12-31", "on=0001-01-01", "on=2018-W20-3", "q=%00", f"q={'长' * 201}", "sort=name", "columns=name"),
-    ],
-)
-def test_an_address_that_asks_something_else_is_refused(program, query):
-    assert problem(program("recorder").get(f"organizations?{query}"))[0] == 422
+    ):
+        assert problem(recorder.get(f"organizations?{query}"))[0] == 422, query
 
 
 @pytest.mark.parametrize("where", ["points/entries?year=9999", "points/entries?year=1", "measures?period=9999-W53"])

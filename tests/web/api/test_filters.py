@@ -1,6 +1,8 @@
 """Every filter that the description offers does something: what is asked reaches the database, or is refused."""
 
 import re
+from functools import cache
+from typing import Any
 
 import pytest
 from django.db import connection
@@ -12,7 +14,7 @@ from tests.snapshots import once_built
 from tests.web.api.everything import TODAY, Everything, everything
 from tests.web.api.programs import Program, new
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("everything")]  # One process builds it, once.
 LISTS = [call for call in ENDPOINTS if call.reads and (call.asks is not None or call.more)]
 THEN = "2018-05-02"
 # All duties of this month are due by today, its last day, so the limit shows only in a longer period.
@@ -44,39 +46,40 @@ def there(db, settings, tmp_path) -> Everything:
     return once_built("everything", everything)
 
 
-@pytest.mark.parametrize("call", LISTS, ids=lambda call: call.name)
-def test_every_filter_that_is_offered_is_heard(there, call):
-    program, where, given = prepare(there, call)
-    offered = {name: schema for name, schema in list_parameters(call).items() if name not in {*PARTS, "on"}}
-    assert [name for name, schema in offered.items() if not heard(program, where, given, name, sample(schema))] == []
-
-
-def test_an_empty_filter_is_no_filter(there):
+def test_every_filter_that_is_offered_is_heard_and_an_empty_one_is_no_filter(there):
     for call in LISTS:
-        program, where, given = prepare(there, call)
+        program, where, given, plain = prepare(there, call)
         empty = dict.fromkeys(list_parameters(call), "")
-        answer = program.get(address(where, empty | given))
-        assert answer.json() == program.get(address(where, given)).json(), call.name
+        assert program.get(address(where, empty | given)).json() == plain.json(), call.name
+        offered = {name: schema for name, schema in list_parameters(call).items() if name not in {*PARTS, "on"}}
+        assert list_unheard(program, where, given, offered) == [], call.name
 
 
-def prepare(there: Everything, call) -> tuple[Program, str, dict]:
-    """A program that may read a list, the address of the list, and what must be asked along."""
+def prepare(there: Everything, call) -> tuple[Program, str, dict, Any]:
+    """A program that may read a list, the address of the list, what must be asked along, and the answer to that."""
     known = there.where.get(call.name) or there.where.get(call.path.partition("/")[0], {})
     where = re.sub(r"{\w+:", "{", call.path).format(**known)
     given = there.asked.get(call.name, {})
-    programs = (Program(key) for key in there.keys.values())
-    return next(one for one in programs if one.get(address(where, given)).status_code == 200), where, given
+    answers = ((one, one.get(address(where, given))) for one in map(Program, there.keys.values()))
+    return next((one, where, given, answer) for one, answer in answers if answer.status_code == 200)
 
 
-def heard(program: Program, where: str, given: dict, name: str, value: str) -> bool:
-    """Whether a filter changes what the database is asked or what is answered."""
-    given = given | ASKED_WITH.get((where, name), {})
-    with CaptureQueriesContext(connection) as without:
-        before = program.get(address(where, {key: each for key, each in given.items() if key != name}))
-    with CaptureQueriesContext(connection) as asked:
-        answer = program.get(address(where, {**given, name: value}))
-    said = {query["sql"] for query in without.captured_queries}
-    return answer.content != before.content or any(query["sql"] not in said for query in asked.captured_queries)
+def list_unheard(program: Program, where: str, given: dict, offered: dict) -> list[str]:
+    """List the filters that change neither what the database is asked nor what is answered."""
+
+    @cache
+    def ask(url: str) -> tuple[bytes, set[str]]:
+        with CaptureQueriesContext(connection) as queries:
+            answer = program.get(url)
+        return answer.content, {query["sql"] for query in queries.captured_queries}
+
+    def is_heard(name: str) -> bool:
+        asked = given | ASKED_WITH.get((where, name), {})
+        before, earlier_queries = ask(address(where, {key: each for key, each in asked.items() if key != name}))
+        after, queries = ask(address(where, {**asked, name: sample(offered[name])}))
+        return after != before or not queries <= earlier_queries
+
+    return [name for name in offered if not is_heard(name)]
 
 
 def address(where: str, asked: dict) -> str:

@@ -22,7 +22,7 @@ from tests.snapshots import once_built
 from tests.web.api.everything import BECAUSE, LISTED, TODAY, Everything, everything
 from tests.web.api.programs import OF_BRANCHES, Program, new
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("everything")]  # One process builds it, once.
 NAMES = (
     *("not_a_server_error", "status_code_conformance", "content_type_conformance", "response_headers_conformance"),
     *("response_schema_conformance", "negative_data_rejection", "unsupported_method"),
@@ -65,9 +65,8 @@ def calls(room: str) -> list[Endpoint]:
     return [call for call in ENDPOINTS if call.path.partition("/")[0] == room]
 
 
-@pytest.mark.parametrize("room", ROOMS)
-def test_every_call_is_answered_as_described_about_something_that_is_there(room, there):
-    for call in calls(room):
+def test_every_call_is_answered_as_described_about_something_that_is_there(there):
+    for call in ENDPOINTS:
         with transaction.atomic():
             answer = _well(call, there)
             transaction.set_rollback(True)

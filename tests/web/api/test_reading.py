@@ -37,16 +37,16 @@ def held(cast):
     return activity
 
 
-@pytest.mark.parametrize("where", EVERY)
-def test_everything_is_read_with_a_key_in_few_queries(program, where):
+def test_everything_is_read_with_a_key_in_few_queries(program):
     officer = program("district_officer")
-    officer.get(where)  # the first use of a day is kept
-    with CaptureQueriesContext(connection) as queries:
-        answer = officer.get(where)
-    assert answer.status_code == 200, answer.content
-    assert answer.headers["Content-Type"] == "application/json"
-    assert answer.headers["ETag"].startswith('"')
-    assert len(queries) <= BUDGET
+    for where in EVERY:
+        officer.get(where)  # the first use of a day is kept
+        with CaptureQueriesContext(connection) as queries:
+            answer = officer.get(where)
+        assert answer.status_code == 200, (where, answer.content)
+        assert answer.headers["Content-Type"] == "application/json", where
+        assert answer.headers["ETag"].startswith('"'), where
+        assert len(queries) <= BUDGET, where
 
 
 def test_who_has_the_same_bytes_gets_none(program):

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from uuid import uuid4
 
 import pytest
+from django.db import transaction
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -96,6 +97,14 @@ def address(call: Endpoint) -> str:
     return re.sub(r"\{([^}]+)\}", lambda found: VALUES[found[1]], call.path) + QUERIES.get(call.name, "")
 
 
+def build_body(call: Endpoint) -> dict:
+    usual = {
+        "PUT": {"id": new(), "organization": "HJ1", "institutions": ["L05"], "title": "学习", "held_on": "2018-05-16"},
+        "POST": {"id": new(), "because": "核对后更正"},
+    }
+    return BODIES.get(call.name, usual.get(call.method, {}))
+
+
 def reading() -> Iterator[str]:
     return (address(call) for call in ENDPOINTS if call.reads)
 
@@ -125,13 +134,15 @@ def test_a_key_without_a_permission_opens_none_of_its_calls(cast, program, permi
         assert problem(answer) == (403, "api.scope"), call.name
 
 
-@pytest.mark.parametrize("call", [call for call in ENDPOINTS if "{uuid:key}" in call.path], ids=lambda call: call.name)
-def test_what_no_one_ever_made_is_not_there(program, call):
+def test_what_no_one_ever_made_is_not_there(program):
     """Identifiers that were made up, with a body that is in form: 404, whatever else might be wrong."""
-    body = {
-        "PUT": {"id": new(), "organization": "HJ1", "institutions": ["L05"], "title": "学习", "held_on": "2018-05-16"},
-        "POST": {"id": new(), "because": "核对后更正"},
-    }.get(call.method, {})
-    part = "secretary" if call.permission in OF_BRANCHES else "district_officer"
-    answer = program(part).send(call.method, address(call), BODIES.get(call.name, body), media=call.media, if_match="*")
-    assert problem(answer)[0] == 404
+    programs = {part: program(part) for part in HOLDERS}
+    statuses = {}
+    for call in (call for call in ENDPOINTS if "{uuid:key}" in call.path):
+        sender = programs["secretary" if call.permission in OF_BRANCHES else "district_officer"]
+        with transaction.atomic():
+            answer = sender.send(call.method, address(call), build_body(call), media=call.media, if_match="*")
+            transaction.set_rollback(True)
+        statuses[call.name] = problem(answer)[0] if answer.status_code == 404 else answer.status_code
+    assert len(statuses) > 100
+    assert {name: status for name, status in statuses.items() if status != 404} == {}
