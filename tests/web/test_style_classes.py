@@ -14,7 +14,7 @@ UNNAMED = {"htmx-request", "tz-center", "tz-third"}
 
 def find_unused_classes(sheet: str, words: set[str]) -> set[str]:
     """Find the classes that are neither among some words nor built from them, as tz-badge-good is from tz-badge-."""
-    prefixes = {word for word in words if re.fullmatch(r"tz-.+-", word)}
+    prefixes = {word for word in words if word.startswith("tz-") and word.endswith("-") and len(word) > len("tz--")}
     classes = set(re.findall(r"\.([a-z][\w-]*)", NO_SELECTOR.sub("", sheet))) - words - UNNAMED
     return {
         name

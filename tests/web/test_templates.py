@@ -2,6 +2,7 @@
 
 import json
 import re
+from functools import cache
 from pathlib import Path
 
 import pytest
@@ -54,30 +55,31 @@ def test_every_script_module_belongs_to_something_on_a_page() -> None:
     assert found == set(SCRIPT_MODULES.values()) | EARLY | imported
 
 
-@pytest.mark.parametrize("selector", SCRIPT_MODULES)
-def test_some_component_carries_what_a_module_looks_for(selector: str) -> None:
-    attribute = re.search(r"data-[a-z-]+", selector)
-    assert attribute is not None
-    pages = "".join(path.read_text(encoding="utf-8") for path in TEMPLATES)
-    assert attribute[0] in pages
+@cache
+def read_templates() -> dict[str, str]:
+    assert TEMPLATES
+    return {str(path.relative_to(WEB.parent)): path.read_text(encoding="utf-8") for path in TEMPLATES}
 
 
-@pytest.mark.parametrize("path", TEMPLATES, ids=lambda path: str(path.relative_to(WEB.parent)))
-def test_every_sign_a_template_names_is_in_the_sprite(path: Path) -> None:
-    text = path.read_text(encoding="utf-8")
-    named = set(re.findall(r'\bicon\("([a-z-]+)"', text)) | set(re.findall(r'icon_name="([a-z-]+)"', text))
-    assert named <= set(icon_names())
+def test_some_component_carries_what_a_module_looks_for() -> None:
+    pages = "".join(read_templates().values())
+    assert [selector for selector in SCRIPT_MODULES if re.findall(r"data-[a-z-]+", selector)[0] not in pages] == []
+
+
+def test_every_sign_a_template_names_is_in_the_sprite() -> None:
+    icon = re.compile(r'(?:\bicon\(|icon_name=)"([a-z-]+)"')
+    named = [(path, name) for path, text in read_templates().items() for name in icon.findall(text)]
+    assert named
+    assert [(path, name) for path, name in named if name not in icon_names()] == []
 
 
 def test_every_sign_of_the_menu_is_in_the_sprite() -> None:
     assert {subject.icon for subject in (*BRANCH_MENU, *OFFICE_MENU, *LEADER_MENU, *MEMBER_MENU)} <= set(icon_names())
 
 
-@pytest.mark.parametrize("path", TEMPLATES, ids=lambda path: str(path.relative_to(WEB.parent)))
-def test_no_template_runs_a_script_of_its_own(path: Path) -> None:
-    text = path.read_text(encoding="utf-8")
-    assert not re.search(r"\son[a-z]+=\"", text)
-    assert not re.search(r"<script(?![^>]*(src=|application/json))", text)
+def test_no_template_runs_a_script_of_its_own() -> None:
+    script = re.compile(r'\son[a-z]+="|<script(?![^>]*(src=|application/json))')
+    assert [path for path, text in read_templates().items() if script.search(text)] == []
 
 
 def test_a_class_is_drawn_by_one_sheet_only() -> None:
