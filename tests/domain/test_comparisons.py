@@ -3,7 +3,6 @@
 from collections.abc import Iterator
 from datetime import date, time
 from hashlib import sha256
-from pathlib import Path
 
 import psycopg
 import pytest
@@ -30,6 +29,7 @@ from tests.factories import inspections, reports
 from tests.factories.audit import accept_factory_rows
 from tests.factories.records import Upload
 from tests.people import Cast, assemble
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 # Which row, which column, what it becomes; and what is said of it: of what, and which part.
@@ -73,9 +73,13 @@ def owner(own_database: str) -> Iterator[psycopg.Connection]:
 
 
 @pytest.fixture
-def cast(own_database: str, settings, tmp_path: Path) -> Cast:
+def cast(own_database: str) -> Cast:
+    return build_district()
+
+
+@built_once
+def build_district() -> Cast:
     """A district in which each kind of thing that is compared was done once."""
-    settings.MEDIA_ROOT = tmp_path
     cast = assemble()
     quarter.closed(cast)
     inspections.draw()
@@ -146,7 +150,7 @@ def test_a_stored_file_that_was_altered_is_named_and_not_served(cast: Cast) -> N
 
 def test_an_act_whose_entry_was_cut_off_the_end_of_the_trail_is_missed(cast: Cast, owner: psycopg.Connection) -> None:
     """Also where the witness is gone, as in a restored backup."""
-    witness_path().unlink()
+    witness_path().unlink(missing_ok=True)
     last = "SELECT max(number) FROM audit_auditentry WHERE verb = 'reviews.return'"
     owner.execute(f"DELETE FROM audit_auditsubject WHERE entry_id >= ({last})")
     owner.execute(f"DELETE FROM audit_auditentry WHERE number >= ({last})")

@@ -7,15 +7,9 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.access.policy import holders, holders_below, may
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.names import placement
-from tests import people
 from tests.factories.orgs import DAY, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-
-
-@pytest.fixture
-def cast(db):
-    return people.assemble()
 
 
 @pytest.mark.parametrize("permission", [Permission.RECORDS_WRITE, Permission.RECORDS_REVIEW, Permission.GRANTS_MANAGE])

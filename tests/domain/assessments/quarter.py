@@ -25,6 +25,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import duties
 from tests.factories.assessments import scheme_version
 from tests.factories.orgs import NOW, SEED
+from tests.snapshots import built_once
 
 Q1 = Period.parse("2018-Q1")
 CLOSING = date(2018, 4, 2)
@@ -45,6 +46,7 @@ def scheme(**more: object) -> SchemeVersion:
     return scheme_version(**values | {"sha256": file.sha256} | more)
 
 
+@built_once
 def owed() -> None:
     """The duties of the quarter, issued month by month."""
     duties.pack()
@@ -72,6 +74,7 @@ def visited(of: Organization, marked: int, account: Account, on: date = date(201
     return give_mark(entry=MarkEntry(of, Q1, "mark:visit", marked, 100, "现场查看会议记录"), by=by(account, on))
 
 
+@built_once
 def set_up(cast) -> None:
     """Everything before the quarter is closed: one branch did all of it, another half."""
     owed()
@@ -82,6 +85,7 @@ def set_up(cast) -> None:
     visited(cast.second, 70, cast.street_officer)
 
 
+@built_once
 def closed(cast) -> Assessment:
     """The preview of the quarter."""
     set_up(cast)
@@ -105,11 +109,13 @@ def second(cast, assessment: Assessment, on: date = AFTER) -> Assessment:
     return publish_second_preview(assessment=assessment, by=by(cast.district_officer, on))
 
 
+@built_once
 def published(cast) -> Assessment:
     """A quarter to which nobody objected, published."""
     return publish_results(assessment=second(cast, closed(cast)), by=by(cast.district_officer, AFTER))
 
 
+@built_once
 def locked(cast) -> Assessment:
     """The same, locked."""
     return lock_results(assessment=published(cast), by=by(cast.district_officer, AFTER))

@@ -23,6 +23,7 @@ from taizhang.domain.ballots.models import Count
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.ids import uuid7
 from tests.factories.orgs import DAY, SEED
+from tests.snapshots import built_once
 
 OFFICER = replace(SEED, name="赵敏", person_id=uuid7())
 PRINTER = replace(SEED, name="孙洁", person_id=uuid7())
@@ -50,6 +51,7 @@ def called(office: Organization, **more: object) -> ReviewMeeting:
     return create_review_meeting(entry=ReviewMeetingEntry(office, 2018, DAY, below=False, **more), by=OFFICER)
 
 
+@built_once
 def prepared(cast_: object) -> Review:
     """The street hears two branches; five seats, one of them of the first branch; every report handed in."""
     meeting = called(cast_.street)
@@ -66,6 +68,7 @@ def prepared(cast_: object) -> Review:
     return Review(meeting, first, second, codes)
 
 
+@built_once
 def voting(cast_: object) -> Review:
     """The same, commented on and open for votes."""
     review = prepared(cast_)

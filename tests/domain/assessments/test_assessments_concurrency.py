@@ -7,7 +7,7 @@ from time import monotonic, sleep
 import pytest
 from django.db import connection, transaction
 
-from taizhang.domain.assessments.actions.assessments import close_period, lock_results
+from taizhang.domain.assessments.actions.assessments import close_period, lock_results, publish_results
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark, revoke_mark
 from taizhang.domain.assessments.actions.objections import answer_objection
 from taizhang.domain.assessments.actions.overrides import OverrideEntry, confirm_override, propose_override
@@ -16,17 +16,36 @@ from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.kernel.errors import Refused
-from tests.domain.assessments.quarter import AFTER, Q1, answered, by, closed, objected, published, second, set_up
+from tests.domain.assessments.quarter import AFTER, Q1, answered, by, objected, second, set_up
 from tests.domain.duties.test_actions_concurrency import at_once
-from tests.people import assemble
+from tests.people import Cast, assemble
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.slow
 WAITING = "SELECT count(*) FROM pg_locks WHERE locktype = 'advisory' AND NOT granted"
 
 
-def test_a_period_closed_by_two_at_once_is_closed_once(own_database):
+@built_once
+def before_the_close() -> Cast:
     cast = assemble()
     set_up(cast)
+    return cast
+
+
+@built_once
+def after_the_close() -> tuple[Cast, Assessment]:
+    cast = before_the_close()
+    return cast, close_period(office=cast.district, period=Q1, by=by(cast.district_officer))
+
+
+@built_once
+def after_publication() -> tuple[Cast, Assessment]:
+    cast, assessment = after_the_close()
+    return cast, publish_results(assessment=second(cast, assessment), by=by(cast.district_officer, AFTER))
+
+
+def test_a_period_closed_by_two_at_once_is_closed_once(own_database):
+    cast = before_the_close()
     act = lambda who: close_period(office=cast.district, period=Q1, by=by(who))  # noqa: E731
     heard = at_once(lambda: act(cast.district_officer), lambda: act(cast.leader))
     assert "assessments.closed" in heard
@@ -35,8 +54,7 @@ def test_a_period_closed_by_two_at_once_is_closed_once(own_database):
 
 
 def test_facts_that_change_while_a_period_is_closed_refuse_the_close(own_database):
-    cast = assemble()
-    set_up(cast)
+    cast = before_the_close()
     duty = Duty.objects.filter(organization=cast.second, fulfilment__isnull=True, due_on__lte=Q1.last)
     heard = beside(
         lambda: waive_duty(duty=duty.order_by("-closes_on")[0], because="抢险", by=by(cast.street_officer)),
@@ -47,8 +65,7 @@ def test_facts_that_change_while_a_period_is_closed_refuse_the_close(own_databas
 
 
 def test_a_mark_given_while_a_period_is_closed_is_refused(own_database):
-    cast = assemble()
-    set_up(cast)
+    cast = before_the_close()
     late = MarkEntry(cast.joint, Q1, "mark:visit", 90, 100, "补走访")
     heard = beside(
         lambda: close_period(office=cast.district, period=Q1, by=by(cast.district_officer)),
@@ -59,8 +76,7 @@ def test_a_mark_given_while_a_period_is_closed_is_refused(own_database):
 
 
 def test_a_mark_taken_back_while_the_second_preview_is_computed_is_refused(own_database):
-    cast = assemble()
-    assessment = closed(cast)
+    cast, assessment = after_the_close()
     answered(cast, objected(cast, assessment))
     mark = Mark.objects.get(organization=cast.first)
     heard = beside(
@@ -72,8 +88,7 @@ def test_a_mark_taken_back_while_the_second_preview_is_computed_is_refused(own_d
 
 
 def test_what_met_a_duty_is_not_taken_back_while_the_results_that_rest_on_it_are_locked(own_database):
-    cast = assemble()
-    assessment = published(cast)
+    cast, assessment = after_publication()
     sources = Fulfilment.objects.filter(duty__organization=cast.first, duty__due_on__lte=Q1.last)
     source = sources.values_list("source_id", flat=True)[0]
     heard = beside(
@@ -118,15 +133,14 @@ def wait_for_the_first() -> None:
 
 
 def test_an_objection_answered_by_two_at_once_is_answered_once(own_database):
-    cast = assemble()
-    objection = objected(cast, closed(cast))
+    cast, assessment = after_the_close()
+    objection = objected(cast, assessment)
     act = lambda who: answer_objection(objection=objection, upheld=True, answer="属实", by=by(who, AFTER))  # noqa: E731
     assert "assessments.answered" in at_once(lambda: act(cast.district_officer), lambda: act(cast.leader))
 
 
 def test_a_decision_confirmed_by_two_at_once_is_one_revision(own_database):
-    cast = assemble()
-    assessment = published(cast)
+    cast, assessment = after_publication()
     entry = OverrideEntry(Deviation.OVERRIDE, "集体研究", cast.first, grade="fair")
     override = propose_override(assessment=assessment, entry=entry, by=by(cast.district_officer, AFTER))
     act = lambda who: confirm_override(override=override, by=by(who, AFTER))  # noqa: E731

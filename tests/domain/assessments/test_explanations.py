@@ -22,6 +22,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories.duties import actor, claimed, duty, fulfil, pack, pack_file, people, stand
 from tests.factories.schemes import FIRST_VERSIONS
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MONTH = FIRST_VERSIONS / "default-month.yaml"
@@ -35,6 +36,7 @@ def call(name: str, *words: str) -> int:
 
 
 @pytest.fixture
+@built_once
 def branches(db):
     """Six branches in a street; the first held its theme day in May, the others did nothing."""
     pack()

@@ -18,6 +18,7 @@ from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
 from tests.factories.duties import ERQI, actor
 from tests.factories.records import branch
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)
@@ -42,6 +43,7 @@ def held(at, code: str, day: date):
 
 
 @pytest.fixture
+@built_once
 def first(db):
     """A branch that owes what the default pack asked from March to May."""
     found = branch()

@@ -21,6 +21,7 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.factories import orgs
 from tests.factories.orgs import FOUNDED, SEED
+from tests.snapshots import built_once
 from tests.web.district import actor, district, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -32,6 +33,11 @@ YES = ReadingEntry(clear=True, concrete=False, genuine=True, remark="决议可�
 @pytest.fixture
 def cast(settings):
     settings.TODAY = date(2018, 5, 18)
+    return found_district_with_peers()
+
+
+@built_once
+def found_district_with_peers():
     cast = district()
     cast.peers = []
     for n in range(2):  # two branches of the unit, each with a secretary who signs in

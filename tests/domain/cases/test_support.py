@@ -19,6 +19,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.measures import Light
 from tests.factories.duties import claimed, fulfil, pack, pack_file
+from tests.snapshots import built_once
 from tests.web.district import actor, district
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -37,12 +38,18 @@ def offered(organization) -> Case:
     return Case.objects.standing().get(organization=organization)
 
 
-@pytest.fixture
-def cast(settings):
-    settings.TODAY = DAY
+@built_once
+def found_strict_district():
+    """Found the district under a pack by which a fourth unfinished duty turns the light red."""
     statement = pack_file().content["lights"]
     pack(lights={**statement, "green_up_to": 1, "yellow_up_to": 3})
     return district()
+
+
+@pytest.fixture
+def cast(settings):
+    settings.TODAY = DAY
+    return found_strict_district()
 
 
 def by(account: Account, day: int) -> Actor:

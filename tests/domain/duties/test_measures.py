@@ -17,6 +17,7 @@ from taizhang.kernel.period_kind import Kind as PeriodKind
 from taizhang.kernel.periods import Period
 from tests.domain.duties.counting import completion, completions
 from tests.factories.duties import MAY, actor, claimed, decision_duty, fulfil, pack, people, stand
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 END_OF_MAY = date(2018, 5, 31)
@@ -24,6 +25,7 @@ YEAR = Period.of_year(2018)
 
 
 @pytest.fixture
+@built_once
 def tree(db):
     """A street with a community and three branches; January to May issued; the first branch did everything in May."""
     pack()

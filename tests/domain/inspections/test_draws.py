@@ -27,6 +27,7 @@ from tests.domain.refusals import refused
 from tests.factories.duties import pack
 from tests.factories.inspections import draw, draw_result, inspector, plan, round, visit
 from tests.factories.orgs import DAY, SEED, branch, person, street
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = SEED.later(SEED.at + timedelta(hours=1))
@@ -40,6 +41,7 @@ def lines(of: Draw, word: str) -> list[list[str]]:
 
 
 @pytest.fixture
+@built_once
 def branches():
     east = street()
     return [branch(east) for _each in range(6)]

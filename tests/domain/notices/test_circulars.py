@@ -13,18 +13,12 @@ from taizhang.domain.notices.models import Addressee, Circular, Notice
 from taizhang.domain.notices.models.notice import Weight
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
 from taizhang.kernel.errors import Refused
-from tests import people
 from tests.factories import access
 from tests.factories.orgs import NOW, SEED
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EVERYONE = Audience(posts=(PostKind.SECRETARY,))
 TEXT = "请各支部按计划开展5月主题党日，记录一次即可。"
-
-
-@pytest.fixture
-def cast(db):
-    return people.assemble()
 
 
 def written(cast, text=TEXT, audience=EVERYONE, **more):

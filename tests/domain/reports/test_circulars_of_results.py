@@ -18,6 +18,7 @@ from tests.domain.assessments import quarter
 from tests.domain.reports.test_yearly import read, write
 from tests.factories import assessments, orgs
 from tests.factories.reports import hand
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.django_db
 KIND = "assessment-circular"
@@ -44,6 +45,7 @@ def draft(office=None, period="2018-Q1"):
 
 
 @pytest.fixture
+@built_once
 def county():
     """The grades by organisation; each township comes before its branches."""
     grades = {}

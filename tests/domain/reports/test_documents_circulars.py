@@ -16,6 +16,7 @@ from tests.domain.reports.test_yearly import read, write
 from tests.factories import duties, inspections, orgs
 from tests.factories.orgs import SEED
 from tests.factories.reports import hand
+from tests.snapshots import built_once
 
 pytestmark = pytest.mark.django_db
 JUNE = datetime(2018, 6, 12, 2, tzinfo=UTC)
@@ -32,8 +33,8 @@ def submit(finding):
     return submit_rectification(finding=inspections.undertaken(finding), words="已补记", by=SEED)
 
 
-@pytest.mark.parametrize("kind", ["supervision-circular", "rectification-list"])
-def test_text_and_list_give_each_finding_the_state_that_its_page_shows(kind):
+@built_once
+def raise_a_finding_in_each_state():
     visit = inspections.visited(orgs.branch(name="青禾社区第一支部", short_name="第一支部"))
     inspections.finding(visit)
     inspections.undertaken()
@@ -41,6 +42,11 @@ def test_text_and_list_give_each_finding_the_state_that_its_page_shows(kind):
     return_rectification(finding=submit(inspections.finding()), because="未见记录", due_on=LAST_DAY, by=SEED)
     inspections.closed()
     inspections.finding(due_on=date(2018, 6, 5))
+
+
+@pytest.mark.parametrize("kind", ["supervision-circular", "rectification-list"])
+def test_text_and_list_give_each_finding_the_state_that_its_page_shows(kind):
+    raise_a_finding_in_each_state()
     report = draft(kind)
     states = ["已销号", "待验收", "整改中", "已退回", "待制定整改措施", "已逾期"]
     document = unpack_document(report.content)

@@ -20,12 +20,14 @@ from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from tests.domain.reports.texts import list_texts
 from tests.factories import records
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.parse("2018")
 
 
 @pytest.fixture
+@built_once
 def branch():
     found = records.branch()
     found.record = found.approved("L05", topics=["学习党章"], minutes="先通读总纲。\n再分组讨论。")

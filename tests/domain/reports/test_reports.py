@@ -43,6 +43,7 @@ from tests.domain.reports.texts import list_texts
 from tests.domain.reports.typesetting.papers import paper
 from tests.factories import records
 from tests.factories import reports as make
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LATER = datetime(2018, 7, 2, 2, tzinfo=UTC)
@@ -50,10 +51,25 @@ DECEMBER = datetime(2018, 12, 3, 2, tzinfo=UTC)
 
 
 @pytest.fixture
+@built_once
 def branch():
     found = records.branch()
     found.approved("L05")
     return found
+
+
+@built_once
+def draft_monthly(branch) -> Report:
+    return make.report(branch)
+
+
+def sign(draft: Report) -> Report:
+    return sign_report(report=approve_report(report=draft, by=make.hand("孙丽")), by=make.hand("单国强"))
+
+
+@built_once
+def sign_monthly(branch) -> Report:
+    return sign(draft_monthly(branch))
 
 
 def number(report: Report, key: str) -> str:
@@ -77,7 +93,7 @@ def test_every_kind_that_is_shipped_can_be_written(branch, code):
 
 
 def test_each_number_knows_the_records_it_counted(branch):
-    report = make.report(branch)
+    report = draft_monthly(branch)
     met = report.citations.get(key="duties.met")
     assert (met.text, met.count, met.noun) == ("1", 1, "duty")
     assert number(report, "gatherings.held") == "1"
@@ -91,7 +107,7 @@ def test_a_period_that_is_not_over_is_refused(branch):
 
 
 def test_a_period_is_told_once(branch):
-    first = make.report(branch)
+    first = draft_monthly(branch)
     assert make.report(branch) == first
 
 
@@ -137,7 +153,7 @@ def test_nobody_checks_his_own_words(branch):
 
 
 def test_people_change_words_and_never_numbers(branch):
-    report = make.report(branch)
+    report = draft_monthly(branch)
     changed = parse_wording("五月情况", "一、进展\n完成{{duties.met}}项。", ())
     change_wording(report=report, wording=changed, by=make.hand())
     report.refresh_from_db()
@@ -157,7 +173,7 @@ def test_people_change_words_and_never_numbers(branch):
     ],
 )
 def test_words_that_cannot_stand_are_refused_and_the_draft_stays(branch, text, code):
-    report = make.report(branch)
+    report = draft_monthly(branch)
     with pytest.raises(Refused) as refused:
         change_wording(report=report, wording=parse_wording("五月情况", text, ()), by=make.hand())
     assert refused.value.code.startswith(code)
@@ -166,7 +182,7 @@ def test_words_that_cannot_stand_are_refused_and_the_draft_stays(branch, text, c
 
 
 def test_a_signed_report_has_number_code_and_files_that_stay(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     assert (report.state, report.year, report.serial, len(report.code)) == ("signed", 2018, 1, 64)
     before = report_file(report, "pdf")
     for act in (
@@ -182,21 +198,21 @@ def test_a_signed_report_has_number_code_and_files_that_stay(branch):
 
 def test_the_code_on_a_report_has_the_public_address_and_its_margin(branch, settings):
     settings.SITE_URL = "https://taizhang.example.cn"
-    report = make.signed(branch)
+    report = sign(draft_monthly(branch))
     modules = len(segno.make(f"{settings.SITE_URL}/reports/code/{report.code}/", error="m").matrix)
     assert f'width="{modules + 2 * 4}"' in build_proof_sheet(report).blocks[-1].svg
 
 
 def test_without_a_public_address_a_report_has_nothing_to_scan(branch, settings):
     settings.SITE_URL = ""
-    report = make.signed(branch)
+    report = sign(draft_monthly(branch))
     text = "".join(list_texts(build_proof_sheet(report))).replace(" ", "")
     assert "二维码" not in text
     assert "核验文件" in text and report.code[:16].upper() in text
 
 
 def test_a_signed_report_has_its_code_on_every_page_and_no_page_of_hashes(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     with pdfium.PdfDocument(report_file(report, "pdf")) as document:
         pages = ["".join(page.get_textpage().get_text_range().split()) for page in document]
     assert all(f"核验码：{report.code[:16].upper()}" in page and "记录摘要" not in page for page in pages)
@@ -213,17 +229,17 @@ def test_a_document_that_was_stored_with_a_place_for_the_page_of_hashes_opens():
 
 def test_a_draft_is_not_signed_before_another_has_read_it(branch):
     with pytest.raises(Refused):
-        sign_report(report=make.report(branch), by=make.hand())
+        sign_report(report=draft_monthly(branch), by=make.hand())
 
 
 def test_what_was_checked_can_be_given_back_with_a_reason(branch):
-    report = approve_report(report=make.report(branch), by=make.hand())
+    report = approve_report(report=draft_monthly(branch), by=make.hand())
     assert return_report(report=report, because="标题有误", by=make.hand()).state == "draft"
     assert [step.because for step in report.steps.all()] == ["", "标题有误"]
 
 
 def test_the_file_is_recognised_and_an_altered_one_is_called_so(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     for ending in ("pdf", "docx"):
         file = report_file(report, ending)
         assert verify_file(file).unaltered
@@ -236,7 +252,7 @@ def test_the_file_is_recognised_and_an_altered_one_is_called_so(branch):
 
 
 def test_a_word_file_that_somebody_edited_still_says_which_report_it_was(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     word = Document(BytesIO(report_file(report, "docx")))
     saved = BytesIO()
     word.paragraphs[0].add_run("！")
@@ -259,7 +275,7 @@ def test_a_pdf_on_which_somebody_wrote_does_not_say_the_same():
 
 
 def test_taking_a_record_back_changes_the_next_report_and_the_check_says_which_numbers(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     assert find_differences(report, make.JUNE.date()) == []
     handed_in = branch.organization.activities.get().submission_id
     undo_approvals(submission_ids=[handed_in], because="录错了", by=make.hand(at=make.JUNE))
@@ -283,7 +299,7 @@ def test_whoever_it_is_issued_to_is_told(cast):
 
 
 def test_what_would_reach_nobody_is_not_issued(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     with pytest.raises(Refused) as refused:
         issue_report(report=report, audience=Audience(), by=make.hand())  # nobody there has an account
     assert refused.value.code == "notices.nobody"
@@ -293,7 +309,7 @@ def test_what_would_reach_nobody_is_not_issued(branch):
 
 def test_a_draft_that_was_given_back_keeps_its_steps(branch):
     report = return_report(
-        report=approve_report(report=make.report(branch), by=make.hand()), because="标题有误", by=make.hand()
+        report=approve_report(report=draft_monthly(branch), by=make.hand()), because="标题有误", by=make.hand()
     )
     with pytest.raises(Refused) as refused:
         delete_draft(report=report, by=make.hand())
@@ -301,7 +317,7 @@ def test_a_draft_that_was_given_back_keeps_its_steps(branch):
 
 
 def test_a_unit_that_came_above_the_others_makes_no_number_of_theirs_another(branch):
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     records.branch(code="A1", street=branch.street)  # its line stands first now
     found = {one.what for one in find_differences(report, make.JUNE.date())}
     assert "制度事项：应完成" in found
@@ -310,7 +326,7 @@ def test_a_unit_that_came_above_the_others_makes_no_number_of_theirs_another(bra
 
 def test_the_file_of_a_report_stays_when_the_same_file_is_thrown_away_elsewhere(branch):
     """Contents are kept once: a copy handed in as evidence and discarded must not take the report along."""
-    report = make.signed(branch)
+    report = sign_monthly(branch)
     upload = records.Upload("copy.pdf", report_file(report, "pdf"))
     sent = keep(upload=upload, organization=branch.organization, draft_id=None, by=make.hand())
     records.discard(sent)

@@ -22,17 +22,20 @@ from taizhang.kernel.trees import ROOT
 from tests.factories import access, inspections, orgs, records
 from tests.factories import reports as make
 from tests.factories.assignments import migrate_again, read_assignments
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = Period.parse("2018-M06")
 
 
 @pytest.fixture
+@built_once
 def branch():
     return records.branch()
 
 
 @pytest.fixture
+@built_once
 def draft(branch):
     return make.report(branch, kind="key-items", period=JUNE)
 

@@ -29,6 +29,7 @@ from tests.modules.dues.steps import (
     refund,
     send,
 )
+from tests.snapshots import built_once
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -36,6 +37,7 @@ MONTHS = "姓名,每月应交,1月,2月,3月,4月,5月"
 
 
 @pytest.fixture
+@built_once
 def creditor(town) -> Person:
     """A member who paid five months of 90 yuan before the dues were corrected to 40: a credit of 250."""
     assess(town.member.person, 6000)

@@ -17,6 +17,7 @@ from tests.domain.refusals import refused
 from tests.factories import orgs
 from tests.factories.elections import DAY, Meeting, meeting
 from tests.factories.orgs import SEED
+from tests.snapshots import built_once
 from tests.web.district import actor, browser_of, seen_lately
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -34,6 +35,7 @@ def read(client, address: str) -> str:
 
 
 @pytest.fixture
+@built_once
 def held(town) -> Meeting:
     """The first branch has 21 entitled, and four candidates for three seats."""
     return meeting(town.first, members=12, by=actor(town.secretary)).nominate()
