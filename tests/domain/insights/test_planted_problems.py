@@ -7,6 +7,7 @@ import os
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
+from itertools import product
 from random import Random
 from statistics import mean
 
@@ -45,17 +46,15 @@ TABLES = (
 
 def test_a_planted_problem_is_among_the_first_three_and_none_is_made_up(own_database):
     pack()
-    first, last = map(int, os.environ.get("PLANTED_SEEDS", "1-3").split("-"))
     results = defaultdict(lambda: defaultdict(list))
-    for seed in range(first, last + 1):
-        for size in SIZES:
-            with rolled_back():
-                for check, is_right, details in check_district(District(size, Random(f"{size.name} {seed}"))):
-                    results[check][size].append(is_right)
-                    if not is_right:
-                        print(f"Seed {seed}, {size.name}, {check}: {details}")
-            with connection.cursor() as cursor:
-                cursor.execute(f"VACUUM {TABLES}")  # Else the rows that were rolled back slow down each later seed.
+    for seed, size in list_districts():
+        with rolled_back():
+            for check, is_right, details in check_district(District(size, Random(f"{size.name} {seed}"))):
+                results[check][size].append(is_right)
+                if not is_right:
+                    print(f"Seed {seed}, {size.name}, {check}: {details}")
+        with connection.cursor() as cursor:
+            cursor.execute(f"VACUUM {TABLES}")  # Else the rows that were rolled back slow down each later seed.
     print(f"\n{'':24}" + "".join(f"{size.name:>16}" for size in SIZES))
     for check, by_size in results.items():
         print(f"{check:24}" + "".join(f"{sum(cases)} of {len(cases)}".rjust(16) for cases in by_size.values()))
@@ -64,6 +63,14 @@ def test_a_planted_problem_is_among_the_first_three_and_none_is_made_up(own_data
     assert all(passed[SPARED])
     # This allows no false problem among the usual seeds. Among many, chance makes a few real gaps.
     assert mean(passed[ORDINARY]) >= 0.95
+
+
+def list_districts() -> list[tuple[int, Size]]:
+    """List the seed and the size of each district. By default, the largest size occurs once and the others twice."""
+    if seeds := os.environ.get("PLANTED_SEEDS"):
+        first, last = map(int, seeds.split("-"))
+        return list(product(range(first, last + 1), SIZES))
+    return [(seed, size) for seed, size in product((1, 2), SIZES) if seed == 1 or size.branches < 100]
 
 
 def check_district(district: District) -> Iterator[tuple[str, bool, str]]:

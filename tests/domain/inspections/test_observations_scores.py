@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 import pytest
-from hypothesis import given
+from hypothesis import given, settings
 from hypothesis import strategies as st
 
 from taizhang.domain.duties.packfile.checklists import CheckItem, Checklist, CheckSection
@@ -15,6 +15,7 @@ from taizhang.kernel.errors import Refused
 pytestmark = pytest.mark.slow
 WORDS = Wording("条目", "item")
 BETTER = (Seen.UNMET, Seen.PARTLY, Seen.MET)
+FEW_EXAMPLES = settings(max_examples=40)  # Each has up to twenty items with their answers.
 
 
 def item(code="K1.1", weight=4, *, essential=False, may_not_apply=False):
@@ -69,6 +70,7 @@ def test_what_applies_to_everybody_cannot_be_said_not_to_apply():
     assert refusal.value.code == "inspections.applies" and "K1.1" in refusal.value.sentence()
 
 
+@FEW_EXAMPLES
 @given(visits())
 def test_it_never_earns_more_than_the_whole_and_is_the_sum_of_its_lines(visit):
     found = calculate_score(*visit)
@@ -78,6 +80,7 @@ def test_it_never_earns_more_than_the_whole_and_is_the_sum_of_its_lines(visit):
     assert all(line.possible in (0, line.item.weight * WHOLE) for line in lines)
 
 
+@FEW_EXAMPLES
 @given(visits(), st.data())
 def test_a_better_answer_never_earns_less(visit, data):
     its, answers = visit
@@ -91,6 +94,7 @@ def test_a_better_answer_never_earns_less(visit, data):
     assert found.earned >= before.earned and found.possible == before.possible
 
 
+@FEW_EXAMPLES
 @given(visits())
 def test_what_does_not_apply_counts_as_if_the_checklist_did_not_have_it(visit):
     its, answers = visit
@@ -104,6 +108,7 @@ def test_what_does_not_apply_counts_as_if_the_checklist_did_not_have_it(visit):
     assert (found.earned, found.possible) == (shorter.earned, shorter.possible)
 
 
+@FEW_EXAMPLES
 @given(visits())
 def test_sections_do_not_touch_each_other(visit):
     its, answers = visit

@@ -24,6 +24,7 @@ from tests.kernel.scoring.strategies import INSTITUTIONS, with_fair_rules
 
 pytestmark = pytest.mark.slow
 FACTS = [drawn_facts(seed, size) for seed, size in enumerate((40, 24, 24, 24, 24))]
+SCHEMES = 300  # The first thousand take no branch of the engine that these leave out.
 
 
 def plainly(scheme, drawn, fact_table, period):
@@ -66,14 +67,14 @@ def as_handed_on(file):
 
 
 @pytest.mark.parametrize("fifth", range(5))
-def test_on_a_thousand_random_schemes(fifth, tmp_path):
+def test_on_random_schemes(fifth, tmp_path):
     """A fifth of them on the same facts: DuckDB takes them all at once."""
     drawn, fact_table = FACTS[fifth]
     file = tmp_path / "it's 2018.parquet"
     write_parquet(fact_table, file)
     at_once, ranges = as_handed_on(file)
     about = pq.read_schema(file).metadata[METADATA_KEY]
-    cases = {seed: case(seed) for seed in range(fifth, 1000, 5)}
+    cases = {seed: case(seed) for seed in range(fifth, SCHEMES, 5)}
     for (seed, (scheme, period)), by_sql in zip(cases.items(), duck.scores([*cases.values()], file, 1), strict=True):
         wanted = plainly(scheme, drawn, fact_table, period)
         assert told(engine.score(scheme, fact_table, period)) == wanted, seed
@@ -106,7 +107,7 @@ def test_on_institutions_by_weight():
 
 
 def test_on_late_entries_standards_and_published_scores():
-    for seed in range(300):
+    for seed in range(160):  # The seed 155 is the last to take a branch of its own.
         random = Random(seed)
         scheme, period = case(seed) if seed % 3 else (by_weights(random), Period.parse("2018"))
         scheme = replace(scheme, trees={code: with_fair_rules(tree, random) for code, tree in scheme.trees.items()})

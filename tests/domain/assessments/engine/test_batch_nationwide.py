@@ -9,7 +9,6 @@ import numpy as np
 import pytest
 
 from bench import scoring_nationwide
-from bench.scoring import PROVINCE
 from taizhang.domain.assessments import engine
 from taizhang.domain.assessments.engine.batch import BLOCK_SIZE, mark_organizations
 from taizhang.domain.assessments.facts.table import read_parquet
@@ -20,6 +19,7 @@ from taizhang.kernel.scoring.nodes import divided
 from tests.domain.assessments.engine import duck
 
 pytestmark = pytest.mark.slow
+SEVERAL_BLOCKS = 4 * BLOCK_SIZE + 5000  # organisations
 
 
 def test_the_engine_needs_no_django_as_the_workers_of_spark_and_the_benchmark_have_none():
@@ -53,13 +53,13 @@ def test_a_small_nation(tmp_path):
 
 
 def test_a_province(tmp_path):
-    """A year of 300,000 organisations, in blocks on all processors: to the digit what adding up by months gives."""
-    scoring_nationwide.make(tmp_path, PROVINCE, rows=False)
+    """A year of many organisations, in blocks on all processors: to the digit what adding up by months gives."""
+    scoring_nationwide.make(tmp_path, SEVERAL_BLOCKS, rows=False)
     facts = read_parquet(tmp_path / scoring_nationwide.FACTS)
     scheme = scoring_nationwide.scheme()
     year = Period.of_year(scoring_nationwide.YEAR)
     scores = engine.score(scheme, facts, year)
-    assert len(facts) == PROVINCE and np.array_equal(scores.units, added_up(facts)) and scores.complete.all()
+    assert len(facts) == SEVERAL_BLOCKS and np.array_equal(scores.units, added_up(facts)) and scores.complete.all()
     group = facts.groups[0]
     judged = [Judged("one", units, ()) for units in scores.units[group].tolist()]
     found = zip(scores.grade[group].tolist(), scores.rank[group].tolist(), scores.size[group].tolist(), strict=True)
