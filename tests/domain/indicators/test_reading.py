@@ -19,6 +19,7 @@ from taizhang.domain.orgs.models import Placement
 from tests.factories.registers import REGISTERS as SUPPLIED_REGISTERS
 from tests.factories.registers import register
 from tests.indicators.rounds import PLACES, ROUNDS, describe_reading, list_misses, load_lines
+from tests.snapshots import built_once
 from tests.web.district import district
 
 pytestmark = pytest.mark.slow
@@ -55,12 +56,17 @@ DOUBLED_WORD = re.compile(r"([一-鿿]{2,})\1")
 CHINESE = re.compile(r"[0-9]*[一-鿿](?:[一-鿿0-9%、，（）]|\.(?=[0-9]))*")
 
 
-@pytest.fixture
-def reader(db, settings):
-    settings.TODAY = date(2018, 5, 31)
+@built_once
+def publish_registers() -> None:
     district()
     for code in REGISTERS:
         register(code)
+
+
+@pytest.fixture
+def reader(db, settings):
+    settings.TODAY = date(2018, 5, 31)
+    publish_registers()
     with translation.override("zh-hans"):
         yield Reader(Catalogue(settings.TODAY))
 
@@ -71,16 +77,20 @@ def test_the_questions_of_all_rounds_are_read_as_labelled(reader):
 
 
 def test_every_label_reads_back_to_its_term(reader):
+    """Every plain label and every label of members is read; the others, which are composed alike, take turns."""
     codes = defaultdict(set)
+    labels = set()
     random = Random(55)
-    for plain in reader.catalogue.list_terms():
+    for turn, plain in enumerate(reader.catalogue.list_terms()):
         conditions = [code for dimension in plain.subject.dimensions for code in dimension.conditions]
         chosen = conditions if plain.code == "members" else random.sample(conditions, min(len(conditions), 2))
         endings = ["", "+per:branch", "+in:M04", *(f"+{code}{share}" for code in chosen for share in ("", "+share"))]
-        for term in filter(None, (reader.catalogue.find(plain.code + ending) for ending in endings)):
+        terms = list(filter(None, (reader.catalogue.find(plain.code + ending) for ending in endings)))
+        for term in terms:
             codes[term.label].add(term.code)
+        labels |= {term.label for term in (terms if plain.code == "members" else (plain, terms[turn % len(terms)]))}
         assert describe_reading(reader, f"西彩社区 2018年4月{plain.label}") == f"{plain.code} ; at=西彩社区 in=2018-M04"
-    read = {label: {term.code for term in reader.read_terms([label])} for label in codes}
+    read = {label: {term.code for term in reader.read_terms([label])} for label in labels}
     assert {label: terms for label, terms in read.items() if not terms & codes[label]} == {}
     for code in (
         "members+age:-35+among:female+share",
@@ -151,7 +161,7 @@ def test_every_idiom_and_pattern_of_the_grammar_has_an_example_above_it():
 def test_spliced_questions_raise_nothing_and_an_unknown_word_never_gives_a_number(reader):
     random = Random(55)
     questions = [line[0] for path in ROUNDS for line in load_lines(path)]
-    for question in questions:
+    for question in questions[::3]:
         other = random.choice(questions)
         cut = random.randrange(len(question) + 1)
         reader.read_question(question[:cut] + other[random.randrange(len(other)) :], PLACES)

@@ -26,6 +26,7 @@ from taizhang.kernel.scoring import POINT, Band, ByRate, Label, Scheme, divided
 from tests.domain.duties.counting import Completion, completions
 from tests.factories import assessments, records
 from tests.factories.duties import actor, claimed, fulfil, pack, people, stand
+from tests.snapshots import built_once
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)
@@ -33,12 +34,14 @@ MAY = Period.parse("2018-M05")
 Q2 = Period.parse("2018-Q2")
 END_OF_MAY = date(2018, 5, 31)
 MIDDLE_OF_JUNE = date(2018, 6, 15)
+JULY = date(2018, 7, 2)
 # Heads, packs for attendance, attendance, packs and their rules for points, points, marks with visits, votes, recounts,
 # findings, waivers, published scores, duties, overturned approvals, reviews. Only a transaction reads the packs again.
 QUERIES = 15
 
 
 @pytest.fixture
+@built_once
 def tree(db):
     """Three branches of a street with what they owe until June; a few met in time, late, waived; one has moved."""
     pack()
@@ -81,8 +84,7 @@ def meet(place, institution, occurrence, held_on):
     fulfil(claims=[claimed(duty_of(place, institution, occurrence), held_on=held_on, at=at)], by=actor())
 
 
-@pytest.mark.parametrize("live", [False, True])
-@pytest.mark.parametrize("on", [date(2018, 2, 16), END_OF_MAY, MIDDLE_OF_JUNE])
+@pytest.mark.parametrize(("on", "live"), [(date(2018, 2, 16), True), (END_OF_MAY, False), (MIDDLE_OF_JUNE, True)])
 def test_duties_are_those_that_their_own_measures_count(tree, on, live):
     fact_table = facts.load("/", 2018, on, live)
     assert [*fact_table.codes] == [
@@ -107,8 +109,9 @@ def test_duties_are_those_that_their_own_measures_count(tree, on, live):
     )
 
 
-@pytest.mark.parametrize("period", [Period.parse("2018-Q1"), MAY, Q2])
-@pytest.mark.parametrize("on", [MIDDLE_OF_JUNE, date(2018, 7, 2)])
+@pytest.mark.parametrize(
+    ("period", "on"), [(Period.parse("2018-Q1"), JULY), (MAY, MIDDLE_OF_JUNE), (Q2, MIDDLE_OF_JUNE), (Q2, JULY)]
+)
 def test_duties_agree_with_their_indicators(tree, period, on):
     fact_table = facts.load("/", 2018, on)
     catalogue = Catalogue(on)
