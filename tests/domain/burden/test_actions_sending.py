@@ -158,42 +158,39 @@ def test_what_is_known_is_filled_and_the_rest_is_typed(cast):
 
 
 @pytest.mark.parametrize(
-    ("kind", "text", "code"),
+    ("kind", "codes"),
     [
-        ("number", "", "burden.empty"),
-        ("number", "两", "burden.number"),
-        ("number", "NaN", "burden.number"),
-        ("number", "1e99", "burden.number"),
-        ("number", "3，5", "burden.number"),
-        ("number", "不详", "burden.number"),
-        ("number", "1.00001", "burden.number"),
-        ("text", "长" * 301, "burden.long"),
-        ("text", "\u200b", "burden.empty"),
-        ("day", "2018-02-30", "burden.day"),
-        ("day", "2018年6月", "burden.day"),
-        ("choice", "丙", "burden.choice"),
-        ("yes_no", "maybe", "burden.choice"),
+        ("number", {"": "empty", **dict.fromkeys(("两", "NaN", "1e99", "3，5", "不详", "1.00001"), "number")}),
+        ("text", {"长" * 301: "long", "\u200b": "empty"}),
+        ("day", {"2018-02-30": "day", "2018年6月": "day"}),
+        ("choice", {"丙": "choice"}),
+        ("yes_no", {"maybe": "choice"}),
     ],
 )
-def test_what_a_field_cannot_hold_is_refused_and_nothing_is_handed_in(branches, kind, text, code):
+def test_what_a_field_cannot_hold_is_refused_and_nothing_is_handed_in(branches, kind, codes):
     question = QuestionEntry(label="某项", type=kind, choices=("甲", "乙") if kind == "choice" else ())
     asked = burden.sending(burden.collection_form(questions=(question,))).answers.first()
-    with refused(code):
-        submit_answer(answer=asked, typed=typed(asked, 某项=text), by=BY)
-    assert Answer.objects.get(pk=asked.pk).submitted_at is None
+    for text, code in codes.items():
+        with refused(f"burden.{code}"):
+            submit_answer(answer=asked, typed=typed(asked, 某项=text), by=BY)
+        assert Answer.objects.get(pk=asked.pk).submitted_at is None, text
 
 
 @pytest.mark.parametrize(
-    ("kind", "text", "value"),
-    [("number", " 1,200 ", 1200), ("number", "3.50", "3.5"), ("day", "2018-06-01", "2018-06-01"),
-     ("yes_no", "no", "no"), ("text", "=1+1", "=1+1"), ("number", "-3", -3), ("number", "１２", 12),
-     ("number", "12人", 12), ("number", "无", 0), ("day", "2018年6月1日", "2018-06-01"),
-     ("day", "18.6.1", "2018-06-01"),
-     ("yes_no", "是", "yes")],
-)  # fmt: skip
-def test_what_a_field_can_hold_is_kept(branches, kind, text, value):
-    asked = burden.sending(burden.collection_form(questions=(QuestionEntry(label="某项", type=kind),))).answers.first()
-    assert list(submit_answer(answer=asked, typed=typed(asked, 某项=text), by=BY).values.values()) == [value]
+    ("kind", "values"),
+    [
+        ("number", {" 1,200 ": 1200, "3.50": "3.5", "-3": -3, "１２": 12, "12人": 12, "无": 0}),
+        ("day", dict.fromkeys(("2018-06-01", "2018年6月1日", "18.6.1"), "2018-06-01")),
+        ("yes_no", {"no": "no", "是": "yes"}),
+        ("text", {"=1+1": "=1+1"}),
+    ],
+)
+def test_what_a_field_can_hold_is_kept(branches, kind, values):
+    texts = dict(zip("甲乙丙丁戊己", values, strict=False))  # by the label of their field
+    questions = tuple(QuestionEntry(label=label, type=kind) for label in texts)
+    asked = burden.sending(burden.collection_form(questions=questions)).answers.first()
+    given = submit_answer(answer=asked, typed=typed(asked, **texts), by=BY)
+    assert {texts[label]: given.values[key] for label, key in by_label(asked).items()} == values
 
 
 def test_a_draft_is_kept_without_a_trace_and_gone_once_handed_in(branches):
