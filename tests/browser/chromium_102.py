@@ -60,8 +60,10 @@ def open_chromium_102(chromium: BrowserType, home: Path) -> Iterator[Page]:
 
 def _prepare(page: Page) -> Page:
     """Give Playwright what it needs in its own isolated world, so that the scripts of pages do not get it."""
-    assert re.search(r"Chrome/(\d+)", page.evaluate("navigator.userAgent"))[1] == "102"
+    page.title()  # It waits for that world; unlike `evaluate`, it works without CHECK_VISIBILITY.
     session = page.context.new_cdp_session(page)
+    agent = session.send("Runtime.evaluate", {"expression": "navigator.userAgent"})["result"]["value"]
+    assert re.search(r"Chrome/(\d+)", agent)[1] == "102"
     worlds = []
     session.on("Runtime.executionContextCreated", lambda event: worlds.append(event["context"]["name"]))
     session.send("Runtime.enable")
