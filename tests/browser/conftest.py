@@ -8,6 +8,8 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Error, Page
 
+from tests.browser.loading import omit_badge
+
 
 @pytest.fixture
 def district(live: str, settings):
@@ -16,6 +18,18 @@ def district(live: str, settings):
 
     settings.TODAY = date(2018, 5, 18)
     return district()
+
+
+@pytest.fixture
+def page(page: Page, request: pytest.FixtureRequest) -> Page:
+    """A desktop page, which does not fetch the badge during a procedure in the district."""
+    return omit_badge(page) if "district" in request.fixturenames else page
+
+
+@pytest.fixture
+def phone(phone: Page, request: pytest.FixtureRequest) -> Page:
+    """The same for a phone."""
+    return omit_badge(phone) if "district" in request.fixturenames else phone
 
 
 @pytest.fixture(params=[pytest.param("page", marks=pytest.mark.repetition), "phone"], ids=["1280x800", "390x844"])

@@ -23,17 +23,15 @@ class Mouse:
         self.page = page
         self.clicks = 2
         enter(page, live, account)
-        page.goto(f"{live}/filling/", wait_until="networkidle")
+        page.goto(f"{live}/filling/")
         page.locator("input[type=file]").set_input_files({"name": "表.xlsx", "mimeType": "", "buffer": content})
         self.button = page.get_by_role("button", name="下载填好的表")
         expect(self.button).to_be_visible()
-        page.wait_for_load_state()
 
     def choose(self, heading, words):
         self.clicks += 2
         self.page.get_by_label(f"“{heading}”的来源").first.click()
         expect(self.page.get_by_label("搜索数据来源")).to_be_visible()
-        expect(self.page.locator(".htmx-added")).to_have_count(0)  # Until then, htmx does not listen to the field.
         with self.page.expect_response(lambda response: "words=" in response.url):
             self.page.get_by_label("搜索数据来源").fill(words)
         self.page.get_by_role("dialog").get_by_role("button", name=words).first.click()
@@ -75,7 +73,7 @@ def test_a_roster_a_table_of_branches_and_a_list_of_projects(district, live, pag
 def test_the_cost_of_publishing_follows_the_audience_before_a_basis_is_typed(district, live, page):
     run = upload(blank_form([*BRANCHES, "活动室面积"]), actor(district.district_officer))
     enter(page, live, district.district_officer)
-    page.goto(f"{live}/filling/{run.pk}/publication/", wait_until="networkidle")
+    page.goto(f"{live}/filling/{run.pk}/publication/")
     expect(page.get_by_role("button", name="下发给")).not_to_have_text("下发给4家")
     page.get_by_label("填报单位").select_option("branches")
     expect(page.get_by_role("button", name="下发给")).to_have_text("下发给4家")

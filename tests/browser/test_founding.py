@@ -94,7 +94,7 @@ def sign_in_first(hand: Hand, slip: tuple[str, str]) -> None:
 def record(hand: Hand) -> None:
     """Last week's theme day: its members are there, though the register was filled today."""
     page = hand.page
-    page.goto(f"{hand.site}/records/new/", wait_until="networkidle")  # The form's scripts load after the page.
+    page.goto(f"{hand.site}/records/new/")
     hand.clicks += 1
     hand.click(page.locator(".tz-kind[data-code=L05]"))
     page.get_by_label("日期").fill("2026-05-13")

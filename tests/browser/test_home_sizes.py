@@ -12,7 +12,8 @@ from taizhang.web.additions import ToDo, home_page
 from tests.browser.page_checks import HEIGHT, looked
 from tests.factories import duties, orgs
 from tests.servers import wait_until
-from tests.web.district import enter
+from tests.web.district import district as build_district
+from tests.web.district import enter, gathering
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
@@ -38,7 +39,8 @@ def test_an_office_with_few_or_many_units_needs_no_scrolling(district, live, pag
     expect(page.locator(".tz-units > li")).to_have_count(31 if added else 2)
     expect(page.locator(".tz-units > li").last).to_be_in_viewport(ratio=0.99)
     assert page.evaluate(HEIGHT) <= 800
-    assert not any(looked(page).values()), looked(page)
+    if added:  # The home with few units has no further element.
+        assert not any(looked(page).values()), looked(page)
 
 
 def test_a_part_that_is_fetched_says_that_it_waits_or_has_failed(district, live, page):
@@ -63,3 +65,12 @@ def test_a_secretary_scrolls_once_on_a_phone_and_unfolds_the_year(district, live
     phone.get_by_text("全年情况和下月任务").click()
     expect(phone.locator(".tz-year")).to_be_visible()
     assert not any(looked(phone).values()), looked(phone)
+
+
+def test_a_page_that_has_not_read_the_to_do_list_fetches_its_length(live, settings, phone):
+    settings.TODAY = date(2018, 5, 18)
+    cast = build_district()  # With the fixture, the browser would omit the badge.
+    gathering(cast)
+    enter(phone, live, cast.street_officer)
+    phone.goto(f"{live}/help/")
+    expect(phone.locator("[data-badge]").first).to_have_text(re.compile(r"^[1-9]\d*$"))

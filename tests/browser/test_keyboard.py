@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.loading import wait_until_loaded
 from tests.web.district import enter, gathering
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -42,9 +43,11 @@ def walked(page: Page) -> tuple[int, list[str]]:
     """How many stops there are from the top to the end of a page, and those where one cannot see where one is."""
     stops = 0
     hidden = []
+    keys = page.keyboard
+    inspect = page.evaluate_handle(f"() => {SEEN}")  # The page is ready, so neither waits for that at every stop.
     for _ in range(MOST):
-        page.keyboard.press("Tab")
-        at = page.evaluate(SEEN)
+        keys.press("Tab")
+        at = inspect.evaluate("inspect => inspect()")
         if at["out"]:
             return stops, hidden
         stops += not at["again"]
@@ -55,16 +58,17 @@ def walked(page: Page) -> tuple[int, list[str]]:
 
 def assert_passed(page: Page, url: str) -> None:
     """From the top to the end of a page every stop is met once, and seen."""
-    page.goto(url, wait_until="networkidle")
+    page.goto(url)
+    wait_until_loaded(page)
     page.evaluate("document.activeElement.blur()")
     stops, hidden = walked(page)
-    assert (stops, hidden) == (page.evaluate(STOPS), [])  # counted afterwards, when every script has come
+    assert (stops, hidden) == (page.evaluate(STOPS), []), url
 
 
-@pytest.mark.parametrize("address", ["/", "/records/new/", "/ledger/", "/calendar/", "/settings/?view=policies"])
-def test_tab_passes_everything_once_and_one_sees_where_one_is(district, live, still: Page, address):
+def test_tab_passes_everything_once_and_one_sees_where_one_is(district, live, still: Page):
     enter(still, live, district.secretary)
-    assert_passed(still, live + address)
+    for address in ("/", "/records/new/", "/ledger/", "/calendar/", "/settings/?view=policies"):
+        assert_passed(still, live + address)
 
 
 def test_rows_to_choose_and_tabs_are_passed_like_all_else(district, live, still: Page):
@@ -76,7 +80,7 @@ def test_rows_to_choose_and_tabs_are_passed_like_all_else(district, live, still:
 
 def test_what_is_wrong_in_a_form_leads_to_its_field(district, live, still: Page):
     enter(still, live, district.street_officer)
-    still.goto(live + "/visits/plans/new/", wait_until="networkidle")
+    still.goto(live + "/visits/plans/new/")
     still.locator("#main button[type=submit]").press("Enter")
     still.locator("[role=alert] a").first.press("Enter")
     expect(still.locator("[aria-invalid=true]").first).to_be_focused()
@@ -84,7 +88,7 @@ def test_what_is_wrong_in_a_form_leads_to_its_field(district, live, still: Page)
 
 def test_the_first_stop_leads_past_the_menu_and_escape_closes_what_is_open(district, live, still: Page):
     enter(still, live, district.secretary)
-    still.goto(live + "/ledger/", wait_until="networkidle")
+    still.goto(live + "/ledger/")
     still.keyboard.press("Tab")
     expect(still.locator(".tz-skip")).to_be_focused()
     still.keyboard.press("Enter")

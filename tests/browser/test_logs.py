@@ -24,7 +24,6 @@ PASTE = """(cell, text) => {
 
 
 def paste(cell: Locator, text: str) -> None:
-    cell.page.wait_for_load_state("networkidle")
     cell.evaluate(PASTE, text)
 
 

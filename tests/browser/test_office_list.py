@@ -41,7 +41,6 @@ class Hand:
     def choose(self, name: str, content: bytes) -> None:
         """Choose a file: one click opens the window, one is for the file."""
         self.clicks += 2
-        self.screen.wait_for_load_state("networkidle")  # A script sends the file, and must have loaded.
         self.screen.set_input_files("input[type=file]", {"name": name, "mimeType": "", "buffer": content})
 
 

@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.loading import wait_until_loaded
 from tests.factories.orgs import SEED
 from tests.factories.schemes import publish_first_versions
 from tests.web.axe import too_small, violations
@@ -17,7 +18,8 @@ TWO_SCREENS = 1688
 def test_a_score_fits_two_screens_and_opens_its_whole_explanation(district, live: str, phone: Page):
     publish_first_versions(by=SEED)
     enter(phone, live, district.secretary)
-    phone.goto(f"{live}/scores/", wait_until="networkidle")
+    phone.goto(f"{live}/scores/")
+    wait_until_loaded(phone)
     card = phone.locator("main .tz-card").first
     expect(card.locator(".tz-item:visible")).to_have_count(1)
     score = card.locator(".tz-score-result > b").inner_text()

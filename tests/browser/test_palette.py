@@ -13,8 +13,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 def seat(district, live: str, screen: Page) -> Page:
     """A screen of either size before which the street's officer sits."""
     enter(screen, live, district.street_officer)
-    screen.goto(f"{live}/organizations/")
-    screen.wait_for_load_state("networkidle")
+    screen.goto(f"{live}/people/")
     return screen
 
 
@@ -35,7 +34,6 @@ def test_keys_open_it_find_and_follow(seat: Page):
     expect(box).to_have_attribute("aria-activedescendant", first)
     seat.keyboard.press("Enter")
     seat.wait_for_url("**/organizations/HJ*/")
-    seat.wait_for_load_state("networkidle")
     seat.keyboard.press("Control+k")
     expect(seat.locator("#palette [data-words]")).to_have_text(["hj1"])
     seat.keyboard.press("Escape")

@@ -13,6 +13,7 @@ from playwright.sync_api import Page, Route
 from taizhang.config.middleware import POLICY
 from taizhang.web.ui.gallery import context
 from taizhang.web.ui.navigation import MenuLine
+from tests.browser.loading import wait_until_loaded
 
 SITE = "http://gallery.test"
 WHO = {"name": "周文静", "post": "示例社区第一支部 书记", "url": "/me/"}
@@ -50,4 +51,5 @@ def serve(page: Page, posts: Callable[[Route], None] | None = None) -> None:
 
 def visit(page: Page, part: str) -> None:
     """Opens one part and waits until its scripts have run."""
-    page.goto(f"{SITE}/{part}/", wait_until="networkidle")
+    page.goto(f"{SITE}/{part}/")
+    wait_until_loaded(page)

@@ -20,6 +20,7 @@ from taizhang.web.ui import clock, navigation
 from taizhang.web.ui.concerns import CONCERNS, find_concerns
 from taizhang.web.ui.pages import Gate, PageRequest, prepare_request
 from taizhang.web.ui.subjects import BRANCH_MENU, OFFICE_MENU, SETTINGS
+from tests.browser.loading import wait_until_loaded
 from tests.factories import dues, elections, inspections, registers, surveys
 from tests.people import assemble
 from tests.web.cast import hold
@@ -215,5 +216,6 @@ def test_the_side_menu_names_the_district_and_fits_a_laptop(live, settings, page
         assert page.locator(".tz-search input").evaluate(SHOWS_ITS_HINT), language
     page.context.add_cookies([{"name": "letters", "value": "large", "url": live}])
     page.set_viewport_size({"width": 1145, "height": 800})
-    page.goto(live + "/people/", wait_until="networkidle")
+    page.goto(live + "/people/")
+    wait_until_loaded(page)
     assert page.evaluate("document.documentElement.scrollWidth") <= 1145

@@ -7,6 +7,7 @@ from playwright.sync_api import Page, expect
 
 from taizhang.domain.preferences.models import Tour
 from taizhang.web.help.topics import load_posts
+from tests.browser.loading import omit_badge
 from tests.web.axe import violations
 from tests.web.district import enter
 from tests.web.help.test_views import PARTS
@@ -18,17 +19,18 @@ FONT = re.compile(rb"/BaseFont\s*/\w+\+([\w-]+)")
 
 def count_steps(screen):
     """Return the number of steps of the running tour, which leaves out a step whose place is not on the page."""
+    expect(screen.locator("[data-tour-bar]")).to_be_visible()
     return int(screen.locator("[data-tour-count]").inner_text().split("/")[1])
 
 
 @pytest.mark.parametrize("size", ["page", "phone"])
 def test_every_post_is_shown_at_least_three_places(served, live, size, request):
     screen: Page = request.getfixturevalue(size)
+    screen.emulate_media(reduced_motion="reduce")  # Each click would wait for the scrolling to end.
     for post in load_posts():
         enter(screen, live, getattr(served, PARTS[post.code]))
         screen.goto(live + post.start)
         screen.locator("[data-tour-start]").click()
-        expect(screen.locator("[data-tour-bar]")).to_be_visible()
         expect(screen.locator(".tz-tour-here")).to_have_count(1)
         steps = count_steps(screen)
         assert steps >= 3, post.code
@@ -61,7 +63,7 @@ def test_the_tour_by_keyboard(served, live, page):
 
 
 def test_pages_of_help_are_for_every_eye(served, live, page):
-    enter(page, live, served.secretary)
+    enter(omit_badge(page), live, served.secretary)
     for address in (
         "/help/",
         "/help/record/",
@@ -75,7 +77,7 @@ def test_pages_of_help_are_for_every_eye(served, live, page):
 
 @pytest.mark.parametrize("language", ["zh-hans", "en"])
 def test_a_guide_is_two_sheets_of_paper(served, live, page, language):
-    enter(page, live, served.secretary, language)
+    enter(omit_badge(page), live, served.secretary, language)
     sheets = {}
     fonts = set()
     for post in load_posts():

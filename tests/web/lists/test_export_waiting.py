@@ -36,7 +36,6 @@ def test_the_page_says_that_it_is_being_written_and_falls_silent_when_the_downlo
     client = browser_of(district().street_officer)
     page.context.add_cookies([{"name": "sessionid", "value": client.cookies["sessionid"].value, "url": live}])
     page.goto(f"{live}/people/")
-    page.wait_for_load_state("networkidle")
     waiting = page.locator("[data-export-waiting]")
     expect(waiting).to_be_hidden()
     page.evaluate(WATCH)
