@@ -6,9 +6,9 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.inspections.models import Finding, FindingState
-from tests.browser.test_first_record import enter
 from tests.factories.inspections import assignment, observation, visited
 from tests.web.axe import violations
+from tests.web.district import enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 WRONG = "两次党员大会没有写明表决结果"
@@ -28,12 +28,14 @@ def press(screen: Page, name: str) -> None:
     screen.get_by_role("button", name=name, exact=True).first.click()
 
 
-def test_a_finding_until_it_holds(visit, live: str, screen: Page, photograph, settings):
-    enter(screen, live, "sun")
+def test_a_finding_until_it_holds(district, visit, live: str, screen: Page, photograph, settings):
+    enter(screen, live, district.district_officer)
     address = raise_finding(screen, live, visit, photograph)
-    enter(screen, live, "zhou")
+    enter(screen, live, district.secretary)
+    screen.goto(live)
     put_right(screen, live, photograph)
-    enter(screen, live, "sun")
+    enter(screen, live, district.district_officer)
+    screen.goto(live)
     accept(screen, live, photograph)
     settings.TODAY = date(2018, 8, 1)
     look_again(screen, live, address, photograph)

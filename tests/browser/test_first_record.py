@@ -4,7 +4,9 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from taizhang.domain.duties.models import Duty
+from tests.harness.ready_pages import wait_until_ready
 from tests.people import PASSWORD
+from tests.web.district import enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 MOST_INPUTS = 12  # typed or tapped beyond what is prefilled
@@ -26,7 +28,7 @@ class Hand:
         target.fill(text)
 
 
-def enter(screen: Page, site: str, username: str) -> None:
+def sign_in(screen: Page, site: str, username: str) -> None:
     """Sign in through the page, as somebody else than before."""
     screen.context.clear_cookies()
     screen.goto(f"{site}/accounts/login/")
@@ -62,7 +64,7 @@ def record(screen: Page, hand: Hand) -> None:
 
 
 def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, screen, photograph):
-    enter(screen, live, "zhou")
+    sign_in(screen, live, "zhou")
     photograph("1-home")
     theme_day = Duty.objects.get(organization=district.first, institution="L05", occurrence="2018-M05")
     screen.locator(f".tz-task a[href$='duty={theme_day.pk}']").click()
@@ -75,7 +77,8 @@ def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, sc
     photograph("3-recorded")
     address = screen.url
 
-    enter(screen, live, "zhao")
+    enter(screen, live, district.street_officer)
+    screen.goto(live)
     hand = Hand()
     hand.tap(screen.locator("main a[href^='/reviews/']:visible").first)
     hand.tap(screen.get_by_role("link", name="主题党日、党课、党员大会"))
@@ -89,8 +92,8 @@ def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, sc
     expect(screen.locator(".tz-states")).to_contain_text("审核通过")
     expect(screen.locator("main")).to_contain_text("已随审核通过生效")
     photograph("6-posted")
-    for username in ("zhou", "zhao", "sun"):
-        enter(screen, live, username)
+    for account in (district.secretary, district.street_officer, district.district_officer):
+        enter(screen, live, account)
         screen.goto(f"{live}/ledger/?view=duties&period=2018&state=done&organization=HJ1")
         met = screen.locator("#list tbody tr")
         expect(met).to_have_count(3)
@@ -99,8 +102,9 @@ def test_one_gathering_recorded_once_and_every_ledger_follows(district, live, sc
 
 
 def test_what_was_typed_without_a_connection_comes_back(district, live, screen, photograph):
-    enter(screen, live, "zhou")
+    enter(screen, live, district.secretary)
     screen.goto(f"{live}/records/new/")
+    wait_until_ready(screen)  # Its modules could not be fetched later.
     screen.context.set_offline(True)
     screen.get_by_label("议题").fill("网络断了也不丢")
     expect(screen.locator("[data-draft-status]")).to_contain_text("连接中断")
@@ -114,7 +118,7 @@ def test_what_was_typed_without_a_connection_comes_back(district, live, screen, 
 
 
 def test_how_many_a_vote_takes_follows_what_is_typed_and_tapped(district, live, screen, photograph):
-    enter(screen, live, "zhou")
+    enter(screen, live, district.secretary)
     screen.goto(f"{live}/records/new/")
     kind(screen, "L01").click()
     screen.locator("summary", has_text="表决").click()

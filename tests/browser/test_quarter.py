@@ -13,13 +13,13 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from tests.browser.test_first_record import enter
+from tests.browser.loading import omit_badge
 from tests.factories import duties
 from tests.factories.schemes import published
 from tests.people import Cast, assemble
 from tests.snapshots import once_built
 from tests.web.axe import violations
-from tests.web.district import actor, gathering
+from tests.web.district import actor, enter, gathering
 
 pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["page"], indirect=True), pytest.mark.slow]
 Q1 = Period.parse("2018-Q1")
@@ -76,21 +76,22 @@ def follow(screen: Page, name: str) -> None:
 
 
 def test_a_quarter_from_the_weights_to_what_is_locked(quarter, live: str, screen: Page, look, settings):
-    enter(screen, live, "sun")
+    omit_badge(screen)
+    enter(screen, live, quarter.district_officer)
     _publish(screen, live, look)
     _close(screen, live, look)
-    enter(screen, live, "zhou")
+    enter(screen, live, quarter.secretary)
     _object(screen, live, look)
-    enter(screen, live, "zhao")
+    enter(screen, live, quarter.street_officer)
     _leave_it(screen, live)
-    enter(screen, live, "sun")
+    enter(screen, live, quarter.district_officer)
     _answer(screen, live, look)
-    enter(screen, live, "zhao")
+    enter(screen, live, quarter.street_officer)
     _mark_anew(screen, live, look)
-    enter(screen, live, "sun")
+    enter(screen, live, quarter.district_officer)
     settings.TODAY = OVER
     _lock(screen, live, look)
-    enter(screen, live, "zhao")
+    enter(screen, live, quarter.street_officer)
     _open(screen, live, look)
     _take_back(screen, look)
     assert Submission.objects.get().state == "approved"

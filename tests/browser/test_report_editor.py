@@ -7,9 +7,8 @@ from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.wording import wording_as_text
 from taizhang.kernel.periods import Period
-from tests.browser.test_first_record import enter
 from tests.web.axe import violations
-from tests.web.district import actor
+from tests.web.district import actor, enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 PASTE = """([plain, rich]) => {
@@ -52,7 +51,7 @@ def draft_april(district):
 def test_an_author_types_in_the_report_itself(district, live: str, page: Page):
     report = draft_april(district)
     before = wording_as_text(report_wording(report)).splitlines()
-    enter(page, live, district.street_officer.username)
+    enter(page, live, district.street_officer)
     page.goto(f"{live}/reports/{report.pk}/")
     text = page.get_by_role("textbox", name="正文")
     problems, plans = (text.locator("[data-hint]").nth(number) for number in (1, 2))

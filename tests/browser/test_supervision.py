@@ -10,7 +10,7 @@ from taizhang.domain.inspections.models import Finding, FindingState, Picture, R
 from taizhang.domain.inspections.visits.actions.visits import add_inspector
 from tests.browser.test_draws import DRAWN_ON, draw, drawn_again, open_round, publish
 from tests.browser.test_finding import accept, look_again, put_right, raise_finding
-from tests.browser.test_first_record import enter
+from tests.browser.test_first_record import sign_in
 from tests.browser.test_without_signal import BEFORE, item, photo, ready, strip
 from tests.factories.inspections import plan
 from tests.factories.orgs import SEED
@@ -25,15 +25,15 @@ def unseen(_name: str) -> None:
 def test_from_a_draw_to_what_still_holds(district, live: str, page: Page, phone: Page, settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path / "files"
     add_inspector(office=district.district, person=district.leader.person, by=BEFORE)
-    enter(page, live, "sun")
+    sign_in(page, live, "sun")
     visit = _drawn(district, live, page, settings, tmp_path)
     settings.TODAY = visit.visits_on
     _visited(live, phone)
-    enter(page, live, "sun")
+    sign_in(page, live, "sun")
     address = raise_finding(page, live, visit, unseen)
-    enter(page, live, "zhou")
+    sign_in(page, live, "zhou")
     put_right(page, live, unseen)
-    enter(page, live, "sun")
+    sign_in(page, live, "sun")
     accept(page, live, unseen)
     settings.TODAY = date(2018, 9, 1)
     look_again(page, live, address, unseen)
@@ -57,7 +57,7 @@ def _drawn(district, live: str, page: Page, settings, tmp_path) -> Visit:
 
 def _visited(live: str, phone: Page) -> None:
     """Where there is no signal one item is not met, with a photo; both arrive when the signal is back."""
-    enter(phone, live, "shan")
+    sign_in(phone, live, "shan")
     ready(phone, live)
     phone.context.set_offline(True)
     phone.reload()

@@ -5,11 +5,15 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
+from tests.browser.founded import set_up_district
+from tests.browser.loading import omit_badge
 from tests.web.axe import too_small, violations
+from tests.web.district import enter
 from tests.web.first_day import fill_set_up, finish_set_up, sign_in
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 COMMITTEE = {"name": "中共二七区委", "short_name": "二七区委", "code": "410103"}
+AXE_ON_A_PHONE = ("/grants/", "/audit/1/")  # one list, and the page that no test checks on a desk
 
 
 def clean(page: Page) -> None:
@@ -21,7 +25,6 @@ def clean(page: Page) -> None:
 
 def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, page: Page) -> None:
     fill_set_up(page, live, **COMMITTEE)
-    clean(page)
     slips = finish_set_up(page)
     clean(page)
     page.locator("main").get_by_role("link", name="登录").click()
@@ -48,23 +51,19 @@ def test_a_district_is_set_up_and_its_administrators_do_their_work(live: str, pa
     sign_in(page, live, "zhou", password)
     page.goto(f"{live}/search/?q=eqqw")
     expect(page.locator("#hits")).to_contain_text("中共二七区委")
-    clean(page)
     page.keyboard.press("Control+k")
     page.locator("#palette input[type=search]").fill("eqqw")
     expect(page.locator("#palette a[role=option]").first).to_contain_text("中共二七区委")
     clean(page)
     sign_in(page, live, *slips["audit_admin"])
     page.goto(f"{live}/audit/")
-    clean(page)
     page.click(".tz-head .tz-button-primary")
     expect(page.locator("main .tz-alert-good")).to_be_visible()
     clean(page)
 
 
 def test_the_list_is_filtered_without_a_reload_and_the_address_says_so(live: str, page: Page) -> None:
-    fill_set_up(page, live, **COMMITTEE)
-    slips = finish_set_up(page)
-    sign_in(page, live, *slips["audit_admin"])
+    enter(omit_badge(page), live, set_up_district(**COMMITTEE)["audit_admin"])
     page.goto(f"{live}/audit/?verb=grants.give")  # a short list has a filter above it once it is filtered
     page.evaluate("window.same = true")
     page.click(".tz-filter-more summary")
@@ -78,17 +77,19 @@ def test_the_list_is_filtered_without_a_reload_and_the_address_says_so(live: str
     expect(page.locator(".tz-chip")).to_have_count(1)
 
 
-def test_on_a_phone_every_target_fits_a_thumb(live: str, page: Page, phone: Page) -> None:
-    fill_set_up(page, live, **COMMITTEE)
-    slips = finish_set_up(page)
+def test_on_a_phone_every_target_fits_a_thumb(live: str, phone: Page) -> None:
+    accounts = set_up_district(**COMMITTEE)
+    omit_badge(phone)
     for role, paths in {
         "system_admin": ("/accounts-admin/", "/accounts-admin/new/", "/accounts/2fa/"),
         "security_admin": ("/grants/", "/grants/new/"),
         "audit_admin": ("/audit/", "/audit/1/"),
-        "district_office": ("/search/?q=eq", "/audit/"),
+        "district_office": ("/search/?q=eq", "/audit/"),  # The second is a refusal.
     }.items():
-        sign_in(phone, live, *slips[role])
+        enter(phone, live, accounts[role])
         for path in paths:
             phone.goto(live + path)
+            assert phone.url == live + path
             assert too_small(phone) == [], path
-            clean(phone)
+            assert phone.evaluate("document.documentElement.scrollWidth") <= phone.viewport_size["width"], path
+            assert path not in AXE_ON_A_PHONE or violations(phone) == [], path
