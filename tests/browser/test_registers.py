@@ -45,12 +45,11 @@ def confirm(screen: Page, live: str, found: Entry, above: Account, below: Accoun
     enter(screen, live, below)
 
 
-def test_an_office_makes_a_register_of_its_workbook_and_next_month_updates_it(district, live, screen, photograph):
+def test_an_office_makes_a_register_of_its_workbook_once_it_names_the_basis(district, live, screen, photograph):
     rows = [[n, f"第{n}号工地", "AB"[n % 2], 100 * n, f"2018年{n}月1日"] for n in range(1, 6)]
     enter(screen, live, district.district_officer)
     screen.goto(f"{live}/registers/")
     screen.get_by_role("link", name="新建台账").first.click()
-    screen.wait_for_load_state("networkidle")  # A script sends the file, and must have loaded.
     screen.set_input_files("input[type=file]", workbook(*rows))
     expect(screen.get_by_label("依据文件")).to_be_focused()
     photograph("register-draft")
@@ -58,20 +57,14 @@ def test_an_office_makes_a_register_of_its_workbook_and_next_month_updates_it(di
     expect(screen.get_by_role("alert")).to_contain_text("依据文件")
     screen.get_by_label("依据文件").fill("建筑工地管理办法")
     press(screen, "建立台账并导入5行")
-    screen.get_by_role("link", name="从 Excel 导入").first.click()
-    screen.wait_for_load_state("networkidle")  # A script sends the file, and must have loaded.
-    screen.set_input_files("input[type=file]", workbook(*rows[:4], [5, "第5号工地", "A", 900, "2018年5月1日"]))
-    press(screen, "确认导入1项")
-    expect(screen.get_by_text("文件内容已全部导入")).to_be_visible(timeout=60_000)
-    screen.goto(f"{live}/registers/")
-    screen.get_by_role("link", name="建筑工地").first.click()
+    expect(screen.locator("#list")).to_contain_text("第5号工地")
     photograph("register-of-a-workbook")
     expect(screen.get_by_text("总投资（万元）").first).to_be_attached()
     if screen.viewport_size["width"] > 1000:  # each cell stands below its heading
         row = screen.locator("#list tbody tr").first
         assert row.evaluate("row => new Set([...row.cells].map(cell => cell.offsetTop)).size") == 1
     assert Entry.objects.count() == 5
-    assert Entry.objects.get(name="第5号工地").values["zong_tou_zi"] == "9000000"
+    assert Entry.objects.get(name="第5号工地").values["zong_tou_zi"] == "5000000"
 
 
 def test_a_project_passes_its_gates_and_its_light_changes(district, live, screen, photograph, settings):

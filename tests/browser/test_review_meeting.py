@@ -23,8 +23,13 @@ DAY = date(2018, 5, 18)
 def look(screen: Page, photograph) -> Callable[[str], None]:
     """Takes a picture, and asks axe-core and a thumb."""
 
+    checked = set()
+
     def at(name: str) -> None:
         photograph(name)
+        if name in checked:  # All voters get the same ballot.
+            return
+        checked.add(name)
         assert violations(screen) == [], name
         assert screen.viewport_size["width"] > 400 or too_small(screen) == [], name
 
@@ -110,7 +115,7 @@ def _slips(screen: Page, meeting: str, look) -> list[str]:
 def _vote(live: str, screen: Page, code: str, grade: str, look) -> None:
     """The slip's own code fills the field; the grade is pressed; the ballot is cast."""
     screen.context.clear_cookies()
-    screen.goto(live + "/accounts/login/")  # a new page: what stands behind the # alone loads nothing
+    screen.goto("about:blank")  # a new page: what stands behind the # alone loads nothing
     screen.goto(live + f"/panel/#{code}")
     expect(screen.get_by_label("评议码")).to_have_value(code)
     expect(screen).not_to_have_url(re.compile("#"))

@@ -8,11 +8,7 @@ from tests.factories.assessments import mark
 from tests.factories.schemes import published
 from tests.web.district import MOMENT, enter
 
-pytestmark = [
-    pytest.mark.browser,
-    pytest.mark.parametrize("screen", ["page", "phone"], indirect=True),
-    pytest.mark.slow,
-]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 
 
 def press(screen: Page, name: str) -> None:

@@ -33,7 +33,7 @@ def visit(district, settings, tmp_path) -> Visit:
 
 def photo() -> dict:
     content = BytesIO()
-    Image.effect_noise((3000, 2000), 40).convert("RGB").save(content, "JPEG")
+    Image.effect_noise((2400, 400), 40).convert("RGB").save(content, "JPEG")  # wide enough to be scaled down
     return {"name": "会场.jpg", "mimeType": "image/jpeg", "buffer": content.getvalue()}
 
 
@@ -119,10 +119,8 @@ def test_a_photo_that_is_taken_back_while_it_is_sent_stays_on_no_server(district
     assert [(row.taken_back_at is None, row.sha256) for row in Picture.objects.all()] == [(False, "")]
 
 
-@pytest.mark.parametrize("promised", [True, False, None])
-def test_a_browser_that_promises_nothing_is_told_of_while_something_waits(district, live, phone, visit, promised):
-    answer = "undefined" if promised is None else f"async () => {str(promised).lower()}"
-    phone.add_init_script(f"navigator.storage.persist = {answer}; delete AbortSignal.timeout")  # as on iOS 15
+def test_a_browser_that_promises_nothing_is_told_of_while_something_waits(district, live, phone, visit):
+    phone.add_init_script("navigator.storage.persist = undefined; delete AbortSignal.timeout")  # as on iOS 15
     enter(phone, live, district.street_officer)
     ready(phone, live)
     told = phone.get_by_text("添加到主屏幕")
@@ -131,7 +129,12 @@ def test_a_browser_that_promises_nothing_is_told_of_while_something_waits(distri
     phone.context.set_offline(True)
     item(phone, "K1.1").get_by_text("符合", exact=True).click()
     strip(phone, "offline")
-    expect(told).to_be_visible(visible=not promised)
+    expect(told).to_be_visible()
+    for promised in (True, False):
+        phone.add_init_script(f"navigator.storage.persist = async () => {str(promised).lower()}")
+        phone.reload()
+        strip(phone, "offline")
+        expect(told).to_be_visible(visible=not promised)
 
 
 def test_who_was_signed_out_meanwhile_signs_in_and_loses_nothing(district, live, phone, visit):

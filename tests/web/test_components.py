@@ -7,6 +7,7 @@ from django.template import engines
 from playwright.sync_api import Page, Route, expect
 
 from taizhang.web.ui.gallery import PARTS
+from tests.browser.page_checks import DESK, SETTLED
 from tests.web import shown
 from tests.web.axe import too_small, violations
 
@@ -14,30 +15,27 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("part", PARTS)
-def test_axe_finds_nothing_in_light_or_dark(page: Page, part: str) -> None:
-    shown.serve(page)
-    shown.visit(page, part)
-    for scheme in ("light", "dark"):
-        page.emulate_media(color_scheme=scheme)
-        expect(page.locator(f"html[data-bs-theme={scheme}]")).to_be_attached()
-        assert violations(page) == []
-
-
-@pytest.mark.parametrize("part", PARTS)
-def test_on_a_phone_nothing_is_cut_off_and_every_target_fits_a_thumb(phone: Page, part: str) -> None:
-    shown.serve(phone)
-    shown.visit(phone, part)
-    assert phone.evaluate("document.documentElement.scrollWidth") <= 390
-    assert too_small(phone) == []
-    assert violations(phone) == []
-
-
-@pytest.mark.parametrize("part", PARTS)
-def test_at_twice_the_size_nothing_is_cut_off(page: Page, part: str) -> None:
+def test_on_a_desk_axe_finds_nothing_and_at_twice_the_size_nothing_is_cut_off(page: Page, part: str) -> None:
     shown.serve(page)
     page.set_viewport_size({"width": 640, "height": 400})
     shown.visit(page, part)
     assert page.evaluate("document.documentElement.scrollWidth") <= 640
+    page.set_viewport_size(DESK)
+    for scheme in ("light", "dark") if part == "work" else ("light",):  # The phone shows every part in the dark.
+        page.emulate_media(color_scheme=scheme, reduced_motion="reduce")
+        page.evaluate(SETTLED, scheme)
+        assert violations(page) == []
+
+
+@pytest.mark.parametrize("part", PARTS)
+def test_on_a_dark_phone_nothing_is_cut_off_and_every_target_fits_a_thumb(phone: Page, part: str) -> None:
+    shown.serve(phone)
+    phone.emulate_media(color_scheme="dark", reduced_motion="reduce")
+    shown.visit(phone, part)
+    expect(phone.locator("html")).to_have_attribute("data-bs-theme", "dark")
+    assert phone.evaluate("document.documentElement.scrollWidth") <= 390
+    assert too_small(phone) == []
+    assert violations(phone) == []
 
 
 def test_the_roll_counts_who_was_not_there_and_the_quorum_follows(page: Page) -> None:

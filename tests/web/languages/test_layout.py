@@ -2,6 +2,8 @@
 
 import pytest
 
+from tests.browser.loading import omit_badge
+from tests.browser.page_checks import DESK, PHONE, SETTLED
 from tests.web.district import district, enter
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -21,15 +23,18 @@ PAGES = [
 ]
 
 
-@pytest.mark.parametrize("size", ["page", "phone"])
-def test_no_page_grows_sideways_in_english(live, settings, demo_day, size, request):
+def test_no_page_grows_sideways_in_english(live, settings, demo_day, phone):
     cast = district()
-    screen = request.getfixturevalue(size)
+    omit_badge(phone)
     wide = {}
     for part, address in PAGES:
-        enter(screen, live, getattr(cast, part), "en")
-        screen.goto(live + address)
-        width = screen.evaluate("document.documentElement.scrollWidth")
-        if width > screen.viewport_size["width"]:
-            wide[address] = width
+        enter(phone, live, getattr(cast, part), "en")
+        phone.set_viewport_size(PHONE)
+        phone.goto(live + address)
+        for size in (PHONE, DESK):
+            phone.set_viewport_size(size)
+            phone.evaluate(SETTLED, "light")
+            width = phone.evaluate("document.documentElement.scrollWidth")
+            if width > size["width"]:
+                wide[address, size["width"]] = width
     assert wide == {}

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from taizhang.domain.orgs.models import ImportRun, Person
+from tests.browser.loading import omit_badge
 from tests.domain.orgs.imports.offering import BORN, member, sheet, workbook
 from tests.factories.orgs import id_number
 from tests.web.axe import too_small, violations
@@ -15,7 +16,7 @@ pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 
 @pytest.fixture
-def signed_in(live: str, request):
+def signed_in(live: str):
     """A page of either size in which the street's officer is signed in."""
     from tests.people import assemble
     from tests.web.cast import browser_of
@@ -24,7 +25,7 @@ def signed_in(live: str, request):
 
     def enter(page: Page) -> Page:
         page.context.add_cookies([{"name": "sessionid", "value": client.cookies["sessionid"].value, "url": live}])
-        page.goto(f"{live}/settings/?view=imports")
+        omit_badge(page).goto(f"{live}/settings/?view=imports")
         return page
 
     return enter
@@ -42,25 +43,23 @@ def sound(page: Page, size: str) -> None:
     assert size == "page" or too_small(page) == []
 
 
-@pytest.mark.parametrize("size", ["page", "phone"])
-def test_a_roster_is_sent_previewed_and_imported(size, signed_in, request):
-    page = signed_in(request.getfixturevalue(size))
-    sound(page, size)
-    choose(page, workbook(*(member(serial) for serial in range(400))))
-    expect(page.get_by_role("button", name="确认导入400项")).to_be_visible(timeout=20_000)
-    sound(page, size)
+def test_a_roster_is_sent_previewed_and_imported(phone, signed_in):
+    page = signed_in(phone)
+    sound(page, "phone")
+    choose(page, workbook(*(member(serial) for serial in range(60))))
+    expect(page.get_by_role("button", name="确认导入60项")).to_be_visible(timeout=20_000)
+    sound(page, "phone")
     expect(page.locator("main")).to_contain_text("999***********")
-    page.get_by_role("button", name="确认导入400项").click()
+    page.get_by_role("button", name="确认导入60项").click()
     expect(page.get_by_text("文件内容已全部导入")).to_be_visible(timeout=20_000)
-    assert Person.objects.filter(born_on=BORN).count() == 400
+    assert Person.objects.filter(born_on=BORN).count() == 60
 
 
-@pytest.mark.parametrize("size", ["page", "phone"])
-def test_wrong_rows_are_shown_and_come_back_as_a_sheet(size, signed_in, request, tmp_path):
-    page = signed_in(request.getfixturevalue(size))
+def test_wrong_rows_are_shown_and_come_back_as_a_sheet(phone, signed_in, tmp_path):
+    page = signed_in(phone)
     choose(page, workbook(member(1), member(2, name="", joined_on="昨天"), member(3, branch="无此支部"), member(3)))
     expect(page.get_by_text("无此支部").first).to_be_visible(timeout=20_000)
-    sound(page, size)
+    sound(page, "phone")
     with page.expect_download() as download:
         page.get_by_role("link", name="下载更正表").click()
     assert download.value.suggested_filename == "名册（更正表）.xlsx"

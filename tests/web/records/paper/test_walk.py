@@ -12,6 +12,8 @@ from playwright.sync_api import Page, expect
 
 from taizhang.domain.orgs.actions.people import PersonEntry, register_people
 from taizhang.domain.records.models import Activity
+from tests.browser.loading import omit_badge
+from tests.browser.page_checks import DESK, PHONE
 from tests.domain.records.paper.filling import Hand
 from tests.factories.orgs import FOUNDED, SEED, id_number
 from tests.web.axe import too_small, violations
@@ -41,25 +43,27 @@ def signed_in(live: str, settings):
 
     def enter(page: Page, address: str) -> Page:
         page.context.add_cookies([{"name": "sessionid", "value": client.cookies["sessionid"].value, "url": live}])
-        page.goto(f"{live}{address}")
+        omit_badge(page).goto(f"{live}{address}")
         return page
 
     return enter
 
 
-def sound(page: Page, size: str, name: str) -> None:
-    """Nothing is wider than the screen, nothing stops other eyes, nothing is missed by a thumb."""
-    if folder := os.environ.get("TAIZHANG_SCREENSHOTS"):
-        page.screenshot(path=Path(folder) / f"paper-{name}-{size}.png", full_page=True)
-    assert page.evaluate("document.documentElement.scrollWidth <= window.innerWidth + 1")
-    assert violations(page) == []
-    assert size == "page" or too_small(page) == []
+def sound(phone: Page, name: str) -> None:
+    """Nothing stops other eyes or is missed by a thumb, and nothing is wider than a phone or a desk."""
+    assert violations(phone) == []
+    assert too_small(phone) == []
+    for size in (PHONE, DESK):
+        phone.set_viewport_size(size)
+        if folder := os.environ.get("TAIZHANG_SCREENSHOTS"):
+            phone.screenshot(path=Path(folder) / f"paper-{name}-{size['width']}.png", full_page=True)
+        assert phone.evaluate("document.documentElement.scrollWidth") <= size["width"] + 1
+    phone.set_viewport_size(PHONE)
 
 
-@pytest.mark.parametrize("size", ["page", "phone"])
-def test_a_sheet_is_downloaded_filled_sent_seen_and_handed_in(size, signed_in, request):
-    page = signed_in(request.getfixturevalue(size), "/paper/?organization=HJ1")
-    sound(page, size, "sheets")
+def test_a_sheet_is_downloaded_filled_sent_seen_and_handed_in(phone, signed_in):
+    page = signed_in(phone, "/paper/?organization=HJ1")
+    sound(page, "sheets")
     with page.expect_download() as download:
         page.get_by_role("link", name="全部下载为一个 Excel 表格").click()
     book = openpyxl.load_workbook(io.BytesIO(Path(download.value.path()).read_bytes()))
@@ -68,17 +72,17 @@ def test_a_sheet_is_downloaded_filled_sent_seen_and_handed_in(size, signed_in, r
     hand.put("议题1", "学习党的十九大精神")
     send(page, book)
     expect(page.get_by_text("完成：主题党日，2018年5月")).to_be_visible()
-    sound(page, size, "seen")
+    sound(page, "seen")
     page.get_by_role("button", name="送审1条记录").click()
     expect(page.get_by_text("打开记录").or_(page.get_by_text("查看记录"))).to_be_visible()
     assert Activity.objects.count() == 1
-    sound(page, size, "entered")
+    sound(page, "entered")
     hand.put("日期", "昨天")
     page.goto(page.url.partition("/paper/")[0] + "/paper/?organization=HJ1")
     Hand(book.worksheets[1]).put("日期", "2118-05-01")
     send(page, book)
     expect(page.get_by_role("link", name="下载待更正的表")).to_be_visible()
-    sound(page, size, "wrong")
+    sound(page, "wrong")
 
 
 def send(page: Page, book: openpyxl.Workbook) -> None:
@@ -88,11 +92,10 @@ def send(page: Page, book: openpyxl.Workbook) -> None:
     page.get_by_role("button", name="上传并预览").click()
 
 
-@pytest.mark.parametrize("size", ["page", "phone"])
-def test_sheets_read_well_before_they_are_printed(size, signed_in, request):
-    page = signed_in(request.getfixturevalue(size), "/paper/sheets/?organization=HJ1&institutions=L05&institutions=L01")
+def test_sheets_read_well_before_they_are_printed(phone, signed_in):
+    page = signed_in(phone, "/paper/sheets/?organization=HJ1&institutions=L05&institutions=L01")
     expect(page.get_by_text("阿卜杜热西提·麦麦提明").first).to_be_visible()
-    sound(page, size, "blank")
+    sound(page, "blank")
 
 
 def test_a_sheet_of_eighty_people_prints_on_two_leaves(signed_in, page):
