@@ -14,9 +14,11 @@ next field is free, as with Tab. What is done with `hand.page` itself is not cou
 import re
 
 from django.utils import translation
+from lxml import html
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from taizhang.web.ui.subjects import BRANCH_MENU, LEADER_MENU, OFFICE_MENU
+from tests.browser.loading import omit_badge
 
 PASSWORD = "Taizhang-2018"
 DESK = {"width": 1280, "height": 800}
@@ -42,26 +44,35 @@ class Hand:
         self.address = address
         self.errors = []
         self.clicks = self.characters = 0
-        self.cookies: dict[str, list] = {}  # by username, because checking a password is slow on purpose
+        self.cookies: dict[str, list] = {}  # by username
         context = browser.new_context(viewport=DESK, locale="zh-CN", timezone_id="Asia/Shanghai")
         context.set_default_timeout(PATIENCE)
-        self.page = context.new_page()
+        self.page = omit_badge(context.new_page())
         self.page.on("pageerror", lambda error: self.errors.append(str(error)))
 
-    def become(self, username: str) -> None:
-        """Go on as somebody, on their home page; the count goes on too."""
+    def become(self, username: str, address: str = "/") -> None:
+        """Go on as somebody, on their home page or at an address; the count goes on too."""
+        self.sign_in(username)
+        self.page.goto(self.address + address)
+
+    def sign_in(self, username: str) -> None:
+        """Sign in without opening a page, and without the password, whose check is slow on purpose."""
         context = self.page.context
         context.clear_cookies()
         if username in self.cookies:
             context.add_cookies(self.cookies[username])
-            self.page.goto(f"{self.address}/")
             return
-        self.page.goto(f"{self.address}/accounts/login/")
-        self.page.fill("input[name=login]", username)
-        self.page.fill("input[name=password]", PASSWORD)
-        self.page.press("input[name=password]", "Enter")
-        self.page.wait_for_url(lambda url: "/login/" not in url)
+        token = self.fetch("/accounts/login/").xpath("string(//input[@name='csrfmiddlewaretoken']/@value)")
+        form = {"username": username, "csrfmiddlewaretoken": str(token)}
+        response = context.request.post(f"{self.address}/demo/sign-in/", form=form, max_redirects=0)
+        assert response.headers.get("location") == "/", (username, response.status)
         self.cookies[username] = context.cookies()
+
+    def fetch(self, address: str) -> html.HtmlElement:
+        """Read a page without showing it."""
+        response = self.page.request.get(self.address + address)
+        assert response.ok, address
+        return html.fromstring(response.text())
 
     def leave(self) -> None:
         self.page.context.close()

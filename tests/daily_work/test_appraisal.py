@@ -10,10 +10,9 @@ PHONE = {"width": 390, "height": 844}
 
 
 def test_an_appraisal_on_a_phone(hand):
-    hand.become("wuyuli")
     page = hand.page
     page.set_viewport_size(PHONE)
-    page.goto(f"{hand.address}/appraisals/")
+    hand.become("wuyuli", "/appraisals/")
     hand.tap("开始民主评议")
     hand.tap("提交审核")
     hand.tap(re.compile("填写评议表"))

@@ -23,7 +23,6 @@ def test_an_exam_is_set_from_word_and_its_wrong_answers_are_practised(hand):
     hand.become("liangdong")
     hand.open_from_menu("学习培训")
     hand.tap("从 Word 创建考试")
-    hand.page.wait_for_load_state("networkidle")
     hand.attach(hand.page.locator("input[type=file]"), "六月测试.docx", build_word_file())
     hand.expect_text("共2道题，每题分值相同，满分100分")
     hand.tap("发布考试")
@@ -31,8 +30,7 @@ def test_an_exam_is_set_from_word_and_its_wrong_answers_are_practised(hand):
     hand.took_at_most(clicks=6)
 
     key = hand.page.url.split("/")[-2]
-    hand.become("tianyulin")
-    hand.page.goto(f"{hand.address}/exams/mine/{key}/")
+    hand.become("tianyulin", f"/exams/mine/{key}/")
     hand.tap("开始答题")
     hand.expect_text(re.compile(r"还剩\d+分钟"))
     for step in (hand.page.get_by_label("每月"), "下一题", hand.page.get_by_label("正确"), "检查并交卷", "交卷"):

@@ -5,6 +5,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.loading import wait_until_loaded
 from tests.browser.page_checks import HEIGHT
 
 pytestmark = pytest.mark.slow
@@ -52,14 +53,12 @@ def test_the_district_sees_who_is_behind_and_in_what(hand):
     hand.took_at_most(clicks=0)
 
 
-@pytest.mark.parametrize(
-    ("username", "width", "most"), [("lijiayan", 1280, 800), ("liangdong", 1280, 800), ("liuzhen", 390, 1688)]
-)
-def test_the_homes_of_the_demo_fit_their_screens(hand, username, width, most):
-    hand.become(username)
-    hand.page.set_viewport_size({"width": width, "height": 800})
-    hand.page.wait_for_load_state("networkidle")
-    assert hand.page.evaluate(HEIGHT) <= most
+def test_the_homes_of_the_demo_fit_their_screens(hand):
+    for username, width, most in (("lijiayan", 1280, 800), ("liangdong", 1280, 800), ("liuzhen", 390, 1688)):
+        hand.page.set_viewport_size({"width": width, "height": 800})
+        hand.become(username)
+        wait_until_loaded(hand.page)
+        assert hand.page.evaluate(HEIGHT) <= most, username
 
 
 def test_a_circular_is_sent_to_all_secretaries(hand):

@@ -8,8 +8,7 @@ pytestmark = pytest.mark.slow
 
 
 def test_the_secretary_reads_who_has_asked_for_leave(hand):
-    hand.become("tianyulin")
-    hand.page.goto(f"{hand.address}/me/leave/")
+    hand.become("tianyulin", "/me/leave/")
     hand.tap("病假")
     hand.page.wait_for_url("**/me/")
     hand.start_counting()

@@ -28,5 +28,5 @@ def test_the_street_sends_one_record_back_and_approves_all_others(hand):
     hand.tap(re.compile(r"^通过\d+条"))
     hand.expect_text("已通过")
     hand.took_at_most(clicks=6, characters=12)
-    hand.tap("撤销")  # other tasks find the queue as it was
+    hand.tap("撤销")
     hand.expect_text("已撤")

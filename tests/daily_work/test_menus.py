@@ -5,7 +5,7 @@ from collections.abc import Iterator
 import pytest
 from lxml import html
 
-from tests.daily_work.hand import Hand
+from tests.daily_work.hand import PASSWORD, Hand
 
 pytestmark = pytest.mark.slow
 BRANCH_POSTS = ("liuzhen", "wuyuli", "hanxiaofei", "liuqiuhuan")
@@ -17,40 +17,34 @@ EMPTY_STATE = "//main//*[contains(concat(' ', @class, ' '), ' tz-empty ')]"
 CONTENT = "//main//tbody/tr | //main//form[@method='post']//input[not(@type='hidden')] | //main//section//li"
 
 
-def read_menu_pages(hand: Hand) -> dict[str, html.HtmlElement]:
+def read_menu_pages(hand: Hand, home: html.HtmlElement) -> dict[str, html.HtmlElement]:
     """Fetch every page to which an entry or a tab leads."""
-    pages = {}
-    waiting = {"/"}
+    pages = {"/": home}
+    waiting = set(home.xpath(f"{ENTRIES} | {TABS}")) - {"/"}
     while waiting:
         address = waiting.pop()
-        response = hand.page.request.get(hand.address + address)
-        assert response.ok, address
-        pages[address] = html.fromstring(response.text())
+        pages[address] = hand.fetch(address)
         waiting |= set(pages[address].xpath(f"{ENTRIES} | {TABS}")) - pages.keys()
     return pages
 
 
-def sign_in_as_each_post(hand: Hand) -> Iterator[str]:
-    """Tap each person of the sign-in page in turn, and yield the username of the first who holds each post."""
-    page = hand.page
+def sign_in_as_each_post(hand: Hand) -> Iterator[tuple[str, html.HtmlElement]]:
+    """Sign in as each person of the sign-in page, and yield the username and home of the first who holds each post."""
     posts = set()
-    page.goto(f"{hand.address}/accounts/login/")
-    for username in html.fromstring(page.content()).xpath("//button[@name='username']/@value"):
-        page.context.clear_cookies()
-        page.goto(f"{hand.address}/accounts/login/")
-        page.locator(f"button[value='{username}']").dispatch_event("click")  # also one that is folded away
-        page.wait_for_url(lambda url: "/login/" not in url)
-        if (post := tuple(page.locator(".tz-menu-who small").all_text_contents())) not in posts:
+    for username in map(str, hand.fetch("/accounts/login/").xpath("//button[@name='username']/@value")):
+        hand.sign_in(username)
+        home = hand.fetch("/")
+        if (post := tuple(home.xpath("//*[@class='tz-menu-who']/small/text()"))) not in posts:
             posts.add(post)
-            yield username
+            yield username, home
 
 
 def test_every_menu_is_short_and_leads_to_no_empty_page(hand):
     empty = []
     seen = set()
-    for username in sign_in_as_each_post(hand):
+    for username, home in sign_in_as_each_post(hand):
         seen.add(username)
-        pages = read_menu_pages(hand)
+        pages = read_menu_pages(hand, home)
         assert len(set(pages["/"].xpath(ENTRIES))) <= (5 if username == "tandecheng" else 15), username
         assert len(pages) <= 18 or username not in BRANCH_POSTS, username
         empty += [(username, url) for url, page in pages.items() if page.xpath(EMPTY_STATE) and not page.xpath(CONTENT)]
@@ -58,15 +52,21 @@ def test_every_menu_is_short_and_leads_to_no_empty_page(hand):
     assert seen >= {*BRANCH_POSTS, "tandecheng", "tianyulin"}
 
 
-def test_a_leader_sees_the_scores_below_with_one_click(hand):
-    hand.become("tandecheng")
+def test_a_leader_signs_in_with_the_password_and_sees_the_scores_below_with_one_click(hand):
+    hand.page.goto(f"{hand.address}/accounts/login/")
+    hand.page.fill("input[name=login]", "tandecheng")
+    hand.page.fill("input[name=password]", PASSWORD)
+    hand.page.press("input[name=password]", "Enter")
+    hand.page.wait_for_url(lambda url: "/login/" not in url)
     hand.open_from_menu("督查考核")
     hand.expect_text("淮河路街道")
     hand.took_at_most(clicks=1)
 
 
-def test_a_secretary_reads_how_scores_are_calculated(hand):
-    hand.become("liuzhen")
+def test_a_secretary_signs_in_with_a_tap_and_reads_how_scores_are_calculated(hand):
+    hand.page.goto(f"{hand.address}/accounts/login/")
+    hand.page.locator("button[value='liuzhen']").dispatch_event("click")  # also if it is folded away
+    hand.page.wait_for_url(lambda url: "/login/" not in url)
     hand.open_from_menu("考核")
     hand.tap("考核办法")
     hand.expect_text("季度")

@@ -25,10 +25,10 @@ def test_the_monthly_report_is_issued_by_two_people(hand):
 
 
 def test_the_signed_bulletins_are_close_to_the_ledger(hand):
-    hand.become("lijiayan")
+    hand.sign_in("lijiayan")
 
     def fetch(address: str):
-        return hand.page.request.get(urljoin(hand.page.url, address))
+        return hand.page.request.get(urljoin(hand.address, address))
 
     checked = 0
     for kind in ("monthly-report", "regular-meeting", "quarterly-review"):

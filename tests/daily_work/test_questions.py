@@ -15,7 +15,7 @@ def list_answered(hand: Hand, question: str) -> set[str]:
 
 
 def test_neither_month_means_both_and_a_threshold_divides_the_scores(hand):
-    hand.become("liangdong")
+    hand.sign_in("liangdong")
     march, april, both = (
         list_answered(hand, f"{months}没按时开支委会的支部") for months in ("3月都", "4月都", "3月和4月都")
     )
