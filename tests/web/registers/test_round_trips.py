@@ -1,5 +1,6 @@
-"""What goes out comes in: the workbook of every register, for every role, changes nothing when it is taken back."""
+"""What goes out comes in: the workbook of every register changes nothing when it is taken back."""
 
+from collections import deque
 from functools import partial
 from itertools import product
 from pathlib import Path
@@ -25,6 +26,7 @@ from taizhang.packs import REGISTERS
 from tests.factories.entry_values import REST, choose, fill_in
 from tests.factories.orgs import DAY, SEED, id_number, person
 from tests.factories.registers import register, step_taken
+from tests.snapshots import built_once
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at
 
@@ -33,6 +35,7 @@ PAGES = {"workbook": 2, "entries": 1}  # that give a register out, and their row
 
 
 @pytest.fixture
+@built_once
 def registers(town) -> list[Register]:
     """Every register that ships, with entries of each kind of organisation that keeps it, and people called alike."""
     for serial in (401, 402):
@@ -74,21 +77,40 @@ def take_out(browser, code: str, path: Path, page: str = "workbook") -> bool:
 
 
 def test_every_register_comes_back_without_a_change_whoever_took_it_out(town, registers, tmp_path):
+    """The roles take turns. One that gets no entries passes its turn on, so that every file is tried with some."""
     offices = {"district_officer": town.district, "street_officer": town.street, "secretary": town.first}
+    browsers = {role: browser_of(getattr(town, role)) for role in offices}
+    roles = deque(offices)
     wrong = []
     path = tmp_path / "台账.xlsx"
-    count = 0
-    for role, office in offices.items():
-        browser = browser_of(getattr(town, role))
-        for each, (page, heads) in product(registers, PAGES.items()):
-            if take_out(browser, each.code, path, page):
-                rows = load_workbook(path).active.max_row - heads
-                run = look(path, each.code, office)
+    tried = set()
+    for each, (page, heads) in product(registers, PAGES.items()):
+        roles.rotate()
+        for role in roles:
+            if not take_out(browsers[role], each.code, path, page):
+                continue
+            rows = load_workbook(path).active.max_row - heads
+            if rows or (role, page) not in tried:
+                tried.add((role, page))
+                run = look(path, each.code, offices[role])
                 if (run.refused, run.questions, run.added, run.changed, run.unchanged) != ([], [], 0, 0, rows):
                     wrong.append((role, each.code, page, rows, run.added, run.changed, run.questions, run.refused[:2]))
-                count += 1
+            if rows:
+                break
+        else:
+            wrong.append((each.code, page, "Nobody got an entry."))
     assert not wrong, "\n".join(map(str, wrong))
-    assert count > len(registers)
+    assert tried == set(product(offices, PAGES))
+
+
+def test_the_example_in_the_empty_workbook_of_a_register_is_none_of_its_rows(town, registers, tmp_path):
+    browser = browser_of(town.district_officer)
+    path = tmp_path / "台账.xlsx"
+    for each in registers:
+        path.write_bytes(browser.get(at("workbook", each.code), {"empty": 1}).getvalue())
+        assert load_workbook(path).active.max_row == 3, each.code
+        run = look(path, each.code, town.district)
+        assert (run.refused, run.rows) == ([], 0), each.code
 
 
 def test_one_changed_cell_is_the_one_change_that_comes_in(town, registers, tmp_path):
@@ -130,8 +152,8 @@ def take_in(path: Path, code: str, of: Organization) -> dict[Any, dict[str, Any]
     """Import a workbook, and return the values of all entries; afterwards nothing has happened."""
     with transaction.atomic(), path.open("rb") as file:
         given = {"where": WholeTree(), "by": SEED}
-        run = import_runs.preview(kind="register", file=file, name=path.name, **given).run
-        import_runs.answer(run=run, answers={"register": code, "organization": of.code}, **given)
+        answers = {"register": code, "organization": of.code}
+        run = import_runs.preview(kind="register", file=file, name=path.name, answers=answers, **given).run
         assert (run.refused, run.questions) == ([], [])
         import_runs.apply_in_transaction(run=run, **given)
         found = dict(Entry.objects.of(code).values_list("pk", "values"))

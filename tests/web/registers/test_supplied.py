@@ -2,6 +2,7 @@
 
 import re
 from decimal import Decimal
+from io import BytesIO
 
 import pytest
 from openpyxl import load_workbook
@@ -51,14 +52,15 @@ def test_the_example_workbook_of_each_is_imported_without_a_question(town):
     for path in SUPPLIED:
         code = path.stem
         address = f"{at('workbook', path.stem)}?example=1"
-        keeper = keepers[register(code).definition.kept_by[0]]
+        definition = register(code).definition
         assert address in said(officer.get(at("upload", code))), code
-        title, unit, *_rows, total = load_workbook(downloaded(officer.get(address))).active.values
+        file = downloaded(officer.get(address))
+        title, unit, *_rows, total = load_workbook(BytesIO(file.getvalue())).active.values
         assert (title[0][-2:], unit[0], total[0]) == ("台账", "填报单位：", "合计")
-        run = offered(officer, code, downloaded(officer.get(address)), keeper)
+        run = offered(officer, code, file, keepers[definition.kept_by[0]])
         assert (run.refused, run.questions, run.added) == ([], [], 3), code
         apply_in_transaction(run=run, where=WholeTree(), by=SEED)
-        assert [bool(entry.step) for entry in Entry.objects.of(code)] == [bool(load_definition(path).steps)] * 3, code
+        assert [bool(entry.step) for entry in Entry.objects.of(code)] == [bool(definition.steps)] * 3, code
     assert Decimal(Entry.objects.get(name="青槐路小学扩建").values["investment"]) == 38_005_000
 
 

@@ -1,4 +1,4 @@
-"""Workbooks in and out: every register's own comes back as it went, and an office's keeps its headings and units."""
+"""Workbooks in and out: an office's own keeps its headings and units, and what is wrong in one is said."""
 
 from io import BytesIO
 
@@ -8,33 +8,15 @@ from openpyxl import Workbook, load_workbook
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.imports.cells import WholeTree
-from taizhang.domain.orgs.kinds import Kind
 from taizhang.domain.orgs.models import ImportRun
-from taizhang.domain.registers.definitions.field_type import FieldType
-from taizhang.domain.registers.definitions.fields import CHOICE_TYPES
 from taizhang.domain.registers.models import Entry
 from taizhang.kernel.tables.limits import MOST_ROWS
-from taizhang.packs import REGISTERS
-from tests.factories.entry_values import fit
-from tests.factories.orgs import SEED, branch, id_number, organization, person
+from tests.factories.orgs import SEED
 from tests.factories.registers import entry, register, step_taken
 from tests.web.district import actor, browser_of
 from tests.web.registers.test_views import at, said, workbook
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-SAMPLES = {
-    FieldType.TEXT: "甲",
-    FieldType.LONG_TEXT: "经过属实。\n已经核对。",
-    FieldType.WHOLE: "1200",
-    FieldType.DECIMAL: "1.5",
-    FieldType.MONEY: "1234567.89",
-    FieldType.DAY: "2018-05-02",
-    FieldType.MONTH: "2018-05",
-    FieldType.TIME: "14:30",
-    FieldType.FLAG: "是",
-    FieldType.IDENTITY: id_number(1),
-    FieldType.PHONE: "13900000001",
-}
 
 
 @pytest.fixture
@@ -53,31 +35,6 @@ def offered(officer, code: str, file: BytesIO, organization) -> ImportRun:
     answer = officer.post(at("upload", code), {"file": file, "organization": organization.code})
     assert answer.status_code == 303, answer.content.decode()
     return ImportRun.objects.latest("offered_at")
-
-
-@pytest.mark.parametrize("code", sorted(path.stem for path in REGISTERS.glob("*.yaml")))
-def test_the_workbook_of_each_register_comes_back_without_a_change(town, officer, code):
-    found = register(code)
-    kept_by = found.definition.kept_by
-    places = {Kind.BRANCH: town.first, Kind.DISTRICT: town.district, Kind.STREET: town.street}
-    place = next((each for kind, each in places.items() if kind in kept_by), None)
-    place = place or organization(Kind.UNIT, town.district)
-    several = [person(town.first, name=name).name for name in ("冯芳", "陈刚")]
-    samples = SAMPLES | {FieldType.PERSON: person(town.first, name="郑明").name, FieldType.PEOPLE: several}
-    samples |= {FieldType.ORGANIZATION: branch(town.street).code}
-    values = {
-        field.code: next(iter(field.options)) if field.type in CHOICE_TYPES else fit(field, samples[field.type])
-        for field in found.definition.typed_fields.values()
-    }
-    made = entry(found, place, **values)
-    for first in found.definition.order[:1]:
-        step_taken(made, first)
-    run = offered(officer, code, downloaded(officer.get(at("workbook", code))), place)
-    assert (run.refused, run.questions, run.added, run.changed, run.unchanged) == ([], [], 0, 0, 1)
-    empty = downloaded(officer.get(at("workbook", code) + "?empty=1"))
-    assert load_workbook(BytesIO(empty.getvalue())).active.max_row == 3
-    run = offered(officer, code, empty, place)
-    assert (run.refused, run.rows) == ([], 0)  # the example is none of the rows
 
 
 def test_an_office_gets_its_list_back_with_its_own_headings_order_and_units(town, officer):
@@ -143,7 +100,7 @@ def test_a_name_twice_and_too_many_rows_are_refused_with_the_reason(town, office
     double = workbook(["项目名称", "项目级别"], ["甲", "区重点"], ["甲", "区重点"])
     twice = offered(officer, "investment-projects", double, town.street)
     assert "两次" in twice.refused[0]["message"]
-    many = workbook(["项目名称", "项目级别"], *([f"项目{n}", "区重点"] for n in range(MOST_ROWS + 1)))
+    many = workbook(["项目名称", "项目级别"], ["甲", "区重点"], *[[]] * (MOST_ROWS - 1), ["乙", "区重点"])
     answer = officer.post(at("upload", "investment-projects"), {"file": many, "organization": town.street.code})
     assert "50,000" in said(answer, 422)
 
