@@ -233,6 +233,8 @@ def test_the_page_lists_what_else_stops_and_each_count_opens_its_rows(county, dj
     assert "党建月度情况表" not in browser_of(county.street_officer).get(PAGE).text
 
 
-@pytest.mark.parametrize("query", ["year=2019", "year=abc", "organization=410103"])
-def test_a_street_opens_only_its_own_years_that_have_begun(county, query):
-    assert browser_of(county.street_officer).get(f"{PAGE}?{query}").status_code == 404
+def test_a_street_opens_only_its_own_years_that_have_begun(county):
+    street = browser_of(county.street_officer)
+    assert street.get(f"{PAGE}&year=2018").status_code == 200
+    for query in ("year=2019", "year=abc", "organization=410103"):
+        assert street.get(f"{PAGE}&{query}").status_code == 404, query
