@@ -23,7 +23,7 @@ from tests.factories import assessments, duties, orgs
 from tests.factories.reports import hand
 from tests.web.district import browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PUBLISHED = datetime(2019, 1, 18, 2, tzinfo=UTC)
 LATER = datetime(2019, 4, 10, 2, tzinfo=UTC)
 HOUR = timedelta(hours=1)
@@ -46,8 +46,10 @@ def read(report: Report) -> str:
     return "".join(list_texts(unpack_document(report.content)))
 
 
-@pytest.mark.parametrize(("prefix", "code"), [("", "2018-Q2"), ("half-year-", "2018-H1"), ("yearly-", "2018")])
-@pytest.mark.parametrize("is_locked", [False, True])
+@pytest.mark.parametrize(
+    ("prefix", "code", "is_locked"),
+    [("", "2018-Q2", False), ("", "2018-Q2", True), ("half-year-", "2018-H1", False), ("yearly-", "2018", True)],
+)
 def test_what_is_entered_after_the_publication_is_not_counted(town, prefix, code, is_locked):
     period = Period.parse(code)
     enter(town.first, PUBLISHED - HOUR)

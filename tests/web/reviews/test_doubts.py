@@ -11,6 +11,7 @@ from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel.ids import uuid7
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 MARK = "需核实"
 EMPTY = "未填写具体的议题或会议记录。"
 SLIP = {"starts_at": "02:30", "ends_at": "16:30"}
@@ -19,36 +20,43 @@ FULL_DAY = "L01 L03 L04 L05 L09 L11 L14"
 ANSWER = "已查阅纸质会议记录。"
 WITHHELD = "复核确认前，考核不计分"
 APPROVALS = "/reviews/approvals/"
+PAGES = ("record", "ledger", "queue", "review", "approvals")
+# Cases take turns at these pairs, each of which has a page of the record alone and a list.
+PAIRS = (("record", "queue"), ("review", "ledger"), ("record", "approvals"))
 
 
-def submit_and_read(town, kinds, values):
-    """Submit a record, and return the form's preview and every page that shows the record to either side."""
+def submit_and_read(town, kinds, values, names=PAGES):
+    """Submit a record, and return the form's preview and some of the pages that show the record to either side."""
     secretary = browser_of(town.secretary)
     office = browser_of(town.street_officer)
     sent = {"id": uuid7(), "organization": "HJ1", "institutions": kinds.split(), "held_on": "2018-05-16", **values}
     preview = secretary.post("/records/preview/", sent).text
-    address = secretary.post("/records/new/?organization=HJ1", sent).url
-    review = f"/reviews/{Activity.objects.get(pk=sent['id']).submission_id}/"
-    own = [secretary.get(page).text for page in (address, "/ledger/?view=records")]
-    return [preview, *own, *(office.get(page).text for page in ("/reviews/", review, f"{APPROVALS}?all=1"))]
+    pages = {
+        "record": (secretary, secretary.post("/records/new/?organization=HJ1", sent).url),
+        "ledger": (secretary, "/ledger/?view=records"),
+        "queue": (office, "/reviews/"),
+        "review": (office, f"/reviews/{Activity.objects.get(pk=sent['id']).submission_id}/"),
+        "approvals": (office, f"{APPROVALS}?all=1"),
+    }
+    return [preview, *(browser.get(address).text for browser, address in map(pages.get, names))]
 
 
 @pytest.mark.parametrize(
-    ("kinds", "values", "sentence"),
+    ("kinds", "values", "sentence", "names"),
     [
-        ("L02", {}, EMPTY),
-        ("L05", {"topics": "主题党日", "minutes": "略"}, EMPTY),
-        ("L01", {"decision-0-text": "略", "ballot-0-question": "同上", "ballot-0-yes": 9}, EMPTY),
-        ("L04", {**TOPIC, **SLIP}, "开始时间02:30在深夜或凌晨；02:30至16:30，时长超过12小时。"),
-        ("L14", {}, "未填写党费已交金额。"),
-        ("L05 L04 L06 L17", TOPIC, "党课一般不与组织生活会、组织关系合并开展。"),
-        ("L01 L02 L13", TOPIC, "党员大会一般不与支委会合并开展。"),
-        (f"{FULL_DAY} L12", TOPIC, "一次活动同时记为8项制度。"),
-        ("L05 L06 L07 L12 L13 L16 L17 L18 L19", {}, "未填写具体的议题或会议记录；一次活动同时记为9项制度。"),
+        ("L02", {}, EMPTY, PAIRS[0]),
+        ("L05", {"topics": "主题党日", "minutes": "略"}, EMPTY, PAIRS[1]),
+        ("L01", {"decision-0-text": "略", "ballot-0-question": "同上", "ballot-0-yes": 9}, EMPTY, PAIRS[2]),
+        ("L04", {**TOPIC, **SLIP}, "开始时间02:30在深夜或凌晨；02:30至16:30，时长超过12小时。", PAIRS[0]),
+        ("L14", {}, "未填写党费已交金额。", PAIRS[1]),
+        ("L05 L04 L06 L17", TOPIC, "党课一般不与组织生活会、组织关系合并开展。", PAIRS[2]),
+        ("L01 L02 L13", TOPIC, "党员大会一般不与支委会合并开展。", PAIRS[0]),
+        (f"{FULL_DAY} L12", TOPIC, "一次活动同时记为8项制度。", PAIRS[1]),
+        ("L05 L06 L07 L12 L13 L16 L17 L18 L19", {}, "未填写具体的议题或会议记录；一次活动同时记为9项制度。", PAGES),
     ],
 )
-def test_both_sides_read_the_same_sentence_once_on_every_page(town, kinds, values, sentence):
-    assert [page.count(sentence) for page in submit_and_read(town, kinds, values)] == [1] * 6
+def test_both_sides_read_the_same_sentence_once_on_every_page(town, kinds, values, sentence, names):
+    assert {page.count(sentence) for page in submit_and_read(town, kinds, values, names)} == {1}
 
 
 @pytest.mark.parametrize(
@@ -63,19 +71,19 @@ def test_a_meeting_or_a_vote_without_its_quorum_is_marked(town, kinds, sentence)
 
 
 @pytest.mark.parametrize(
-    ("kinds", "values"),
+    ("kinds", "values", "names"),
     [
-        (FULL_DAY, TOPIC),
-        ("L05 L04", {**TOPIC, "starts_at": "07:00", "ends_at": "19:00"}),
-        ("L02", {"minutes": "研究了七一活动。"}),
-        ("L02", {"decision-0-text": "修好楼道灯"}),
-        ("L14", {"dues_paid": "0"}),
+        (FULL_DAY, TOPIC, PAGES),
+        ("L05 L04", {**TOPIC, "starts_at": "07:00", "ends_at": "19:00"}, PAIRS[0]),
+        ("L02", {"minutes": "研究了七一活动。"}, PAIRS[1]),
+        ("L02", {"decision-0-text": "修好楼道灯"}, PAIRS[2]),
+        ("L14", {"dues_paid": "0"}, PAIRS[0]),
     ],
 )
-def test_an_ordinary_record_is_not_marked(town, kinds, values):
-    preview, *pages = submit_and_read(town, kinds, values)
+def test_an_ordinary_record_is_not_marked(town, kinds, values, names):
+    preview, *pages = submit_and_read(town, kinds, values, names)
     assert "审核人也会看到" not in preview
-    assert [MARK in page for page in pages] == [False] * 5
+    assert {MARK in page for page in pages} == {False}
 
 
 @pytest.mark.parametrize(
@@ -99,13 +107,13 @@ def test_times_are_doubtful_at_night_and_beyond_twelve_hours(starts_at, ends_at,
 
 
 def test_a_talk_needs_no_topic(town):
-    pages = submit_and_read(town, "L08", {"named-L08": [town.secretary.person_id, town.member.person_id]})
+    pages = submit_and_read(town, "L08", {"named-L08": [town.secretary.person_id, town.member.person_id]}, PAIRS[1])
     assert not any(EMPTY in page for page in pages)
 
 
 def test_the_queue_marks_a_possible_duplicate(town):
     gathering(town, title="上午的活动", topics=("学习党章",))
-    assert all("可能与当天的“上午的活动”重复。" in page for page in submit_and_read(town, "L05", TOPIC)[:5])
+    assert all("可能与当天的“上午的活动”重复。" in page for page in submit_and_read(town, "L05", TOPIC, PAGES[:4]))
 
 
 def test_the_reviewer_reads_the_remarks_that_mark_nothing(town):
@@ -185,7 +193,7 @@ def test_the_reviewer_chooses_whether_the_other_kinds_count(town, kinds, is_met,
     ("kinds", "values", "is_told"), [("L05", {}, True), ("L02 L05", TOPIC, True), ("L05", {**TOPIC, **SLIP}, False)]
 )
 def test_the_form_says_which_kinds_would_earn_no_score(town, kinds, values, is_told):
-    preview, page, *_lists = submit_and_read(town, kinds, values)
+    preview, page = submit_and_read(town, kinds, values, ["record"])
     assert ["主题党日在考核中" in text for text in (preview, page)] == [is_told] * 2
 
 

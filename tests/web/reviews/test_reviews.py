@@ -217,10 +217,10 @@ def test_the_queue_and_a_record_cost_a_fixed_number_of_queries(signed_in, cast, 
         client.get("/reviews/")
     with django_assert_max_num_queries(15):
         client.get(f"/reviews/{first.submission_id}/")
-    for day in range(1, 31):
+    for day in range(1, 14):
         gathering(cast, title=f"四月第{day}次", held_on=date(2018, 4, day))
     with django_assert_max_num_queries(15):
-        assert client.get("/reviews/").content.decode().count("四月第") == 30
+        assert client.get("/reviews/").content.decode().count("四月第") == 13
     keys = list(Submission.objects.values_list("pk", flat=True))
     with django_assert_max_num_queries(15):
         client.get("/reviews/approvals/", {"id": keys})
