@@ -17,6 +17,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.periods import Period
 from tests.factories import assessments, duties, orgs
 from tests.people import assemble
+from tests.snapshots import once_built
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
@@ -27,19 +28,28 @@ MAY = Period.parse("2018-M05")
 @pytest.fixture
 def new(db, settings):
     settings.TODAY = DAY
-    return assemble()
+    return once_built("cast", assemble)
+
+
+def read_home(account) -> str:
+    return browser_of(account).get("/").text
 
 
 def steps(account) -> dict[str, bool]:
+    return list_steps(read_home(account))
+
+
+def list_steps(page: str) -> dict[str, bool]:
     """The steps on the first page of somebody, and whether each is done."""
-    page = browser_of(account).get("/").content.decode()
     listed = re.search(r'<ol class="tz-items tz-begin">.*?</ol>', page, re.S)
     items = re.findall(r"<li(.*?)</li>", listed[0], re.S) if listed else []
     return {re.search(r"<(?:a|b)[^>]*>(.*?)</", item)[1]: "tz-step-done" in item for item in items}
 
 
 def test_the_steps_stand_in_order_and_follow_from_what_there_is(new):
-    told = steps(new.district_officer)
+    page = read_home(new.district_officer)
+    assert "2个支部尚未登记书记" in page and "1个党建办尚无审核人员" in page
+    told = list_steps(page)
     assert list(told) == [
         "当年节假日", "党组织", "党员", "书记和账号", "支部委员会", "审核人员", "首次登录条",
         "制度清单", "首次下达任务", "落实任务登记人员", "考核办法", "首次登记", "首次审核",
@@ -52,15 +62,14 @@ def test_the_steps_stand_in_order_and_follow_from_what_there_is(new):
 
 
 def test_a_step_is_done_only_when_nobody_is_missing(new):
-    page = browser_of(new.district_officer).get("/").text
-    assert "2个支部尚未登记书记" in page and "1个党建办尚无审核人员" in page
     by = actor(new.district_officer, orgs.NOW.replace(day=DAY.day))
     for branch in (new.joint, new.unit_branch):
         change_secretary(person=orgs.person(branch), organization=branch, starts_on=DAY, by=by)
     add_staff_member(person=PersonEntry("冯晓燕"), organization=new.unit, by=by)
-    told = steps(new.district_officer)
+    page = read_home(new.district_officer)
+    told = list_steps(page)
     assert (told["书记和账号"], told["审核人员"], told["首次登录条"]) == (True, True, False)
-    assert "3人尚无首次登录条" in browser_of(new.district_officer).get("/").text
+    assert "3人尚无首次登录条" in page
 
 
 def test_the_list_names_what_would_make_a_result_unfair(new):
@@ -68,9 +77,9 @@ def test_the_list_names_what_would_make_a_result_unfair(new):
         orgs.person(new.second)
     duties.pack()
     issue_duties(period=MAY, on=DAY, by=duties.actor())
-    told = steps(new.district_officer)
+    page = read_home(new.district_officer)
+    told = list_steps(page)
     assert not (told["支部委员会"] or told["落实任务登记人员"] or told["考核办法"])
-    page = browser_of(new.district_officer).get("/").text
     assert "尚未登记支委会的支部：1" in page
     assert "班子成员不足3人的党委和党总支：4" in page
 

@@ -18,6 +18,7 @@ from taizhang.domain.records.actions.reviews import approve_records, send_back_r
 from taizhang.kernel.ids import uuid7
 from tests.factories import duties, inspections, notices
 from tests.people import assemble
+from tests.snapshots import built_once, once_built
 from tests.web.cast import hold
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
@@ -32,6 +33,17 @@ def read(client, address: str = "/") -> str:
     return response.content.decode()
 
 
+def find_trail(page: str) -> str:
+    """The way down to the organisation of a page."""
+    return "".join(re.findall(r'<nav class="tz-trail".*?</nav>', page, re.S))
+
+
+@pytest.fixture
+@built_once
+def secretary_home(cast) -> str:
+    return read(browser_of(cast.secretary))
+
+
 def begin(cast, title: str) -> None:
     """The secretary has begun to record something."""
     body = {"title": [title]}
@@ -42,27 +54,30 @@ def test_a_member_without_a_post_is_led_to_his_own_page(signed_in):
     assert signed_in("member").get("/").url == "/me/"
 
 
-def test_a_secretary_sees_the_light_the_list_and_one_button_for_each_duty(signed_in, cast):
-    page = read(signed_in("secretary"))
+def test_a_secretary_sees_the_light_the_list_and_one_button_for_each_duty(cast, secretary_home):
     owed = list(find_current_duties(cast.first.pk, DAY))
     left = [duty for duty in owed if not duty.done]
-    assert f"未完成共{len(left)}项" in page
-    assert "灯色仅为提醒，不计入考核" in page
-    assert 'href="/packs/erqi-2018/1/#lights"' in page
-    listed = page.split('id="waiting"')[1]
+    assert f"未完成共{len(left)}项" in secretary_home
+    assert "灯色仅为提醒，不计入考核" in secretary_home
+    assert 'href="/packs/erqi-2018/1/#lights"' in secretary_home
+    listed = secretary_home.split('id="waiting"')[1]
     for duty in left:
         form = "/dues/accounts/HJ1/roll/?" if duty.institution == "L14" else "/records/new/?organization=HJ1&amp;"
         assert f"{form}duty={duty.pk}" in listed
     assert listed.count("duty=") == len(left) > 3
 
 
-def test_a_duty_on_the_list_has_one_reason_and_its_page_has_the_clause(signed_in, cast):
+def test_a_duty_on_the_list_has_one_reason_and_its_page_has_the_clause(signed_in, cast, secretary_home):
     duty = Duty.objects.get(organization=cast.first, institution="L05", occurrence="2018-M05")
-    secretary = signed_in("secretary")
-    line = read(secretary).split('id="waiting"')[1].split(f'href="/duties/{duty.pk}/"')[1].split("</li>")[0]
+    line = secretary_home.split('id="waiting"')[1].split(f'href="/duties/{duty.pk}/"')[1].split("</li>")[0]
     assert "2018年5月" in line
     assert "《" not in line
-    assert "《" in read(secretary, f"/duties/{duty.pk}/")
+    assert "《" in read(signed_in("secretary"), f"/duties/{duty.pk}/")
+
+
+def test_the_way_down_names_those_above_whom_a_secretary_may_not_open(secretary_home):
+    assert "五里堡街道" in find_trail(secretary_home)
+    assert "href" not in find_trail(secretary_home)
 
 
 def test_a_branch_that_keeps_its_dues_elsewhere_gets_from_the_roll_to_a_plain_record(signed_in, cast):
@@ -71,26 +86,17 @@ def test_a_branch_that_keeps_its_dues_elsewhere_gets_from_the_roll_to_a_plain_re
     assert f"/records/new/?organization=HJ1&amp;duty={duty.pk}" in roll
 
 
-@pytest.mark.parametrize("who", ["secretary", "street_officer", "district_officer"])
-def test_the_way_down_to_an_organisation_links_only_what_one_may_open(signed_in, who):
-    client = signed_in(who)
-    trail = re.search(r'<nav class="tz-trail".*?</nav>', read(client), re.S)
-    links = re.findall(r'href="([^"]+)"', trail[0]) if trail else []
-    assert [link for link in links if client.get(link).status_code != 200] == []
-
-
-def test_the_way_down_names_those_above_whom_a_secretary_may_not_open(signed_in, cast):
-    trail = re.search(r'<nav class="tz-trail".*?</nav>', read(signed_in("secretary")), re.S)
-    assert "五里堡街道" in trail[0]
-    assert "href" not in trail[0]
-
-
-def test_what_is_done_shows_who_came_and_what_it_brought(signed_in, cast):
+def test_what_is_done_shows_who_came_and_what_it_brought_and_the_month_counts_only_its_own_duties(signed_in, cast):
     approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
     page = read(signed_in("secretary"))
     assert "应到9人，实到9人" in page
     assert "得+2分" in page
     assert "今年积分2分" in page
+    of_may = Duty.objects.filter(organization=cast.first, due_on__month=5)
+    earlier = Duty.objects.filter(organization=cast.first, due_on__month__lt=5)
+    above_tour, _rest = page.split("data-tour ")
+    assert f"5月应完成{of_may.count()}项，已完成1项</h1>" in above_tour
+    assert f"本月任务{of_may.count() - 1}项、往期任务{earlier.count()}项。" in above_tour
 
 
 def test_points_that_wait_are_told_apart_from_those_that_count(signed_in, cast):
@@ -155,13 +161,16 @@ def test_those_above_see_a_colour_a_day_after_the_organisation(signed_in, cast):
 
 
 @pytest.mark.parametrize(("who", "all_of_them"), [("district_officer", 8), ("street_officer", 5)])
-def test_each_colour_counts_every_organisation_and_opens_those_that_have_it(signed_in, who, all_of_them):
+def test_each_colour_opens_those_that_have_it_and_the_way_down_only_what_one_may_open(signed_in, who, all_of_them):
     client = signed_in(who)
-    found = {address: int(count) for address, count in re.findall(r'href="([^"]+light=\w+)">(\d+)<', read(client))}
+    page = read(client)
+    found = {address: int(count) for address, count in re.findall(r'href="([^"]+light=\w+)">(\d+)<', page)}
     assert sum(found.values()) == all_of_them
     for address, count in found.items():
         rows = b"".join(client.get(html.unescape(address) + "&format=xlsx"))
         assert openpyxl.load_workbook(BytesIO(rows)).active.max_row - 1 == count, address
+    links = re.findall(r'href="([^"]+)"', find_trail(page))
+    assert [link for link in links if client.get(link).status_code != 200] == []
 
 
 def test_the_district_issues_and_a_leader_only_reads(signed_in):
@@ -172,13 +181,13 @@ def test_the_district_issues_and_a_leader_only_reads(signed_in):
     assert "/duties/issuances/" not in leader
 
 
-@pytest.mark.parametrize("part", ["system_admin", "security_admin", "audit_admin"])
-def test_an_administrator_sees_links_and_no_business_data(signed_in, cast, part):
+def test_an_administrator_sees_links_and_no_business_data(signed_in, cast):
     gathering(cast, "L05")
-    page = read(signed_in(part))
-    assert "三员由三人分别担任" in page
-    for word in ("灯", "完成率", "积分", "汇金"):
-        assert word not in page.split("<main")[1]
+    for part in ("system_admin", "security_admin", "audit_admin"):
+        page = read(signed_in(part))
+        assert "三员由三人分别担任" in page, part
+        for word in ("灯", "完成率", "积分", "汇金"):
+            assert word not in page.split("<main")[1]
 
 
 def test_a_subject_stays_off_the_homes_until_somebody_begins_it(signed_in, cast):
@@ -215,13 +224,13 @@ def test_an_office_meets_the_visits_to_itself_and_those_on_which_its_people_go(c
     assert all(f'href="/field/#{coming.pk}"' in read(district, page) for page in pages)
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "district_officer", "leader"])
-def test_before_the_first_pack_the_page_says_so(db, settings, part):
+def test_before_the_first_pack_the_page_says_so(db, settings):
     settings.TODAY = DAY
-    cast = assemble()
-    page = read(browser_of(getattr(cast, part)))
-    assert ("没有生效的制度清单" in page) == (part != "district_officer")
-    assert ("下一步工作" in page) == (part == "district_officer")  # which names the pack among other things
+    cast = once_built("cast", assemble)
+    for part in ("secretary", "street_officer", "district_officer", "leader"):
+        page = read(browser_of(getattr(cast, part)))
+        assert ("没有生效的制度清单" in page) == (part != "district_officer"), part
+        assert ("下一步工作" in page) == (part == "district_officer"), part  # which names the pack among other things
 
 
 @pytest.mark.parametrize(("part", "most"), [("secretary", 11), ("street_officer", 12), ("district_officer", 15)])
@@ -242,14 +251,14 @@ def test_the_page_costs_the_same_however_much_there_is(cast, part, most, django_
     assert len(many) <= len(few) + 1  # one more the first time something was held: who was there
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "district_officer"])
-def test_with_a_pack_and_nothing_issued_yet_nothing_is_owed(db, settings, part):
+def test_with_a_pack_and_nothing_issued_yet_nothing_is_owed(db, settings):
     settings.TODAY = DAY
-    cast = assemble()
+    cast = once_built("cast", assemble)
     duties.pack()
-    page = read(browser_of(getattr(cast, part)), "/")
-    assert "没有生效的制度清单" not in page
-    assert ("5月没有到期的任务" in page) == (part != "district_officer")  # which is told its next steps
+    for part in ("secretary", "street_officer", "district_officer"):
+        page = read(browser_of(getattr(cast, part)), "/")
+        assert "没有生效的制度清单" not in page, part
+        assert ("5月没有到期的任务" in page) == (part != "district_officer"), part  # which is told its next steps
 
 
 def test_a_record_handed_in_is_done_on_every_page_before_anybody_approved_it(signed_in, cast):
@@ -279,16 +288,6 @@ def test_the_light_says_what_would_turn_it_green_and_leads_there(signed_in, cast
     page = read(signed_in("secretary"))
     assert f"再办结{left - 2}项可转为绿灯" in page  # up to two unfinished are green
     assert page.split('id="waiting"')[1].count(f'href="/duties/{decided.pk}/#close"') == 1
-
-
-def test_the_month_counts_only_its_own_duties_and_the_tour_comes_after_the_sentence(signed_in, cast):
-    duties_of_branch = Duty.objects.filter(organization=cast.first)
-    of_may = duties_of_branch.filter(due_on__month=5)
-    earlier = duties_of_branch.filter(due_on__month__lt=5)
-    approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
-    above_tour, _rest = read(signed_in("secretary")).split("data-tour ")
-    assert f"5月应完成{of_may.count()}项，已完成1项</h1>" in above_tour
-    assert f"本月任务{of_may.count() - 1}项、往期任务{earlier.count()}项。" in above_tour
 
 
 def test_an_office_reads_its_own_light_first(signed_in, cast, settings):

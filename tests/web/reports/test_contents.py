@@ -68,11 +68,12 @@ def test_the_author_chooses_among_approved_gatherings_whose_titles_stay_text(tow
 
 
 def test_a_long_table_keeps_its_streets_in_the_text_and_the_other_units_in_an_annex(town, monkeypatch):
-    supplied = unpack_document(write(town, "2018-M05").content)
+    may = write(town, "2018-M05")
+    supplied = unpack_document(may.content)
     assert [annex.title for annex in supplied.annexes] == ["各项制度完成情况", "四类组织完成情况", "各单位完成情况"]
     assert not [block for block in supplied.blocks if isinstance(block, Table)]
     text = "【表：各项制度完成情况】\n【表：各单位完成情况】"
-    assert not unpack_document(reword(town, write(town, "2018-M05"), text).content).annexes
+    assert not unpack_document(reword(town, may, text).content).annexes
     monkeypatch.setattr("taizhang.domain.reports.fields.annexes.MOST_ROWS", 1)
     report = reword(town, write(town, "2018-M04"), text)
     document = unpack_document(report.content)

@@ -13,6 +13,7 @@ from taizhang.domain.records.models import Attendance
 from taizhang.domain.reports.models import Report, Template
 from tests import people
 from tests.factories import records
+from tests.snapshots import once_built
 from tests.web.cast import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -22,7 +23,7 @@ STREET = "410103010"
 @pytest.fixture
 def cast(db, demo_day, settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
-    return people.assemble()
+    return once_built("cast", people.assemble)
 
 
 @pytest.fixture
@@ -65,30 +66,22 @@ def test_words_are_changed_and_a_mistyped_field_keeps_what_was_typed(office):
     assert "五里堡街道四月情况" in text_of(office.get(f"/reports/{report.pk}/"))
 
 
-def test_the_chart_counts_reports_by_state(office):
-    drafted(office)
-    assert 'href="?state=draft"' in text_of(office.get("/reports/?state=issued"))
-
-
-def test_who_wrote_it_reads_how_a_colleague_gets_an_account(office):
+def test_who_wrote_it_does_not_check_it_and_reads_how_a_colleague_gets_an_account(office):
     report = drafted(office)
     address = f"/organizations/{report.organization.code}/staff/"
     assert f'href="{address}"' in text_of(office.get(f"/reports/{report.pk}/"))
     assert office.get(address).status_code == 200
-
-
-def test_who_wrote_it_does_not_check_it(office):
-    report = drafted(office)
     assert "拟稿人不能兼任核稿" in text_of(office.post(f"/reports/{report.pk}/approval/", follow=True))
     report.refresh_from_db()
     assert report.state == "draft"
 
 
-def test_each_number_of_the_page_opens_the_records_it_counted(cast, office):
+def test_the_numbers_of_a_report_and_of_the_chart_of_states_open_their_rows(cast, office):
     page = text_of(office.get(f"/reports/{drafted(office).pk}/"))
     numbers = re.findall(r'href="(/reports/numbers/[^"]+)"', page)
     assert numbers
     assert office.get(numbers[0]).status_code == 200
+    assert 'href="?state=draft"' in text_of(office.get("/reports/?state=issued"))
 
 
 def test_a_signed_report_is_read_by_who_it_was_issued_to_and_drafts_are_not(cast, office):
@@ -109,7 +102,7 @@ def with_another_page(file: bytes) -> bytes:
     return saved.getvalue()
 
 
-def test_a_file_is_compared_with_what_was_signed(cast, office):
+def test_a_file_is_compared_with_what_was_signed_and_measured_against_the_standard(cast, office):
     report = signed(cast, office)
     file = office.get(f"/reports/{report.pk}/file.pdf").content
     looked = office.post("/reports/verification/", {"file": SimpleUploadedFile("a.pdf", file)})
@@ -119,11 +112,8 @@ def test_a_file_is_compared_with_what_was_signed(cast, office):
     changed = office.post("/reports/verification/", {"file": SimpleUploadedFile("a.pdf", with_another_page(file))})
     assert "签发后被修改过" in text_of(changed)
     assert text_of(Client().get(f"/reports/code/{report.code}/")).count(report.title)
-
-
-def test_the_measured_page_agrees_with_the_standard(cast, office):
-    page = text_of(office.get(f"/reports/{signed(cast, office).pk}/measures/"))
-    assert "22" in page and "28" in page
+    measures = text_of(office.get(f"/reports/{report.pk}/measures/"))
+    assert "22" in measures and "28" in measures
 
 
 def test_recalling_wants_a_reason_and_lets_a_correction_be_written(cast, office):

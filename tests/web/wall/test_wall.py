@@ -14,6 +14,7 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.factories.oddities import photo
 from tests.factories.records import Upload, keep
+from tests.snapshots import built_once, once_built
 from tests.web.district import actor, browser_of, gathering
 from tests.web.wall.counties import JANUARY, build_county
 
@@ -22,11 +23,18 @@ PART = {"HX-Request": "true"}
 
 
 @pytest.fixture
+@built_once
 def done(cast):
     """A theme day of May that was approved, with a title that names somebody."""
     activity = gathering(cast, "L05", "L04", title="陈玉梅讲党课")
     approve_records(submission_ids=[activity.submission_id], by=actor(cast.street_officer))
     return activity
+
+
+@pytest.fixture
+def wall(cast, done) -> str:
+    """The screen of the district's office."""
+    return once_built("the district's wall", lambda: screen(browser_of(cast.district_officer)))
 
 
 def fetch(client, query: str) -> str:
@@ -57,36 +65,34 @@ def section(page: str, subject: str) -> list[str]:
     return re.findall(rf'<section [^>]*data-subject="{subject}".*?</section>', page, re.S)
 
 
-def test_each_count_of_the_year_and_the_month_opens_exactly_its_rows(signed_in, done):
+def test_each_count_of_the_year_and_the_month_opens_exactly_its_rows(signed_in, wall):
     client = signed_in("district_officer")
-    page = screen(client)
     for subject in ("year", "month"):
-        (card,) = section(page, subject)
+        (card,) = section(wall, subject)
         address, owed, met = re.search(r'href="([^"]+)">\w+应完成(\d+)项，已完成(\d+)项', card).groups()
         assert 0 < int(met) < int(owed)
         assert (behind(client, f"{address}&state=done"), behind(client, address)) == (int(met), int(owed))
 
 
-def test_each_colour_opens_the_organisations_that_shine_so(signed_in, done):
+def test_each_colour_opens_the_organisations_that_shine_so(signed_in, wall):
     client = signed_in("district_officer")
-    (card,) = section(screen(client), "lights")
+    (card,) = section(wall, "lights")
     found = re.findall(r'href="([^"]+)">[绿黄红]灯 <b>(\d+)', card)
     assert sum(int(number) for _address, number in found) == 8  # the whole tree
     for address, number in found:
         assert behind(client, address) == int(number)
 
 
-def test_colours_are_those_of_the_day_before(signed_in):
-    (card,) = section(screen(signed_in("district_officer")), "lights")
+def test_colours_are_those_of_the_day_before(wall):
+    (card,) = section(wall, "lights")
     assert "5月17日绿灯占比，不计入考核" in card
 
 
-def test_institutions_months_and_streets_open_their_rows(signed_in, done):
+def test_institutions_months_and_streets_open_their_rows(signed_in, wall):
     client = signed_in("district_officer")
-    page = screen(client)
-    assert "<span>4月</span>" in page
+    assert "<span>4月</span>" in wall
     for subject in ("month", "months", "year"):
-        (card,) = section(page, subject)
+        (card,) = section(wall, subject)
         found = re.findall(r'href="(/ledger/\?view=duties[^"]+)" title="[^"]*?(\d+)/(\d+)', card)
         assert found
         for address, met, owed in found:
@@ -95,39 +101,35 @@ def test_institutions_months_and_streets_open_their_rows(signed_in, done):
 
 
 @pytest.mark.parametrize(
-    ("chosen", "first", "later"),
+    ("chosen", "theme", "shown_theme", "first", "later"),
     [
-        ("weather", ["year"], ["lights", "month", "months"]),
-        ("month", ["month", "year"], ["lights", "months"]),
+        ("weather", "pink", "light", ["year"], ["lights", "month", "months"]),
+        ("month", "dark", "dark", ["month", "year"], ["lights", "months"]),
     ],
 )
-def test_the_address_may_name_the_first_subject_and_the_others_follow(signed_in, done, chosen, first, later):
+@pytest.mark.usefixtures("done")
+def test_the_address_may_name_the_theme_and_the_first_subject(signed_in, chosen, theme, shown_theme, first, later):
     client = signed_in("leader")
     subjects = re.compile(r'<section data-subject="(\w+)"')
-    assert subjects.findall(client.get(f"/wall/?subject={chosen}").text) == first
+    page = client.get(f"/wall/?subject={chosen}&theme={theme}").text
+    assert f'data-bs-theme="{shown_theme}"' in page
+    assert subjects.findall(page) == first
     assert subjects.findall(screen(client, f"?subject={chosen}")) == first + later
 
 
-def test_the_later_parts_are_those_of_the_whole_screen(signed_in, done):
+def test_the_later_parts_are_those_of_the_whole_screen_and_bring_the_numbers_of_the_programme(signed_in, done):
     client = signed_in("leader")
     whole = fetch(client, "?all=1")
-    addresses = list_parts(client.get("/wall/").text)
-    later = [re.findall(r"<section.*?</section>", fetch(client, address), re.S) for address in addresses]
+    first = client.get("/wall/").text
+    addresses = list_parts(first)
+    parts = [fetch(client, address) for address in addresses]
+    later = [re.findall(r"<section.*?</section>", part, re.S) for part in parts]
     assert list(map(len, later)) == [2, 3]
     assert [card for cards in later for card in cards if card not in whole] == []
     assert list_parts(whole) == list_parts(fetch(signed_in("secretary"), "")) == []
     assert client.get(f"/wall/{addresses[0]}").url == "/wall/"  # A part is no page.
-
-
-def test_the_numbers_of_the_programme_follow_the_first_screen(signed_in, done):
-    client = signed_in("leader")
-    first = client.get("/wall/").text
     assert "“融合”工程" in first
-    assert [("专项周报" in page) for page in (first, screen(client), client.get("/wall/?all=1").text)] == [
-        False,
-        True,
-        True,
-    ]
+    assert ["专项周报" in page for page in (first, "".join(parts), whole)] == [False, True, True]
 
 
 def test_in_the_first_week_of_january_the_rates_are_those_of_the_year_before(db, settings):
@@ -188,15 +190,11 @@ def test_no_person_stands_on_the_wall(signed_in, done, part):
     assert done.title not in page
 
 
-def test_the_latest_records_name_institution_organisation_and_day(signed_in, done):
-    card = screen(signed_in("leader")).partition("基层动态")[2]
+def test_the_latest_records_name_institution_organisation_and_day(wall):
+    card = wall.partition("基层动态")[2]
     assert "汇金社区第一支部" in card
     assert "5月16日 · " in card
     assert "主题党日" in card
-
-
-def test_a_record_of_later_is_not_on_the_wall_of_before(signed_in, done):
-    assert f"/records/{done.pk}/" not in screen(signed_in("leader"), "?on=2018-05-16")
 
 
 def test_parts_stand_by_name_whatever_they_achieved(signed_in, cast):
@@ -206,9 +204,9 @@ def test_parts_stand_by_name_whatever_they_achieved(signed_in, cast):
     assert tiles(screen(client)) == before == ["汇金", "直属支部"]
 
 
-def test_a_tile_says_its_lights_in_words_and_opens_its_page(signed_in):
+def test_a_tile_says_its_lights_in_words_and_opens_its_page(signed_in, wall):
     client = signed_in("district_officer")
-    (card,) = section(screen(client), "lights")
+    (card,) = section(wall, "lights")
     said = re.search(r'href="(/organizations/410103010/)" title="([^"]+)"', card)
     assert said, card
     assert re.fullmatch(r"五里堡街道：(?:[绿黄红]灯 \d+、?)+", said[2])
@@ -233,11 +231,13 @@ def test_another_is_chosen_within_reach_only(signed_in):
     assert signed_in("member").get("/wall/").status_code == 403
 
 
-def test_a_day_in_the_past_is_kept_by_every_address(signed_in, done):
+def test_a_day_in_the_past_is_kept_by_every_address_and_shows_no_later_record(signed_in, done):
     page = screen(signed_in("leader"), "?on=2018-05-17")
     links = [each for each in re.findall(r'href="([^"]+)"', page) if not each.startswith("/static/")]
     assert len(links) > 10
     assert [each for each in links if "on=2018-05-17" not in each and not each.startswith("/records/")] == []
+    assert f"/records/{done.pk}/" in page
+    assert f"/records/{done.pk}/" not in screen(signed_in("leader"), "?on=2018-05-16")
 
 
 def test_an_unchanged_screen_is_not_sent_again(signed_in, done):
@@ -269,12 +269,6 @@ def test_a_screen_that_renews_itself_signs_nobody_out_and_keeps_nobody_signed_in
     assert "5月应完成" in screen(client)
     assert client.session["seen"] == long_ago
     assert client.get("/ledger/").status_code == 302  # whoever comes by opens nothing else
-
-
-@pytest.mark.parametrize(("theme", "shown"), [("dark", "dark"), ("light", "light"), ("pink", "light")])
-def test_an_address_may_name_the_theme(signed_in, theme, shown):
-    page = signed_in("leader").get(f"/wall/?theme={theme}").content.decode()
-    assert f'data-bs-theme="{shown}"' in page
 
 
 @pytest.mark.parametrize(("part", "most"), [("district_officer", 32), ("street_officer", 32), ("secretary", 18)])

@@ -9,10 +9,11 @@ import yaml
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from taizhang.domain.duties.models import Pack
-from taizhang.domain.duties.packfile.pack import load_pack_file
+from taizhang.domain.duties.packfile.pack import load_pack_file, load_shipped_pack
 from taizhang.packs import NATIONAL
 from tests.factories.duties import ERQI
 from tests.people import assemble
+from tests.snapshots import once_built
 from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
@@ -32,10 +33,10 @@ def sent(text: str) -> dict[str, SimpleUploadedFile]:
 
 def next_version(**changes) -> str:
     """The default pack as its second version, with a change in an institution."""
-    content = copy.deepcopy(dict(load_pack_file(ERQI).content))
+    content = copy.deepcopy(dict(load_shipped_pack(ERQI).content))
     content |= {"version": 2, "valid_from": "2019-01-01"}
     content["institutions"][0] |= changes
-    return yaml.safe_dump(content, allow_unicode=True)
+    return yaml.dump(content, Dumper=yaml.CSafeDumper, allow_unicode=True)
 
 
 def test_the_address_of_the_packs_opens_the_rules_in_force(signed_in):
@@ -54,7 +55,7 @@ def test_versions_are_listed_with_their_days(signed_in):
 
 def test_a_version_shows_theme_mechanisms_projects_and_all_institutions(signed_in):
     page = read(signed_in("secretary"))
-    for rule in load_pack_file(ERQI).institutions:
+    for rule in load_shipped_pack(ERQI).institutions:
         assert f"{PAGE}{rule.code}/" in page
         assert rule.name.zh in page
     for words in ("基层党建全面提升年", "责任落实机制", "红领", "未完成不超过2项", 'id="lights"'):
@@ -72,9 +73,9 @@ def test_an_institution_says_its_clause_and_whether_it_applies_to_us(signed_in):
     assert "组织种类：党支部" in other
 
 
-@pytest.mark.parametrize("address", ["/packs/erqi-2018/9/", "/packs/nothing/1/", f"{PAGE}L99/"])
-def test_what_does_not_exist_is_not_found(signed_in, address):
-    assert signed_in("secretary").get(address).status_code == 404
+def test_what_does_not_exist_is_not_found(signed_in):
+    for address in ("/packs/erqi-2018/9/", "/packs/nothing/1/", f"{PAGE}L99/"):
+        assert signed_in("secretary").get(address).status_code == 404, address
 
 
 def test_each_problem_stands_with_its_line_and_path(signed_in):
@@ -91,12 +92,12 @@ def test_each_problem_stands_with_its_line_and_path(signed_in):
     assert Pack.objects.count() == 1
 
 
-@pytest.mark.parametrize("content", [b"\xff\xfe\x00x", b"", b"- a\n- b\n", b"a: [1, 2"])
-def test_what_is_no_pack_is_refused_in_words(signed_in, content):
-    upload = SimpleUploadedFile("x.yaml", content)
-    response = signed_in("district_officer").post("/packs/checks/", {"file": upload}, follow=True)
-    assert response.status_code in {200, 422}
-    assert Pack.objects.count() == 1
+def test_what_is_no_pack_is_refused_in_words(signed_in):
+    for content in (b"\xff\xfe\x00x", b"", b"- a\n- b\n", b"a: [1, 2"):
+        upload = SimpleUploadedFile("x.yaml", content)
+        response = signed_in("district_officer").post("/packs/checks/", {"file": upload}, follow=True)
+        assert response.status_code in {200, 422}, content
+        assert Pack.objects.count() == 1, content
 
 
 @pytest.mark.parametrize(("every", "is_asked"), [("quarter", False), ("year", True)])
@@ -105,18 +106,14 @@ def test_a_file_that_asks_less_than_the_regulation_says_so_at_its_button(signed_
     assert ("仍然发布" in signed_in("district_officer").post("/packs/checks/", file).text) == is_asked
 
 
-def test_a_check_shows_what_changes_and_publishes_nothing(signed_in):
-    page = signed_in("district_officer").post("/packs/checks/", sent(next_version(rhythm=OFTEN))).content.decode()
+def test_a_check_shows_what_changes_even_in_a_file_in_gbk_and_publishes_nothing(signed_in):
+    upload = SimpleUploadedFile("next.yaml", next_version(rhythm=OFTEN).encode("gb18030"))
+    page = signed_in("district_officer").post("/packs/checks/", {"file": upload}).text
     assert "第1版相比的变化" in page
     assert "频次" in page
     assert "到期前20天提醒" in page
     assert "支部党员大会" in page
     assert Pack.objects.count() == 1
-
-
-def test_a_file_that_an_editor_saved_in_gbk_is_checked_like_any_other(signed_in):
-    upload = SimpleUploadedFile("next.yaml", next_version(rhythm=OFTEN).encode("gb18030"))
-    assert "支部党员大会" in signed_in("district_officer").post("/packs/checks/", {"file": upload}).content.decode()
 
 
 def test_a_check_says_for_how_many_organisations_it_holds(signed_in):
@@ -147,16 +144,16 @@ def test_a_pack_that_begins_in_days_already_issued_is_refused(signed_in):
     assert Pack.objects.count() == 1
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "leader"])
-def test_only_the_district_checks_and_publishes(signed_in, part):
-    client = signed_in(part)
-    assert client.post("/packs/checks/", sent("x")).status_code == 403
-    assert client.post("/packs/publications/", {"text": "x"}).status_code == 403
+def test_only_the_district_checks_and_publishes(signed_in):
+    for part in ("secretary", "street_officer", "leader"):
+        client = signed_in(part)
+        assert client.post("/packs/checks/", sent("x")).status_code == 403, part
+        assert client.post("/packs/publications/", {"text": "x"}).status_code == 403, part
 
 
 def test_a_brand_new_district_has_no_pack_yet(db, settings):
     settings.TODAY = date(2018, 5, 18)
-    client = browser_of(assemble().district_officer)
+    client = browser_of(once_built("cast", assemble).district_officer)
     assert "尚未发布制度清单" in read(client, "/settings/?view=packs")
     page = client.post("/packs/checks/", sent(Path(ERQI).read_text("utf-8"))).content.decode()
     assert "包含的内容" in page
@@ -173,8 +170,8 @@ def test_every_page_costs_a_fixed_number_of_queries(signed_in, django_assert_max
 def test_everybody_reads_what_inspectors_will_look_at(signed_in):
     client = signed_in("secretary")
     page = read(client)
-    assert all(f"{PAGE}checklists/{each.category}/" in page for each in load_pack_file(ERQI).checklists)
-    villages = load_pack_file(ERQI).checklist("B")
+    assert all(f"{PAGE}checklists/{each.category}/" in page for each in load_shipped_pack(ERQI).checklists)
+    villages = load_shipped_pack(ERQI).checklist("B")
     page = read(client, f"{PAGE}checklists/B/")
     for item in villages.items:
         assert f">{item.code}</b>" in page and item.text.zh in page
@@ -184,11 +181,11 @@ def test_everybody_reads_what_inspectors_will_look_at(signed_in):
 
 
 def test_a_check_shows_what_a_version_changes_in_the_checklists(signed_in):
-    content = yaml.safe_load(next_version())
+    content = yaml.load(next_version(), yaml.CSafeLoader)
     first = content["checklists"]["sections"][0]["items"]
     first[0]["weight"] = 9
     first.pop(1)
-    text = yaml.safe_dump(content, allow_unicode=True)
+    text = yaml.dump(content, Dumper=yaml.CSafeDumper, allow_unicode=True)
     page = signed_in("district_officer").post("/packs/checks/", sent(text)).content.decode()
     assert "街道社区党组织建设标准" in page and "访谈 · 9 · " in page and "K1.2" in page
 

@@ -11,7 +11,7 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.assessments.actions.schemes import publish_scheme
 from taizhang.domain.assessments.schemefile.file import from_content
 from taizhang.domain.duties.models import Duty
-from taizhang.domain.duties.packfile.pack import load_pack_file
+from taizhang.domain.duties.packfile.pack import load_shipped_pack
 from taizhang.kernel.errors import Refused
 from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file, find_checked_file
 from tests.factories import schemes
@@ -23,10 +23,10 @@ pytestmark = pytest.mark.slow
 
 def edited(**changes: dict[str, object]) -> str:
     """The default pack as its second version, some of its institutions changed."""
-    content = copy.deepcopy(dict(load_pack_file(ERQI).content)) | {"version": 2, "valid_from": "2019-01-01"}
+    content = copy.deepcopy(dict(load_shipped_pack(ERQI).content)) | {"version": 2, "valid_from": "2019-01-01"}
     for rule in content["institutions"]:
         rule |= changes.get(rule["code"], {})
-    return yaml.safe_dump(content, allow_unicode=True)
+    return yaml.dump(content, Dumper=yaml.CSafeDumper, allow_unicode=True)
 
 
 @pytest.fixture
@@ -63,8 +63,9 @@ def test_a_changed_weight_changes_marks_and_says_why(town, officer):
 def test_a_changed_rhythm_is_tried_out_for_the_whole_district_and_for_one(town, officer):
     """The general meeting once a month instead of once a quarter: nobody held one, everybody who holds it owes more."""
     _page, here = offered(officer, edited(L01={"rhythm": {"every": "month", "grace": 5}}))
+    everybody = read(officer, f"{here}?change=all")
     for words in ("各等次组织数", "得分分布", "月度考核办法", "第2版"):
-        assert words in read(officer, f"{here}?change=all")
+        assert words in everybody
     one = read(officer, f"{here}{town.first.code}/?period=2018-M05")
     assert "支部党员大会" in one
     assert "各项得分构成" in one
@@ -78,9 +79,9 @@ def test_a_past_month_is_tried_out_and_taken_along(officer):
 
 
 def test_what_nobody_can_know_is_said(officer):
-    text = edited(L17={"code": "L20"})
-    assert "2018年的制度清单中没有这项制度" in read(officer, offered(officer, text)[1])
-    assert "2017年没有生效的制度清单" in read(officer, offered(officer, text)[1] + "?period=2017-M12")
+    _page, here = offered(officer, edited(L17={"code": "L20"}))
+    assert "2018年的制度清单中没有这项制度" in read(officer, here)
+    assert "2017年没有生效的制度清单" in read(officer, f"{here}?period=2017-M12")
 
 
 def test_a_scheme_that_weighs_what_the_pack_drops_is_named_instead(town):
@@ -94,11 +95,11 @@ def test_a_scheme_that_weighs_what_the_pack_drops_is_named_instead(town):
     assert "/packs/publications/" in page
 
 
-@pytest.mark.parametrize("key", ["0" * 64, "nothing", "not-a-digest"])
-def test_a_file_that_is_not_at_hand_is_not_found(officer, key):
-    response = officer.get(f"/packs/trials/{key}/")
-    assert response.status_code == 404
-    assert "只保留一天" in response.content.decode()
+def test_a_file_that_is_not_at_hand_is_not_found(officer):
+    for key in ("0" * 64, "nothing", "not-a-digest"):
+        response = officer.get(f"/packs/trials/{key}/")
+        assert response.status_code == 404, key
+        assert "只保留一天" in response.content.decode(), key
 
 
 def test_without_a_scheme_there_is_nobody_to_judge(town):
