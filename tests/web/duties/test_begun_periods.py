@@ -16,6 +16,7 @@ from taizhang.domain.records.actions.issuing import issue_due_months
 from taizhang.domain.records.actions.reviews import approve_records
 from tests.factories import duties, orgs
 from tests.people import assemble
+from tests.snapshots import once_built
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -29,7 +30,14 @@ QUESTION = "启用前已开始的任务"
 def county(settings):
     settings.TODAY = DAY
     duties.pack()
-    return assemble()
+    return once_built("cast", assemble)
+
+
+@pytest.fixture
+def begun(county):
+    """The same after its first night."""
+    once_built("the first night", run_night)
+    return county
 
 
 def run_night(day=DAY):
@@ -75,76 +83,70 @@ def test_a_district_that_begins_in_the_first_days_of_january_is_not_asked(county
 
 
 @pytest.mark.parametrize(("treatment", "words"), [("leave_out", "启用前"), ("paper", "纸质台账")])
-def test_long_periods_and_a_passed_day_are_settled_but_not_the_running_month(county, treatment, words):
-    run_night()
-    before = list_unfinished(county.first)
-    choose(county, treatment, "L01")
-    settled = before - list_unfinished(county.first)
+def test_long_periods_and_a_passed_day_are_settled_but_not_the_running_month(begun, treatment, words):
+    before = list_unfinished(begun.first)
+    choose(begun, treatment, "L01")
+    settled = before - list_unfinished(begun.first)
     assert {("L08", "2018"), ("L16", "2018-H2"), ("L04", "2018-Q4"), ("L05", "2018-M11")} <= settled
     assert {("L02", "2018-M11"), ("L01", "2018-Q4")} <= before - settled
-    talks = Duty.objects.filter(organization=county.first, institution="L08")
+    talks = Duty.objects.filter(organization=begun.first, institution="L08")
     assert talks.met(DAY).exists() == talks.owed(DAY).exists() == (treatment == "paper")
-    assert words in browser_of(county.secretary).get(f"/duties/{talks.get().pk}/").text
+    assert words in browser_of(begun.secretary).get(f"/duties/{talks.get().pk}/").text
     assert not PointEntry.objects.exists()
 
 
-def test_later_duties_follow_the_choice_and_a_single_exception_stays(county):
-    run_night()
-    choose(county, "leave_out")
-    by = actor(county.district_officer, MOMENT)
-    withdraw_waiver(duty=Duty.objects.get(organization=county.first, institution="L08"), because="尚未开展", by=by)
+def test_later_duties_follow_the_choice_and_a_single_exception_stays(begun):
+    choose(begun, "leave_out")
+    by = actor(begun.district_officer, MOMENT)
+    withdraw_waiver(duty=Duty.objects.get(organization=begun.first, institution="L08"), because="尚未开展", by=by)
     entry = OrganizationEntry("NEW", "后录支部", "后录支部", Kind.BRANCH, Category.OFFICE, orgs.FOUNDED, "JYJ")
     branch = create_organization(entry=entry, by=by)
     run_night(date(2018, 12, 1))
     assert Duty.objects.get(organization=branch, institution="L08").waiver.by_name == "孙丽"
     assert ("L05", "2018-M12") in list_unfinished(branch)
-    assert ("L08", "2018") in list_unfinished(county.first)
+    assert ("L08", "2018") in list_unfinished(begun.first)
 
 
 @pytest.mark.parametrize("mistake", ["leave_out", "paper"])
-def test_a_correction_counts_what_was_recorded_meanwhile_and_keeps_other_waivers(county, mistake):
-    run_night()
-    by = actor(county.street_officer, MOMENT)
-    waive_duty(duty=Duty.objects.get(organization=county.first, institution="L08"), because="书记空缺", by=by)
-    before = list_unfinished(county.first)
-    choose(county, mistake)
-    record = gathering(county, "L04", held_on=DAY, at=MOMENT)
+def test_a_correction_counts_what_was_recorded_meanwhile_and_keeps_other_waivers(begun, mistake):
+    by = actor(begun.street_officer, MOMENT)
+    waive_duty(duty=Duty.objects.get(organization=begun.first, institution="L08"), because="书记空缺", by=by)
+    before = list_unfinished(begun.first)
+    choose(begun, mistake)
+    record = gathering(begun, "L04", held_on=DAY, at=MOMENT)
     approve_records(submission_ids=[record.submission_id], by=by)
-    choose(county, "records")
-    assert list_unfinished(county.first) == before - {("L04", "2018-Q4")}
+    choose(begun, "records")
+    assert list_unfinished(begun.first) == before - {("L04", "2018-Q4")}
     assert Duty.objects.met().get().fulfilment.source_id == record.pk
 
 
-def test_a_waiting_record_and_a_locked_month_are_left_alone(county):
-    run_night()
-    gathering(county, "L04", held_on=DAY, at=MOMENT)
-    lock(county.district, date(2018, 11, 1), date(2018, 11, 30))
-    choose(county, "leave_out")
-    assert {("L04", "2018-Q4"), ("L05", "2018-M11")} <= list_unfinished(county.first)
-    assert ("L04", "2018-Q4") not in list_unfinished(county.second)
+def test_a_waiting_record_and_a_locked_month_are_left_alone(begun):
+    gathering(begun, "L04", held_on=DAY, at=MOMENT)
+    lock(begun.district, date(2018, 11, 1), date(2018, 11, 30))
+    choose(begun, "leave_out")
+    assert {("L04", "2018-Q4"), ("L05", "2018-M11")} <= list_unfinished(begun.first)
+    assert ("L04", "2018-Q4") not in list_unfinished(begun.second)
 
 
-def test_the_page_lists_the_duties_that_the_choice_then_changes(county):
-    run_night()
-    issued, _locked = read_preview(county)
-    gathering(county, "L04", held_on=DAY, at=MOMENT)
-    by = actor(county.street_officer, MOMENT)
-    waive_duty(duty=Duty.objects.get(organization=county.first, institution="L08"), because="书记空缺", by=by)
-    lock(county.district, date(2018, 11, 1), date(2018, 11, 30))
+def test_the_page_lists_the_duties_that_the_choice_then_changes(begun):
+    issued, _locked = read_preview(begun)
+    gathering(begun, "L04", held_on=DAY, at=MOMENT)
+    by = actor(begun.street_officer, MOMENT)
+    waive_duty(duty=Duty.objects.get(organization=begun.first, institution="L08"), because="书记空缺", by=by)
+    lock(begun.district, date(2018, 11, 1), date(2018, 11, 30))
     theme_days = Duty.objects.filter(institution="L05").count()
     expected = (issued - 2 - theme_days, theme_days)
-    assert read_preview(county) == expected
-    choose(county, "paper")
+    assert read_preview(begun) == expected
+    choose(begun, "paper")
     assert Duty.objects.met().count() == expected[0]
-    assert read_preview(county) == expected
+    assert read_preview(begun) == expected
 
 
-def test_a_locked_year_lists_no_duty_as_affected_and_the_exceptions_outlast_a_new_choice(county):
-    run_night()
-    issued, _locked = read_preview(county)
-    choose(county, "leave_out", "L01")
-    lock(county.district, date(2018, 1, 1), date(2019, 12, 31))
-    assert read_preview(county) == (0, issued)
-    assert 'name="recorded"' not in choose(county, "paper").text
+def test_a_locked_year_lists_no_duty_as_affected_and_the_exceptions_outlast_a_new_choice(begun):
+    issued, _locked = read_preview(begun)
+    choose(begun, "leave_out", "L01")
+    lock(begun.district, date(2018, 1, 1), date(2019, 12, 31))
+    assert read_preview(begun) == (0, issued)
+    assert 'name="recorded"' not in choose(begun, "paper").text
     assert not Duty.objects.met().exists()
     assert find_choice().recorded == ["L01"]

@@ -11,8 +11,10 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
+from tests.snapshots import built_once
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
 # The month of a committee meeting, the day on which it was held, and the day on which it was submitted.
 MEETINGS = {
@@ -35,6 +37,11 @@ def issue(cast, month: str) -> Duty:
 @pytest.fixture
 def met(cast, settings) -> dict[str, Duty]:
     settings.TODAY = TODAY
+    return hold_meetings(cast)
+
+
+@built_once
+def hold_meetings(cast) -> dict[str, Duty]:
     duties = {}
     for code, (month, held_on, submitted_on) in MEETINGS.items():
         duties[code] = issue(cast, month)

@@ -10,6 +10,7 @@ from taizhang.kernel.ids import uuid7
 from tests import people
 from tests.domain.notices.sinks import HookSink, MailSink, RobotSink, running
 from tests.factories import notices
+from tests.snapshots import once_built
 from tests.web.cast import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -18,7 +19,7 @@ LIST = "/connectors/"
 
 @pytest.fixture
 def admin(db, demo_day):
-    return browser_of(people.assemble().system_admin)
+    return browser_of(once_built("cast", people.assemble).system_admin)
 
 
 @pytest.fixture

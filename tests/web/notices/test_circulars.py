@@ -9,6 +9,7 @@ from taizhang.domain.notices.models import Circular, Notice
 from taizhang.domain.orgs.kinds import Level
 from tests import people
 from tests.factories import burden
+from tests.snapshots import once_built
 from tests.web.cast import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -18,7 +19,7 @@ NEW = "/circulars/new/"
 
 @pytest.fixture
 def cast(db, demo_day):
-    return people.assemble()
+    return once_built("cast", people.assemble)
 
 
 @pytest.fixture
@@ -93,11 +94,11 @@ def test_a_doubtful_demand_is_warned_of_and_may_be_sent(office):
     assert 'value="send"' in page
 
 
-@pytest.mark.parametrize("link", ["https://example.org/", "//example.org", "javascript:alert(1)", "/\\example.org"])
-def test_nobody_is_led_elsewhere_in_an_offices_name(office, link):
-    page = text_of(office.post(NEW, {**typed(link=link), "step": "send"}))
-    assert "只能链接本系统的页面" in page
-    assert Circular.objects.count() == 0
+def test_nobody_is_led_elsewhere_in_an_offices_name(office):
+    for link in ("https://example.org/", "//example.org", "javascript:alert(1)", "/\\example.org"):
+        page = text_of(office.post(NEW, {**typed(link=link), "step": "send"}))
+        assert "只能链接本系统的页面" in page, link
+        assert Circular.objects.count() == 0, link
 
 
 def test_nobody_issues_for_an_office_that_is_not_his(office):
@@ -106,15 +107,15 @@ def test_nobody_issues_for_an_office_that_is_not_his(office):
     assert Circular.objects.count() == 0
 
 
-@pytest.mark.parametrize("part", ["secretary", "leader", "member", "system_admin"])
-def test_who_may_not_issue_does_not_enter(cast, office, part):
+def test_who_may_not_issue_does_not_enter(cast, office):
     circular = sent(office)
-    browser = browser_of(getattr(cast, part))
-    for address in (LIST, NEW):
-        assert browser.get(address).status_code == 403
-    for act in ("withdrawal", "recall"):
-        assert browser.post(f"/circulars/{circular.pk}/{act}/", {"because": "x"}).status_code == 403
-    assert Circular.objects.filter(recall__isnull=True).count() == 1
+    for part in ("secretary", "leader", "member", "system_admin"):
+        browser = browser_of(getattr(cast, part))
+        for address in (LIST, NEW):
+            assert browser.get(address).status_code == 403
+        for act in ("withdrawal", "recall"):
+            assert browser.post(f"/circulars/{circular.pk}/{act}/", {"because": "x"}).status_code == 403
+        assert Circular.objects.filter(recall__isnull=True).count() == 1, part
 
 
 def test_who_was_told_and_who_is_above_read_it_and_no_member_does(cast, office):

@@ -13,6 +13,7 @@ from taizhang.web.registers import board, selection
 from taizhang.web.registers.numbers import PLANNED
 from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register, step_taken
+from tests.snapshots import built_once
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said
 
@@ -62,6 +63,7 @@ def spend(bridge: Entry, month: int, aim: int, paid: int) -> None:
 
 
 @pytest.fixture
+@built_once
 def bridges(town) -> dict[str, Entry]:
     """In the order of their numbers: red, late, due on 9 June, due on 19 June, and one without a deadline."""
     kept = register(text=BRIDGES)

@@ -19,6 +19,7 @@ from taizhang.domain.reports.figures import figures
 from tests.domain.registers.test_reader_limits import HUGE, PRODUCTS, tower
 from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, register, step_taken
+from tests.snapshots import built_once
 from tests.web.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -28,6 +29,7 @@ AT_MIDNIGHT = replace(SEED, at=timezone.make_aware(datetime(2018, 4, 1)))
 
 
 @pytest.fixture
+@built_once
 def project(town) -> Entry:
     """Signed in February; corrected as April began, and again today."""
     values = {"name": "旧名园", "kind": "industry", "tier": "provincial", "investment": 7100, "lead": "王主任"}

@@ -26,6 +26,7 @@ from taizhang.domain.registers.models import Entry
 from taizhang.web.access.keys.forms import KeyForm
 from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.factories.registers import entry, register
+from tests.snapshots import built_once
 from tests.web.api.programs import new, program_of
 from tests.web.district import browser_of
 from tests.web.registers.test_views import at, said, workbook
@@ -66,9 +67,9 @@ LISTS = (
 
 
 @pytest.fixture
-def entries(town, settings, tmp_path) -> tuple[Entry, Entry]:
+@built_once
+def entries(town) -> tuple[Entry, Entry]:
     """One of the first branch and one of the second, each with a step, a paper and a grant."""
-    settings.MEDIA_ROOT = tmp_path
     found = register(text=HARDSHIP)
     made = []
     for place, name, need in ((town.first, OURS, 1100), (town.second, THEIRS, 7700)):

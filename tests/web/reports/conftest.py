@@ -7,8 +7,9 @@ import pytest
 def draft(town, settings, tmp_path):
     from taizhang.domain.reports.actions.reports import draft_report
     from taizhang.kernel.periods import Period
+    from tests.snapshots import once_built
     from tests.web.district import actor
 
-    settings.MEDIA_ROOT = tmp_path
-    april = Period.parse("2018-M04")
-    return draft_report(kind="monthly-report", office=town.street, period=april, by=actor(town.street_officer))
+    settings.MEDIA_ROOT = tmp_path  # for signing; a draft has no files
+    values = {"kind": "monthly-report", "office": town.street, "period": Period.parse("2018-M04")}
+    return once_built("the street's draft of April", lambda: draft_report(**values, by=actor(town.street_officer)))

@@ -21,6 +21,7 @@ from tests.domain.reports.test_yearly import JANUARY, publish, read, write
 from tests.domain.reports.texts import list_texts
 from tests.factories import duties, orgs
 from tests.people import assemble
+from tests.snapshots import built_once
 from tests.web.district import browser_of
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -29,6 +30,7 @@ STATEMENT = "统计范围：任务和活动自2018年11月1日起统计，不是
 
 
 @pytest.fixture
+@built_once
 def branch():
     duties.pack()
     branch = orgs.branch()

@@ -94,22 +94,20 @@ def test_the_supplied_field_of_organisations_leaves_out_the_office(town, draft):
     assert "{{indicator:organizations.all}}" in browser_of(town.street_officer).get("/reports/indicators/").text
 
 
-@pytest.mark.parametrize(
-    ("field", "code"),
-    [
+def test_a_wrong_or_forbidden_term_is_refused_in_drafts_and_templates(town, draft):
+    by = actor(town.street_officer)
+    for field, code in (
         ("members.colour", "reports.unknown-field"),
         ("visits.made+female", "indicators.condition"),
         ("dues.owing+female", "indicators.forbidden"),
-    ],
-)
-def test_a_wrong_or_forbidden_term_is_refused_in_drafts_and_templates(town, draft, field, code):
-    text = "{{" + field + "}}"
-    with pytest.raises(Refused) as in_draft:
-        reword(town, draft, text)
-    with pytest.raises(Refused) as in_template:
-        wording = parse_wording("名册", text, [])
-        upload_template(kind=find_kind("roster"), office=town.street, wording=wording, by=actor(town.street_officer))
-    assert in_draft.value.code == in_template.value.code == code
+    ):
+        text = "{{" + field + "}}"
+        with pytest.raises(Refused) as in_draft:
+            reword(town, draft, text)
+        with pytest.raises(Refused) as in_template:
+            wording = parse_wording("名册", text, [])
+            upload_template(kind=find_kind("roster"), office=town.street, wording=wording, by=by)
+        assert in_draft.value.code == in_template.value.code == code, field
 
 
 def test_a_program_quotes_only_what_its_key_opens(town, draft):

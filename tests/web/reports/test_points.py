@@ -21,6 +21,7 @@ from taizhang.domain.reports.points.point import Point, Requirement
 from taizhang.domain.reports.wording import parse_wording
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
+from tests.snapshots import built_once, once_built
 from tests.web.district import actor, browser_of, gathering
 from tests.web.reports.test_editor import list_printed
 
@@ -30,16 +31,21 @@ JULY = datetime(2018, 7, 2, 2, tzinfo=UTC)
 STREET = "五里堡街道"
 
 
-@pytest.fixture
-def records(town, settings, tmp_path):
-    """Three records that the street has let wait for two weeks."""
+@pytest.fixture(autouse=True)
+def files(settings, tmp_path):
     settings.MEDIA_ROOT = tmp_path
+
+
+@pytest.fixture
+@built_once
+def records(town):
+    """Three records that the street has let wait for two weeks."""
     return [gathering(town, title=f"学习{day}", held_on=date(2018, 5, day)) for day in (14, 15, 16)]
 
 
 @pytest.fixture
 def may(town, records):
-    return write(town, "2018-M05")
+    return once_built("the district's draft of May", lambda: write(town, "2018-M05"))
 
 
 def write(town, period, at=MAY_31):

@@ -15,19 +15,26 @@ from taizhang.kernel.periods import Period
 from taizhang.packs import SCHEMES
 from tests.factories import duties, schemes
 from tests.people import assemble
+from tests.snapshots import built_once
 from tests.web.assessments.schemes.drafting import read
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
+DAY = date(2018, 5, 20)
 CLOSING = "/scores/?view=closing"
 
 
 @pytest.fixture
 def county(db, settings):
-    settings.TODAY = date(2018, 5, 20)
+    settings.TODAY = DAY
+    return found_county()
+
+
+@built_once
+def found_county():
     cast = assemble()
     duties.pack(valid_from="2018-05-01")
-    issue_duties(period=duties.MAY, on=settings.TODAY, by=duties.actor())
+    issue_duties(period=duties.MAY, on=DAY, by=duties.actor())
     return cast
 
 

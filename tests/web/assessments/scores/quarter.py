@@ -14,6 +14,7 @@ from taizhang.kernel.scoring import POINT
 from tests.factories.assessments import result
 from tests.factories.duties import stand
 from tests.people import Cast
+from tests.snapshots import built_once
 from tests.web.district import actor, browser_of
 
 Q1 = Period.parse("2018-Q1")
@@ -58,3 +59,16 @@ def closed(cast: Cast) -> Judged:
     give_marks(entries=entries, by=marker)
     made = close_period(office=cast.district, period=Q1, by=actor(cast.district_officer, CLOSED))
     return Judged(cast, made)
+
+
+def taken(judged: Judged, *steps: str) -> None:
+    """Let the district's office take some steps on the page of the quarter."""
+    _post_steps(judged, steps)
+    judged.preview.refresh_from_db()
+
+
+@built_once
+def _post_steps(judged: Judged, steps: tuple[str, ...]) -> None:
+    office = judged.browser("district_officer")
+    for step in steps:
+        assert office.post(f"/scores/assessments/{judged.preview.pk}/{step}/").status_code == 303

@@ -7,7 +7,7 @@ import pytest
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_marks
 from taizhang.domain.assessments.models import Assessment, FrozenFacts, Objection, Override, Stage, Use
 from tests.factories import policies
-from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five
+from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
 from tests.web.district import actor, browser_of
 
 pytestmark = pytest.mark.slow
@@ -30,13 +30,6 @@ def after(judged, settings) -> Judged:
 
 def address_of(judged: Judged) -> str:
     return f"/scores/assessments/{judged.preview.pk}/"
-
-
-def taken(judged: Judged, *steps: str) -> None:
-    office = judged.browser("district_officer")
-    for step in steps:
-        assert office.post(f"{address_of(judged)}{step}/").status_code == 303
-    judged.preview.refresh_from_db()
 
 
 def seen(page: str) -> dict[str, str]:
@@ -210,12 +203,14 @@ def test_a_score_stands_beside_the_period_before(after):
     assert "汇金二支部" not in page
 
 
-@pytest.mark.parametrize(
-    "address", ["/scores/HJ1/2018-Q1/", "/scores/?view=assessments", "/scores/?view=objections", "one"]
-)
-def test_no_page_of_a_cycle_asks_more_than_fifteen_times(judged, address, django_assert_max_num_queries):
+def test_no_page_of_a_cycle_asks_more_than_fifteen_times(judged, django_assert_max_num_queries):
     office = judged.browser("district_officer")
-    address = address_of(judged) if address == "one" else address
-    office.get(address)
-    with django_assert_max_num_queries(15):
-        read(office, address)
+    for address in (
+        "/scores/HJ1/2018-Q1/",
+        "/scores/?view=assessments",
+        "/scores/?view=objections",
+        address_of(judged),
+    ):
+        office.get(address)
+        with django_assert_max_num_queries(15, info=address):
+            read(office, address)

@@ -12,7 +12,7 @@ from taizhang.domain.assessments.models import Mark
 from taizhang.kernel.scoring import shown
 from tests.factories import policies
 from tests.factories.assessments import objection
-from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five
+from tests.web.assessments.scores.quarter import AFTER, Q1, Judged, five, taken
 from tests.web.district import actor
 
 pytestmark = pytest.mark.slow
@@ -29,13 +29,6 @@ def after(judged, settings) -> Judged:
     """The first quarter when the window is over."""
     settings.TODAY = date(2018, 6, 12)
     return judged
-
-
-def taken(judged: Judged, *steps: str) -> None:
-    office = judged.browser("district_officer")
-    for step in steps:
-        assert office.post(f"/scores/assessments/{judged.preview.pk}/{step}/").status_code == 303
-    judged.preview.refresh_from_db()
 
 
 def test_an_upheld_objection_tells_the_mark_of_the_preview_and_the_mark_now(after):
