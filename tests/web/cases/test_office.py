@@ -48,13 +48,13 @@ def test_a_complaint_about_the_street_is_not_there_for_the_street(signed_in, cas
     assert signed_in("district_officer").get(f"/cases/{about.pk}/").status_code == 200
 
 
-@pytest.mark.parametrize("part", ["secretary", "member", "leader", "system_admin", "audit_admin"])
-def test_who_answers_no_cases_enters_none(signed_in, filed, part):
-    for address in ("/cases/", "/cases/?format=xlsx", "/cases/?format=print"):
-        response = signed_in(part).get(address)
-        assert response.status_code == (200 if part in ("secretary", "leader") else 403)
-        assert filed.number not in response.text
-    assert signed_in(part).post(f"/cases/{filed.pk}/answer/", {"words": "好"}).status_code == 403
+def test_who_answers_no_cases_enters_none(signed_in, filed):
+    for part in ("secretary", "member", "leader", "system_admin", "audit_admin"):
+        for address in ("/cases/", "/cases/?format=xlsx", "/cases/?format=print"):
+            response = signed_in(part).get(address)
+            assert response.status_code == (200 if part in ("secretary", "leader") else 403)
+            assert filed.number not in response.text
+        assert signed_in(part).post(f"/cases/{filed.pk}/answer/", {"words": "好"}).status_code == 403, part
 
 
 def test_a_secretary_finds_their_own_cases_on_the_page_of_requests(signed_in, cast):
@@ -71,11 +71,11 @@ def test_others_cases_and_forged_identifiers_are_not_there(signed_in, filed):
     assert signed_in("street_officer").get(f"/cases/{uuid4()}/").status_code == 404
 
 
-@pytest.mark.parametrize("words", ["", "   ", "字" * 2001])
-def test_an_answer_without_words_or_without_end_is_refused(signed_in, filed, words):
+def test_an_answer_without_words_or_without_end_is_refused(signed_in, filed):
     office = signed_in("street_officer")
-    office.post(f"/cases/{filed.pk}/answer/", {"words": words})
-    assert now(filed).state is CaseState.OPEN
+    for words in ("", "   ", "字" * 2001):
+        office.post(f"/cases/{filed.pk}/answer/", {"words": words})
+        assert now(filed).state is CaseState.OPEN, words
 
 
 def test_the_list_is_filtered_and_leaves_as_a_workbook(signed_in, filed, cast):

@@ -101,24 +101,24 @@ def test_the_rows_are_those_that_the_number_counts(signed_in, cast):
     assert done.count("/duties/0") == total.numerator == 1
 
 
-@pytest.mark.parametrize("query", ["", "&state=open", "&also=later"])
-def test_a_duty_is_listed_before_it_is_due(signed_in, coming, query):
-    page = read(signed_in("street_officer"), f"/ledger/?view=duties{query}")
-    assert f"/duties/{coming.pk}/" in page
-    assert "查看本期全部任务" not in page
+def test_a_duty_is_listed_before_it_is_due(signed_in, coming):
+    for query in ("", "&state=open", "&also=later"):
+        page = read(signed_in("street_officer"), f"/ledger/?view=duties{query}")
+        assert f"/duties/{coming.pk}/" in page, query
+        assert "查看本期全部任务" not in page, query
 
 
-@pytest.mark.parametrize(("narrowing", "last_day"), [("counted=day", 18), ("counted=month", 31), ("also=month", 31)])
-def test_a_list_that_a_rate_narrows_says_so_and_can_be_widened(signed_in, coming, narrowing, last_day):
+def test_a_list_that_a_rate_narrows_says_so_and_can_be_widened(signed_in, coming):
     later = Duty.objects.filter(organization=coming.organization, due_on__gt=MAY.last).first()
     client = signed_in("secretary")
-    narrow = read(client, f"/ledger/?view=duties&period=2018&{narrowing}")
-    assert f"仅列出2018年5月{last_day}日及以前到期" in narrow
-    assert (f"/duties/{coming.pk}/" in narrow) is (last_day == 31)
-    assert f"/duties/{later.pk}/" not in narrow
-    widening = re.search(r'href="([^"]*)">查看本期全部任务', narrow)[1]
-    assert widening == "?view=duties&amp;period=2018"
-    assert f"/duties/{later.pk}/" in read(client, f"/ledger/{unescape(widening)}")
+    for narrowing, last_day in (("counted=day", 18), ("counted=month", 31), ("also=month", 31)):
+        narrow = read(client, f"/ledger/?view=duties&period=2018&{narrowing}")
+        assert f"仅列出2018年5月{last_day}日及以前到期" in narrow, narrowing
+        assert (f"/duties/{coming.pk}/" in narrow) is (last_day == 31), narrowing
+        assert f"/duties/{later.pk}/" not in narrow, narrowing
+        widening = re.search(r'href="([^"]*)">查看本期全部任务', narrow)[1]
+        assert widening == "?view=duties&amp;period=2018", narrowing
+        assert f"/duties/{later.pk}/" in read(client, f"/ledger/{unescape(widening)}"), narrowing
 
 
 def test_each_bar_of_the_chart_opens_as_many_rows_as_it_says(signed_in, theme):
@@ -173,15 +173,15 @@ def test_the_district_issues_a_month_and_twice_does_no_harm(signed_in):
     assert Duty.objects.filter(occurrence="2018-M06").exists()
 
 
-@pytest.mark.parametrize("query", ["institution=L05", "period=2018-M06"])
-def test_the_numbers_of_a_month_that_is_issued_ahead_open_to_its_duties(signed_in, query):
+def test_the_numbers_of_a_month_that_is_issued_ahead_open_to_its_duties(signed_in):
     client = signed_in("district_officer")
     page = client.post("/duties/issuances/", {"period": "2018-M06"}).text
-    address = unescape(re.findall(rf'href="(/ledger/\?view=duties&amp;{query}[^"]*)"', page)[0])
-    listed = client.get(address).text
-    duties = Duty.objects.filter(occurrence="2018-M06", institution="L05")
-    assert duties
-    assert all(str(duty.pk) in listed for duty in duties)
+    for query in ("institution=L05", "period=2018-M06"):
+        address = unescape(re.findall(rf'href="(/ledger/\?view=duties&amp;{query}[^"]*)"', page)[0])
+        listed = client.get(address).text
+        duties = Duty.objects.filter(occurrence="2018-M06", institution="L05")
+        assert duties, query
+        assert all(str(duty.pk) in listed for duty in duties), query
 
 
 def test_a_closed_or_unknown_month_is_not_offered(signed_in):

@@ -18,20 +18,21 @@ def parts(page: str) -> dict[tuple[str, str], int]:
     return {(html.unescape(url), state): int(number) for url, state, number in PARTED.findall(page)}
 
 
-@pytest.mark.parametrize(
-    ("who", "address"),
-    [("street_officer", "/organizations/410103010/"), ("street_officer", "/"), ("district_officer", "/")],
-)
-def test_each_number_of_a_home_opens_as_many_rows(signed_in, cast, who, address):
+def test_each_number_of_a_home_opens_as_many_rows(signed_in, cast):
     approve_records(submission_ids=[gathering(cast, "L05").submission_id], by=actor(cast.street_officer))
     gathering(cast, "L14")
     Duty.objects.filter(institution__in=("L02", "L14")).update(due_on="2018-05-10", grace_until="2018-05-10")
-    client = signed_in(who)
-    found = parts(client.get(address).content.decode())
-    assert {state for _url, state in found} == {"done", "submitted", "undone"}
-    for (url, _state), number in found.items():
-        rows = client.get(url).content.decode().split("<tbody")[1].split("</tbody>")[0]
-        assert rows.count("<tr") == number, url
+    for who, address in (
+        ("street_officer", "/organizations/410103010/"),
+        ("street_officer", "/"),
+        ("district_officer", "/"),
+    ):
+        client = signed_in(who)
+        found = parts(client.get(address).content.decode())
+        assert {state for _url, state in found} == {"done", "submitted", "undone"}, who
+        for (url, _state), number in found.items():
+            rows = client.get(url).content.decode().split("<tbody")[1].split("</tbody>")[0]
+            assert rows.count("<tr") == number, url
 
 
 def test_what_is_overdue_of_one_institution_several_times_is_one_line(signed_in, cast):

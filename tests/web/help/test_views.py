@@ -51,21 +51,18 @@ def test_the_questions_of_my_post_come_first(cast):
     assert page.index("/help/review/") < page.index("其他问题") < page.index("/help/vote/")
 
 
-@pytest.mark.parametrize(
-    ("words", "language", "found"),
-    [
+def test_help_is_searched_in_the_words_of_the_reader(cast):
+    client = browser_of(cast.secretary)
+    for words, language, found in (
         ("撤回", "zh-hans", "/help/returned/"),
         ("更正积分", "zh-hans", "/help/points/"),
         ("照片 佐證", "zh-hant", ""),
         ("undo", "en", "/help/today/"),
         ("轉接", "zh-hant", "/help/people/"),
-    ],
-)
-def test_help_is_searched_in_the_words_of_the_reader(cast, words, language, found):
-    client = browser_of(cast.secretary)
-    client.cookies["django_language"] = language
-    page = read(client, f"/help/?q={words}")
-    assert (found or 'class="tz-empty') in page
+    ):
+        client.cookies["django_language"] = language
+        page = read(client, f"/help/?q={words}")
+        assert (found or 'class="tz-empty') in page, words
 
 
 def test_institutions_are_found_too_by_who_may_read_the_pack(cast):
@@ -109,14 +106,14 @@ def test_a_stranger_puts_nothing_away(cast):
     assert not Tour.objects.exists()
 
 
-@pytest.mark.parametrize("code", [f"L{number:02}" for number in range(1, 20)])
-def test_each_institution_tells_rule_source_and_example(cast, code):
+def test_each_institution_tells_rule_source_and_example(cast):
     client = browser_of(cast.member)
-    part = client.get(f"/help/institutions/{code}/", headers={"hx-request": "true"}).content.decode()
-    assert "<html" not in part
-    assert re.search('tz-help-example">示例', part)
-    assert "来源：" in part
-    assert "<html" in read(client, f"/help/institutions/{code}/")
+    for code in [f"L{number:02}" for number in range(1, 20)]:
+        part = client.get(f"/help/institutions/{code}/", headers={"hx-request": "true"}).content.decode()
+        assert "<html" not in part, code
+        assert re.search('tz-help-example">示例', part), code
+        assert "来源：" in part, code
+        assert "<html" in read(client, f"/help/institutions/{code}/"), code
 
 
 def test_an_institution_that_is_not_in_the_pack_is_said(cast):

@@ -110,13 +110,13 @@ def test_a_free_day_and_one_on_which_nobody_works_are_told(town):
     assert "没有" in look("2018-06-12").replace("汇金一支部", "")
 
 
-@pytest.mark.parametrize("of", ["JYJ1", "不存在", "410103", "<script>"])
-def test_an_organisation_out_of_reach_is_not_visited(town, of):
+def test_an_organisation_out_of_reach_is_not_visited(town):
     plan = drawn(town.street)
-    answer = browser_of(town.street_officer).post(at("arranging", plan.pk), typed(of))
-    assert answer.status_code == 422
-    assert "<script>" not in said(answer)
-    assert not Visit.objects.exists()
+    for of in ("JYJ1", "不存在", "410103", "<script>"):
+        answer = browser_of(town.street_officer).post(at("arranging", plan.pk), typed(of))
+        assert answer.status_code == 422, of
+        assert "<script>" not in said(answer), of
+        assert not Visit.objects.exists(), of
 
 
 def test_a_visit_is_cancelled_with_a_reason_and_let_take_place(town):

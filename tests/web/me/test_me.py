@@ -13,6 +13,7 @@ from taizhang.domain.orgs.models.person import Ground
 from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.domain.records.entry import DecisionEntry
 from tests.people import assemble
+from tests.snapshots import once_built
 from tests.web.district import actor, browser_of, gathering
 
 pytestmark = pytest.mark.slow
@@ -28,8 +29,9 @@ def read(client, address: str = "/me/") -> str:
 def test_a_member_sees_branch_gatherings_and_points(signed_in, cast):
     held = gathering(cast, "L05")
     approve_records(submission_ids=[held.submission_id], by=actor(cast.street_officer, AT))
+    page = read(signed_in("member"))
     for words in ("王师傅", "汇金社区第一支部", "积分 </span><b>2</b>", "6月16日"):
-        assert words in read(signed_in("member"))
+        assert words in page
     page = read(signed_in("member"), "/me/attendances/")
     assert "今年应到1次，到会1次" in page
     assert f"/records/{held.pk}/" in page
@@ -48,10 +50,10 @@ def test_no_two_tabs_of_a_member_open_the_same_page(signed_in):
     assert re.findall(r'<a href="([^"]+)"', tabs) == ["/me/attendances/", "/me/points/", "/me/"]
 
 
-@pytest.mark.parametrize("address", ["/me/keys/", "/accounts/2fa/"])
-def test_keys_and_codes_are_offered_only_to_those_with_a_role(signed_in, address):
-    assert address not in read(signed_in("member"), "/me/more/")
-    assert address in read(signed_in("secretary"), "/me/more/")
+def test_keys_and_codes_are_offered_only_to_those_with_a_role(signed_in):
+    for address in ("/me/keys/", "/accounts/2fa/"):
+        assert address not in read(signed_in("member"), "/me/more/"), address
+        assert address in read(signed_in("secretary"), "/me/more/"), address
 
 
 def test_the_next_day_follows_one_held_early_and_goes_into_a_calendar(signed_in, cast):
@@ -134,12 +136,13 @@ def test_an_item_that_is_not_protected_is_refused(signed_in):
     assert not AuditEntry.objects.filter(verb="people.reveal").exists()
 
 
-@pytest.mark.parametrize("part", ["member", "system_admin", "district_officer"])
-def test_everyone_has_a_page_even_before_the_first_pack(db, settings, part):
+def test_everyone_has_a_page_even_before_the_first_pack(db, settings):
     settings.TODAY = date(2018, 5, 18)
-    client = browser_of(getattr(assemble(), part))
-    for address in ("/me/", "/me/more/", "/me/hours/", "/me/data/", "/me/attendances/", "/me/points/"):
-        read(client, address)
+    cast = once_built("cast", assemble)
+    for part in ("member", "system_admin", "district_officer"):
+        client = browser_of(getattr(cast, part))
+        for address in ("/me/", "/me/more/", "/me/hours/", "/me/data/", "/me/attendances/", "/me/points/"):
+            read(client, address)
 
 
 def test_the_pages_cost_the_same_however_much_there_is(signed_in, cast, django_assert_max_num_queries):

@@ -118,11 +118,11 @@ def test_nobody_is_told_of_a_report_months_ahead_or_of_a_meeting_that_was_called
     assert not [line for own in lines().values() for line in own if "述职" in line]
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "member", "district_officer", "system_admin"])
-def test_the_preview_says_what_the_digest_would(cast, part):
+def test_the_preview_says_what_the_digest_would(cast):
     gathering(cast)
-    account = getattr(cast, part)
-    assert lines(account).get(account.person_id) == lines().get(account.person_id)
+    digests = lines()
+    for account in (cast.secretary, cast.street_officer, cast.member, cast.district_officer, cast.system_admin):
+        assert lines(account).get(account.person_id) == digests.get(account.person_id), account.username
 
 
 def test_the_page_shows_it_and_when_it_comes(cast):
@@ -172,10 +172,10 @@ def test_a_wrong_address_is_refused_and_nothing_is_kept(cast):
     assert (Address.objects.count(), Contact.objects.count()) == (0, 0)
 
 
-@pytest.mark.parametrize("weekday", ["0", "6", "x", ""])
-def test_a_digest_comes_on_a_weekday(cast, weekday):
-    browser_of(cast.secretary).post("/me/contact/", {"weekday": weekday})
-    assert Contact.objects.count() == 0
+def test_a_digest_comes_on_a_weekday(cast):
+    for weekday in ("0", "6", "x", ""):
+        browser_of(cast.secretary).post("/me/contact/", {"weekday": weekday})
+        assert Contact.objects.count() == 0, weekday
 
 
 def test_the_message_names_nothing_that_somebody_wrote(cast):

@@ -88,9 +88,9 @@ def test_a_reversal_without_a_reason_or_twice_is_refused(signed_in, cast, entry)
     assert Reversal.objects.count() == 1
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "leader", "member"])
-def test_nobody_else_reverses(signed_in, entry, part):
-    assert signed_in(part).post(f"/points/{entry.pk}/reversal/", {"because": "试"}).status_code == 403
+def test_nobody_else_reverses(signed_in, entry):
+    for part in ("secretary", "street_officer", "leader", "member"):
+        assert signed_in(part).post(f"/points/{entry.pk}/reversal/", {"because": "试"}).status_code == 403, part
 
 
 def test_those_below_are_listed_without_rank(signed_in, entry):

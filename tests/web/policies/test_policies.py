@@ -65,22 +65,19 @@ def test_the_district_office_switches_on_by_a_document_and_everybody_is_told(sig
     assert cast.system_admin.person_id not in told
 
 
-@pytest.mark.parametrize(
-    ("wrong", "said"),
-    [
+def test_a_wrong_document_is_answered_beside_the_form_and_nothing_typed_is_lost(signed_in):
+    for wrong, said in (
         ({"number": ""}, "文号"),
         ({"starts_on": "2018-05-17"}, "不能溯及既往"),
         ({"ends_on": "2020-01-01"}, "最长不超过一年"),
         ({"ends_on": "never"}, "输入一个有效的日期"),
-    ],
-)
-def test_a_wrong_document_is_answered_beside_the_form_and_nothing_typed_is_lost(signed_in, wrong, said):
-    answer = signed_in("district_officer").post("/policies/photos/", TYPED | wrong)
-    page = answer.content.decode()
-    assert answer.status_code == 422
-    assert "关于开展试点的通知" in page
-    assert said in page
-    assert not LegalBasis.objects.exists()
+    ):
+        answer = signed_in("district_officer").post("/policies/photos/", TYPED | wrong)
+        page = answer.content.decode()
+        assert answer.status_code == 422, wrong
+        assert "关于开展试点的通知" in page, wrong
+        assert said in page, wrong
+        assert not LegalBasis.objects.exists(), wrong
 
 
 def test_it_is_switched_off_with_a_reason_and_the_history_says_so(signed_in, cast, settings):

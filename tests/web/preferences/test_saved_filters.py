@@ -110,12 +110,12 @@ def test_an_organization_that_a_filter_names_stays_out_of_reach(office):
     assert "西街" not in response.content.decode()
 
 
-@pytest.mark.parametrize("token", ["x", "0" * 32, "../../me", "%00", "删"])
-def test_a_forged_link_is_a_sentence(office, token):
+def test_a_forged_link_is_a_sentence(office):
     chen = office["chen"]
     chen.post(f"/me/filters/{keep(chen, query='kind=branch').pk}/link/", {"wanted": "1"})  # there is one to be guessed
-    response = office["wang"].get(f"/filters/{token}/")
-    assert response.status_code in {404, 422}
+    for token in ("x", "0" * 32, "../../me", "%00", "删"):
+        response = office["wang"].get(f"/filters/{token}/")
+        assert response.status_code in {404, 422}, token
 
 
 def test_an_ended_or_removed_filter_opens_nothing(office):
@@ -144,13 +144,13 @@ def test_the_links_of_a_closed_account_open_nothing(office):
     assert office["wang"].get(f"/filters/{saved.token}/").status_code == 404
 
 
-@pytest.mark.parametrize("verb", ["name", "opening", "removal", "restoration", "sharing", "link"])
-def test_nobody_changes_a_filter_of_somebody_else(office, verb):
+def test_nobody_changes_a_filter_of_somebody_else(office):
     saved = keep(office["chen"])
-    response = office["zhao"].post(f"/me/filters/{saved.pk}/{verb}/", {"name": "我的", "wanted": "1"})
-    assert response.status_code == 404
-    saved.refresh_from_db()
-    assert (saved.name, saved.is_default, saved.token, saved.removed_at) == ("东街", False, None, None)
+    for verb in ("name", "opening", "removal", "restoration", "sharing", "link"):
+        response = office["zhao"].post(f"/me/filters/{saved.pk}/{verb}/", {"name": "我的", "wanted": "1"})
+        assert response.status_code == 404, verb
+        saved.refresh_from_db()
+        assert (saved.name, saved.is_default, saved.token, saved.removed_at) == ("东街", False, None, None), verb
 
 
 def test_colleagues_find_what_is_shared_with_them_and_nobody_else_does(office, tree):

@@ -16,8 +16,11 @@ from taizhang.packs import NATIONAL
 from tests.factories import duties
 from tests.factories.reports import hand
 from tests.people import assemble
+from tests.snapshots import once_built
 from tests.web.district import actor, browser_of, gathering
 from tests.web.programme.reading import Overview
+
+pytestmark = pytest.mark.slow
 
 
 def meet_theme_day(organization):
@@ -121,7 +124,7 @@ def test_a_locked_year_keeps_its_numbers_and_its_programme(town, settings):
 
 
 def test_a_county_has_a_page_without_rules_and_with_only_the_national_ones(db, settings):
-    cast = assemble()
+    cast = once_built("cast", assemble)
     settings.TODAY = date(2026, 12, 16)
     assert "/settings/?view=packs" in Overview(cast.district_officer).main.xpath(".//a/@href")
     publish_pack(pack_file=load_pack_file(NATIONAL), by=hand(at=datetime(2026, 12, 1, tzinfo=UTC)))
@@ -133,7 +136,7 @@ def test_a_county_has_a_page_without_rules_and_with_only_the_national_ones(db, s
 
 
 def test_a_pack_that_an_earlier_release_stored_gets_the_supplied_lines(db, settings):
-    cast = assemble()
+    cast = once_built("cast", assemble)
     settings.TODAY = date(2018, 5, 31)
     content = deepcopy(dict(duties.pack_file().content))
     del content["headings"]
@@ -147,11 +150,13 @@ def test_a_pack_that_an_earlier_release_stored_gets_the_supplied_lines(db, setti
     assert list(page.read_lines("工作推进")) == ["专项周报", "党建月报", "例会点评", "季度观摩"]
 
 
-@pytest.mark.parametrize(
-    ("words", "address"),
-    [("136", "#title"), ("红领工程", "projects/red_collar/"), ("六大工程", "#projects"), ("19项制度", "")],
-)
-def test_the_search_box_knows_the_names_in_the_programme(town, words, address):
-    page = Overview(town.district_officer, f"/search/?q={words}")
-    assert f"/overview/{address}" in page.main.xpath(".//a/@href")
-    assert "红灯" not in page.text
+def test_the_search_box_knows_the_names_in_the_programme(town):
+    for words, address in (
+        ("136", "#title"),
+        ("红领工程", "projects/red_collar/"),
+        ("六大工程", "#projects"),
+        ("19项制度", ""),
+    ):
+        page = Overview(town.district_officer, f"/search/?q={words}")
+        assert f"/overview/{address}" in page.main.xpath(".//a/@href"), words
+        assert "红灯" not in page.text, words

@@ -16,15 +16,15 @@ def find_stored(person) -> tuple[str, str]:
     return Attendance.objects.values_list("presence", "reason").get(person=person)
 
 
-@pytest.mark.parametrize("more", [{}, {"reason": " 无 "}, {"why": "7"}, {"presence": "present"}])
-def test_an_absence_without_a_reason_is_refused_by_name_and_stays_marked(town, more):
+def test_an_absence_without_a_reason_is_refused_by_name_and_stays_marked(town):
     person = town.member.person
-    sent = typed(absent=[person.pk], **{f"{name}-{person.pk}": text for name, text in more.items()})
-    response = browser_of(town.secretary).post(NEW, sent)
-    assert response.status_code == 422
-    assert f"尚未选择未到会的原因：{person.name}" in response.text
-    assert f'id="absent-{person.pk}" data-counts data-votes checked' in response.text
-    assert not Activity.objects.exists()
+    for more in ({}, {"reason": " 无 "}, {"why": "7"}, {"presence": "present"}):
+        sent = typed(absent=[person.pk], **{f"{name}-{person.pk}": text for name, text in more.items()})
+        response = browser_of(town.secretary).post(NEW, sent)
+        assert response.status_code == 422, more
+        assert f"尚未选择未到会的原因：{person.name}" in response.text, more
+        assert f'id="absent-{person.pk}" data-counts data-votes checked' in response.text, more
+        assert not Activity.objects.exists(), more
 
 
 @pytest.mark.parametrize(("words", "presence"), [("照顾孙女", "leave"), ("缺席", "absent")])

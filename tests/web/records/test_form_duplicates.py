@@ -28,19 +28,16 @@ def test_the_form_of_a_duty_says_it_as_it_opens(signed_in, cast, theme_day):
     assert SAID not in opened(signed_in("secretary"), f"{NEW}&duty={other.pk}").content.decode()
 
 
-@pytest.mark.parametrize(
-    ("changes", "warned"),
-    [
+def test_it_follows_the_day_and_the_kinds(signed_in, theme_day):
+    for changes, warned in (
         ({}, True),
         ({"institutions": ["L02"]}, False),
         ({"held_on": "2018-05-15"}, False),
         ({"held_on": ""}, False),
-    ],
-)
-def test_it_follows_the_day_and_the_kinds(signed_in, theme_day, changes, warned):
-    page = signed_in("secretary").post("/records/preview/", typed(**changes)).content.decode()
-    assert 'id="recorded" hx-swap-oob="true"' in page  # so that an earlier note goes away
-    assert (SAID in page) is warned
+    ):
+        page = signed_in("secretary").post("/records/preview/", typed(**changes)).content.decode()
+        assert 'id="recorded" hx-swap-oob="true"' in page, changes  # so that an earlier note goes away
+        assert (SAID in page) is warned, changes
 
 
 def test_it_is_no_refusal_and_a_record_is_no_twin_of_itself(signed_in, cast, theme_day):

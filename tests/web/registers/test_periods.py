@@ -66,10 +66,10 @@ def test_the_table_is_a_tab_of_the_register_with_the_period_before_beside_each_c
     assert "1,234" in read and f"{one.pk}-planned" not in read
 
 
-@pytest.mark.parametrize("period", ["2018-M06", "2018-Q1", "0001-M01", "五月"])
-def test_a_period_that_is_ahead_or_of_another_kind_is_refused(town, street, period):
+def test_a_period_that_is_ahead_or_of_another_kind_is_refused(town, street):
     projects(town, "甲园")
-    assert street.get(at("periods", CODE, "progress"), {"period": period}).status_code in (400, 422)
+    for period in ("2018-M06", "2018-Q1", "0001-M01", "五月"):
+        assert street.get(at("periods", CODE, "progress"), {"period": period}).status_code in (400, 422), period
 
 
 def test_only_changed_cells_are_written_so_that_a_colleagues_values_stay(town, street):

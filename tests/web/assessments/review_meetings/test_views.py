@@ -284,13 +284,13 @@ class TestBallot:
         assert "还有1份述职报告未评定" in said(answer)
         assert said(answer).count(" checked") == 1
 
-    @pytest.mark.parametrize("wrong", ["", "nonsense", "K7QD-2M5A-WX3E-HH6B", "<script>"])
-    def test_a_wrong_code_shows_no_ballot(self, town, wrong):
+    def test_a_wrong_code_shows_no_ballot(self, town):
         voting(town)
-        answer = Client().post(at("panel"), {"code": wrong})
-        assert answer.status_code == 422
-        assert "没有与此评议码对应的评议人" in said(answer)
-        assert "<script>" not in main(answer)
+        for wrong in ("", "nonsense", "K7QD-2M5A-WX3E-HH6B", "<script>"):
+            answer = Client().post(at("panel"), {"code": wrong})
+            assert answer.status_code == 422, wrong
+            assert "没有与此评议码对应的评议人" in said(answer), wrong
+            assert "<script>" not in main(answer), wrong
 
     def test_before_the_opening_and_after_the_close_there_is_none(self, town):
         review = prepared(town)

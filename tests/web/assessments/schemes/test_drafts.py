@@ -68,12 +68,12 @@ def test_a_part_is_added_with_a_mark_of_its_own(draft, officer):
     assert added["code"] in draft.content["marks"]
 
 
-@pytest.mark.parametrize("path", ["documents", "trees[0]", "trees[0].tree.weighted[0]", "x", "["])
-def test_a_part_is_added_only_where_parts_stand(draft, officer, path):
-    officer.post(here(draft), {"add": path, f"new:{path}:name": "特色工作"})
-    before = draft.content
-    draft.refresh_from_db()
-    assert draft.content == before
+def test_a_part_is_added_only_where_parts_stand(draft, officer):
+    for path in ("documents", "trees[0]", "trees[0].tree.weighted[0]", "x", "["):
+        officer.post(here(draft), {"add": path, f"new:{path}:name": "特色工作"})
+        before = draft.content
+        draft.refresh_from_db()
+        assert draft.content == before, path
 
 
 def test_a_part_is_taken_out_and_brought_back(draft, officer):
@@ -128,11 +128,11 @@ def test_a_file_with_problems_is_no_draft_and_each_stands_with_its_line(quarter,
     assert not SchemeDraft.objects.exists()
 
 
-@pytest.mark.parametrize("content", [b"\xff\xfe\x00x", b"", b"- a\n- b\n", b"a: [1, 2"])
-def test_what_is_no_scheme_is_refused_in_words(quarter, officer, content):
-    response = officer.post("/schemes/drafts/", {"file": SimpleUploadedFile("x.yaml", content)}, follow=True)
-    assert "tz-alert-wrong" in response.content.decode()
-    assert not SchemeDraft.objects.exists()
+def test_what_is_no_scheme_is_refused_in_words(quarter, officer):
+    for content in (b"\xff\xfe\x00x", b"", b"- a\n- b\n", b"a: [1, 2"):
+        response = officer.post("/schemes/drafts/", {"file": SimpleUploadedFile("x.yaml", content)}, follow=True)
+        assert "tz-alert-wrong" in response.content.decode(), content
+        assert not SchemeDraft.objects.exists(), content
 
 
 def test_the_draft_judges_nobody(draft, officer):

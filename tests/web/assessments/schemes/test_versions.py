@@ -57,9 +57,9 @@ def test_two_versions_are_compared_part_by_part(quarter, officer):
         assert words in page
 
 
-@pytest.mark.parametrize("other", ["", "quarter", "quarter.9", "nothing.1", "quarter.x", ".1"])
-def test_what_does_not_exist_is_compared_with_nothing(quarter, officer, other):
-    assert officer.get(f"{PAGE}comparison/?with={other}").status_code == 404
+def test_what_does_not_exist_is_compared_with_nothing(quarter, officer):
+    for other in ("", "quarter", "quarter.9", "nothing.1", "quarter.x", ".1"):
+        assert officer.get(f"{PAGE}comparison/?with={other}").status_code == 404, other
 
 
 def test_a_version_is_taken_along_as_the_file_it_came_from(quarter, officer):
@@ -87,9 +87,9 @@ def test_a_scheme_is_found_by_its_title_and_by_initials(quarter, town):
     assert PAGE in response.content.decode()
 
 
-@pytest.mark.parametrize("part", ["system_admin", "member"])
-def test_who_sees_no_scores_sees_no_schemes(quarter, town, part):
-    assert browser_of(getattr(town, part)).get("/settings/?view=schemes").status_code == 403
+def test_who_sees_no_scores_sees_no_schemes(quarter, town):
+    for part in ("system_admin", "member"):
+        assert browser_of(getattr(town, part)).get("/settings/?view=schemes").status_code == 403, part
 
 
 def test_a_district_without_schemes_says_so(town, officer):

@@ -125,9 +125,9 @@ def test_a_past_period_is_tested_back(draft, officer):
     assert "2018年第1季度" in page
 
 
-@pytest.mark.parametrize("period", ["2018-M05", "2018", "2019-Q1"])
-def test_a_period_that_the_scheme_does_not_judge_is_passed_over(draft, officer, period):
-    assert "2018年第2季度" in shown(officer, here(draft, f"what-if/?period={period}"))
+def test_a_period_that_the_scheme_does_not_judge_is_passed_over(draft, officer):
+    for period in ("2018-M05", "2018", "2019-Q1"):
+        assert "2018年第2季度" in shown(officer, here(draft, f"what-if/?period={period}")), period
 
 
 def test_an_organisation_opens_its_two_trees(draft, town, officer):
@@ -165,13 +165,13 @@ def test_publishing_says_what_changes_and_judges_from_the_next_quarter(draft, to
     assert "待生效" in shown(officer, "/settings/?view=schemes")
 
 
-@pytest.mark.parametrize("day", ["", "tomorrow", "2018-05-15", "2018-01-01", "2099-01-01"])
-def test_a_day_from_which_it_cannot_judge_is_refused_and_the_draft_stays(draft, officer, day):
-    response = officer.post(here(draft, "publication/"), {"valid_from": day})
-    assert response.status_code == 422
-    assert "tz-alert-wrong" in response.content.decode()
-    assert SchemeVersion.objects.count() == 1
-    assert SchemeDraft.objects.count() == 1
+def test_a_day_from_which_it_cannot_judge_is_refused_and_the_draft_stays(draft, officer):
+    for day in ("", "tomorrow", "2018-05-15", "2018-01-01", "2099-01-01"):
+        response = officer.post(here(draft, "publication/"), {"valid_from": day})
+        assert response.status_code == 422, day
+        assert "tz-alert-wrong" in response.content.decode(), day
+        assert SchemeVersion.objects.count() == 1, day
+        assert SchemeDraft.objects.count() == 1, day
 
 
 def test_a_draft_with_problems_is_not_published(draft, officer):
@@ -182,11 +182,11 @@ def test_a_draft_with_problems_is_not_published(draft, officer):
     assert SchemeVersion.objects.count() == 1
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "leader"])
-def test_only_the_district_works_on_schemes(draft, town, part):
-    client = browser_of(getattr(town, part))
-    assert client.post("/schemes/drafts/", {"code": "quarter", "version": 1}).status_code == 403
-    assert client.get(here(draft, "what-if/")).status_code == 403
+def test_only_the_district_works_on_schemes(draft, town):
+    for part in ("secretary", "street_officer", "leader"):
+        client = browser_of(getattr(town, part))
+        assert client.post("/schemes/drafts/", {"code": "quarter", "version": 1}).status_code == 403, part
+        assert client.get(here(draft, "what-if/")).status_code == 403, part
 
 
 def test_the_pages_cost_few_queries_however_many_are_judged(draft, town, officer, django_assert_max_num_queries):

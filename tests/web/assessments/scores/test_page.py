@@ -12,6 +12,7 @@ from tests.factories.assessments import mark, objection
 from tests.factories.orgs import SEED
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 FIRST_QUARTER = "/scores/?period=2018-Q1"
 
 
@@ -63,10 +64,10 @@ def test_a_deduction_is_named_among_the_lost_points(town):
     assert "\u221225.00" in browser_of(town.secretary).get("/scores/").text
 
 
-@pytest.mark.parametrize("view", ["below", "assessments", "objections", "marks", "results"])
-def test_a_former_list_keeps_its_filter_and_its_view(judged, view):
+def test_a_former_list_keeps_its_filter_and_its_view(judged):
     office = judged.browser("district_officer")
-    response = office.get(f"/scores/{view}/?period=2018-Q1&q=汇金&stage=preview", follow=True)
-    assert response.redirect_chain[0][0].startswith(f"/scores/?view={view}&period=2018-Q1")
-    for form in html.fromstring(response.text).xpath("//main//form[@method='get']"):
-        assert (form.fields["view"], form.fields["period"]) == (view, "2018-Q1")
+    for view in ("below", "assessments", "objections", "marks", "results"):
+        response = office.get(f"/scores/{view}/?period=2018-Q1&q=汇金&stage=preview", follow=True)
+        assert response.redirect_chain[0][0].startswith(f"/scores/?view={view}&period=2018-Q1"), view
+        for form in html.fromstring(response.text).xpath("//main//form[@method='get']"):
+            assert (form.fields["view"], form.fields["period"]) == (view, "2018-Q1")

@@ -35,9 +35,9 @@ def test_a_branch_sees_its_live_score_its_gaps_and_what_would_change_its_grade(s
     assert "/scores/HJ1/2018-Q2/" in page
 
 
-@pytest.mark.parametrize(("kind", "period"), [("month", "2018-M05"), ("quarter", "2018-Q2"), ("year", "2018")])
-def test_the_month_the_quarter_and_the_year_stand_beside_each_other(secretary, kind, period):
-    assert f"/scores/HJ1/{period}/" in read(secretary, f"/scores/?kind={kind}")
+def test_the_month_the_quarter_and_the_year_stand_beside_each_other(secretary):
+    for kind, period in (("month", "2018-M05"), ("quarter", "2018-Q2"), ("year", "2018")):
+        assert f"/scores/HJ1/{period}/" in read(secretary, f"/scores/?kind={kind}"), kind
 
 
 def test_a_tree_opens_down_to_duties_records_waivers_and_marks(secretary, schemed):
@@ -75,15 +75,15 @@ def test_a_committee_of_which_nothing_was_due_reads_why_it_has_no_mark_and_what_
     assert f"{first.due_on.month}月{first.due_on.day}日到期。" in page
 
 
-@pytest.mark.parametrize("address", ["/scores/HJ1/2018-Q2/", "/scores/HJ1/2018/"])
-def test_what_falls_due_later_in_the_period_is_not_said_not_to_apply(secretary, schemed, address):
+def test_what_falls_due_later_in_the_period_is_not_said_not_to_apply(secretary, schemed):
     issue_duties(period=Period.parse("2018-M06"), on=date(2018, 5, 31), by=SEED)
-    page = read(secretary, address)
-    rows = Duty.objects.filter(organization=schemed.first, standard__isnull=False, due_on__gt=date(2018, 5, 31))
-    assert rows.exists()
-    assert "尚未到期" in page
-    later = page.partition("项尚未到期")[2].partition("</details>")[0]
-    assert "尚未到期，暂不计分" in later and "不适用原因" not in later
+    for address in ("/scores/HJ1/2018-Q2/", "/scores/HJ1/2018/"):
+        page = read(secretary, address)
+        rows = Duty.objects.filter(organization=schemed.first, standard__isnull=False, due_on__gt=date(2018, 5, 31))
+        assert rows.exists(), address
+        assert "尚未到期" in page, address
+        later = page.partition("项尚未到期")[2].partition("</details>")[0]
+        assert "尚未到期，暂不计分" in later and "不适用原因" not in later, address
 
 
 def test_a_branch_sees_no_other_branch(secretary):
@@ -121,9 +121,8 @@ def test_the_list_can_be_taken_along(schemed):
     assert "汇金社区" in read(street, "/scores/?view=below&organization=410103010&format=print")
 
 
-@pytest.mark.parametrize(
-    "address",
-    [
+def test_no_page_of_scores_asks_more_than_fifteen_times(secretary, django_assert_max_num_queries):
+    for address in (
         "/scores/",
         "/scores/?kind=year",
         "/scores/HJ1/2018-Q2/",
@@ -131,12 +130,10 @@ def test_the_list_can_be_taken_along(schemed):
         "/scores/?view=below",
         "/scores/?view=marks",
         "/scores/group/?period=2018",
-    ],
-)
-def test_no_page_of_scores_asks_more_than_fifteen_times(secretary, address, django_assert_max_num_queries):
-    secretary.get(address)
-    with django_assert_max_num_queries(15):
-        read(secretary, address)
+    ):
+        secretary.get(address)
+        with django_assert_max_num_queries(15):
+            read(secretary, address)
 
 
 def test_score_pages_show_names_instead_of_codes(secretary):
@@ -154,14 +151,14 @@ def compared(schemed):
     return schemed
 
 
-@pytest.mark.parametrize("address", ["/scores/", "/scores/HJ1/2018-Q2/"])
-def test_a_live_score_fetches_how_its_group_lies_in_which_nobody_is_named(compared, address):
+def test_a_live_score_fetches_how_its_group_lies_in_which_nobody_is_named(compared):
     secretary = browser_of(compared.secretary)
-    part = read(secretary, address).split("与上期及同类比较")[1].split('hx-get="')[1].split('"')[0]
-    assert part.startswith("/scores/group/?organization=HJ1&amp;period=2018-Q2")
-    told = read(secretary, part.replace("&amp;", "&"))
-    assert "同类党组织5个" in told
-    assert "汇金二支部" not in told
+    for address in ("/scores/", "/scores/HJ1/2018-Q2/"):
+        part = read(secretary, address).split("与上期及同类比较")[1].split('hx-get="')[1].split('"')[0]
+        assert part.startswith("/scores/group/?organization=HJ1&amp;period=2018-Q2"), address
+        told = read(secretary, part.replace("&amp;", "&"))
+        assert "同类党组织5个" in told, address
+        assert "汇金二支部" not in told, address
 
 
 def test_a_small_group_is_not_told_for_there_each_would_be_known(secretary):

@@ -55,14 +55,14 @@ def test_the_branch_reads_the_remark_and_others_see_numbers_only(signed_in, read
     assert "1/1" not in signed_in("other_secretary").get("/visits/").content.decode()
 
 
-@pytest.mark.parametrize("part", ["secretary", "member", "district_officer", "system_admin"])
-def test_nobody_else_opens_answers_or_declines_it(signed_in, reading, part):
-    browser = signed_in(part)
-    assert "发言" not in browser.get("/samples/mine/").content.decode()
-    for key in (reading.pk, uuid4()):
-        assert browser.post(f"/samples/mine/{key}/", SAID).status_code == 404
-        assert browser.post(f"/samples/mine/{key}/declining/", {"words": "忙"}).status_code == 404
-    assert Reading.objects.waiting().get() == reading
+def test_nobody_else_opens_answers_or_declines_it(signed_in, reading):
+    for part in ("secretary", "member", "district_officer", "system_admin"):
+        browser = signed_in(part)
+        assert "发言" not in browser.get("/samples/mine/").content.decode(), part
+        for key in (reading.pk, uuid4()):
+            assert browser.post(f"/samples/mine/{key}/", SAID).status_code == 404
+            assert browser.post(f"/samples/mine/{key}/declining/", {"words": "忙"}).status_code == 404
+        assert Reading.objects.waiting().get() == reading, part
 
 
 def test_a_peer_who_has_left_the_district_reads_no_more(signed_in, reading, cast):

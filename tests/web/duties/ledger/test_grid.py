@@ -90,9 +90,10 @@ def test_paper_and_workbook_list_every_branch_with_the_same_marks(office, cast, 
     )  # the cell and the legend
 
 
-@pytest.mark.parametrize("query", ["month=13", "year=20180", "institution=L99"])
-def test_an_address_that_names_no_table_is_refused(office, query):
-    assert office.get(f"/ledger/?{query}").status_code in (400, 422)
+def test_an_address_that_names_no_table_is_refused(signed_in):
+    office = signed_in("street_officer")
+    for query in ("month=13", "year=20180", "institution=L99"):
+        assert office.get(f"/ledger/?{query}").status_code in (400, 422), query
 
 
 def test_a_share_says_why_the_rest_is_not_done():

@@ -36,17 +36,17 @@ def read_workbook(client, address: str) -> list[tuple]:
     return list(openpyxl.load_workbook(BytesIO(client.get(address).getvalue())).active.values)
 
 
-@pytest.mark.parametrize("address", ["/ledger/", YEAR])
-def test_everybody_sees_the_part_of_the_tree_he_may_see(signed_in, cast, kept, address):
-    assert "二支部" not in signed_in("secretary").get(address).text
-    assert "教育局" not in signed_in("street_officer").get(address).text
-    assert "教育局" in signed_in("leader").get(address).text
-    assert signed_in("member").get(address).status_code == 403
+def test_everybody_sees_the_part_of_the_tree_he_may_see(signed_in, cast, kept):
+    for address in ("/ledger/", YEAR):
+        assert "二支部" not in signed_in("secretary").get(address).text, address
+        assert "教育局" not in signed_in("street_officer").get(address).text, address
+        assert "教育局" in signed_in("leader").get(address).text, address
+        assert signed_in("member").get(address).status_code == 403, address
 
 
-@pytest.mark.parametrize("view", ["grid", "duties", "records"])
-def test_an_organisation_outside_the_scope_is_not_found(signed_in, cast, view):
-    assert signed_in("secretary").get(f"/ledger/?view={view}&organization=HJ2").status_code == 404
+def test_an_organisation_outside_the_scope_is_not_found(signed_in, cast):
+    for view in ("grid", "duties", "records"):
+        assert signed_in("secretary").get(f"/ledger/?view={view}&organization=HJ2").status_code == 404, view
 
 
 def test_every_number_below_the_heading_opens_exactly_its_rows(signed_in, cast, kept):
@@ -87,9 +87,11 @@ def test_what_waits_for_review_opens_its_record(signed_in, cast):
     assert rows(page) == 1
 
 
-@pytest.mark.parametrize(
-    ("query", "count"),
-    [
+def test_an_address_without_a_view_has_the_same_rows_in_the_list_and_the_workbook(signed_in, cast, kept):
+    duty = Duty.objects.get(organization=cast.first, institution="L02", occurrence="2018-M05")
+    waive_duty(duty=duty, because="全体赴外地", by=actor(cast.street_officer))
+    client = signed_in("secretary")
+    for query, count in (
         ("institution=L05&sort=-org_name", 2),
         ("institution=L05&since=2018-05-01&until=2018-05-31", 1),
         ("institution=L05&since=2018-05-01&until=2018-05-31&category=B", 0),
@@ -103,19 +105,14 @@ def test_what_waits_for_review_opens_its_record(signed_in, cast):
         ("q=hjsq&institution=L05", 2),
         ("q=五月主题&state=met", 2),
         ("late=1", 0),
-    ],
-)
-def test_an_address_without_a_view_has_the_same_rows_in_the_list_and_the_workbook(signed_in, cast, kept, query, count):
-    duty = Duty.objects.get(organization=cast.first, institution="L02", occurrence="2018-M05")
-    waive_duty(duty=duty, because="全体赴外地", by=actor(cast.street_officer))
-    client = signed_in("secretary")
-    assert rows(client.get(f"/ledger/?{query}", follow=True).text) == count
-    assert len(read_workbook(client, f"/ledger/?{query}&format=xlsx")) - 1 == count
+    ):
+        assert rows(client.get(f"/ledger/?{query}", follow=True).text) == count, query
+        assert len(read_workbook(client, f"/ledger/?{query}&format=xlsx")) - 1 == count, query
 
 
-@pytest.mark.parametrize("query", ["since=soon", "view=duties&since=2018-05-02&until=2018-05-01"])
-def test_days_that_cannot_be_read_are_refused(signed_in, cast, query):
-    assert signed_in("secretary").get(f"/ledger/?{query}").status_code == 422
+def test_days_that_cannot_be_read_are_refused(signed_in, cast):
+    for query in ("since=soon", "view=duties&since=2018-05-02&until=2018-05-01"):
+        assert signed_in("secretary").get(f"/ledger/?{query}").status_code == 422, query
 
 
 def test_the_workbook_of_the_whole_ledger_names_the_record_of_each_duty(signed_in, cast, kept):

@@ -197,9 +197,9 @@ def test_a_file_that_was_shown_is_read_by_the_office(office, branch, town, visit
     assert "同意九票" in b"".join(office.get(address).streaming_content).decode()
 
 
-@pytest.mark.parametrize(
-    ("asked", "there"),
-    [
+def test_findings_are_found_by_what_they_are(office, visit):
+    finding = raised(office, visit)
+    for asked, there in (
         ("", True),
         ("?state=told", True),
         ("?state=closed", False),
@@ -214,11 +214,8 @@ def test_a_file_that_was_shown_is_read_by_the_office(office, branch, town, visit
         ("?q=2018-0002", False),
         ("?back=1", False),
         ("?letter=1", False),
-    ],
-)
-def test_findings_are_found_by_what_they_are(office, visit, asked, there):
-    finding = raised(office, visit)
-    assert (f'href="{at("finding", finding.pk)}"' in said(office.get(at("findings") + asked))) is there
+    ):
+        assert (f'href="{at("finding", finding.pk)}"' in said(office.get(at("findings") + asked))) is there, asked
 
 
 def test_the_workbook_holds_what_the_list_shows_and_more(office, visit):

@@ -65,24 +65,21 @@ def test_an_office_opens_a_round_and_publishes_from_whom_it_draws(town):
     assert made.frame_hash in page and made.secret_hash in page and made.secret not in page
 
 
-@pytest.mark.parametrize(
-    ("wrong", "sentence"),
-    [
+def test_what_would_prove_nothing_is_refused_with_a_sentence_and_what_was_typed_stays(town):
+    june = round(plan(town.district), "random")
+    for wrong, sentence in (
         ({"second_witness": "钱一"}, "两名见证人"),
         ({"second_witness": ""}, "见证人"),
         ({"how": "other", "source": ""}, "抽取依据"),
         ({"public_from": "2018-05-30T09:00"}, "在公布名册之前就已为人所知"),
         ({"A": "0"}, "抽取数量为零"),
         ({"A": "900"}, "最多可抽"),
-    ],
-)
-def test_what_would_prove_nothing_is_refused_with_a_sentence_and_what_was_typed_stays(town, wrong, sentence):
-    june = round(plan(town.district), "random")
-    answer = browser_of(town.district_officer).post(at("committing", june.pk), typed(**wrong))
-    assert answer.status_code == 422
-    assert sentence in said(answer)
-    assert "钱一" in said(answer)
-    assert not Draw.objects.exists()
+    ):
+        answer = browser_of(town.district_officer).post(at("committing", june.pk), typed(**wrong))
+        assert answer.status_code == 422, wrong
+        assert sentence in said(answer), wrong
+        assert "钱一" in said(answer), wrong
+        assert not Draw.objects.exists(), wrong
 
 
 def test_anybody_draws_again_from_the_two_files_of_the_page_without_signing_in(town, tmp_path):

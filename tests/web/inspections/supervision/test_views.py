@@ -116,9 +116,9 @@ def test_a_group_is_corrected_ended_and_goes_on(town, officer, published):
     assert read_figure("supervision.coverage_gaps", DAY) == 0
 
 
-@pytest.mark.parametrize("query", ["?format=xlsx", "?group=nonsense", "?state=nonsense", "?q=jyj", "?format=print"])
-def test_the_list_is_taken_along_and_forged_conditions_find_nothing(town, officer, published, query):
-    assert officer.get(at("supervised") + query).status_code == 200
+def test_the_list_is_taken_along_and_forged_conditions_find_nothing(town, officer, published):
+    for query in ("?format=xlsx", "?group=nonsense", "?state=nonsense", "?q=jyj", "?format=print"):
+        assert officer.get(at("supervised") + query).status_code == 200, query
 
 
 def test_the_sheet_asks_no_more_for_more_units(town, officer, published, django_assert_max_num_queries):

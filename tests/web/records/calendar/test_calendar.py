@@ -1,6 +1,7 @@
 """The calendar shows worked and free days, the activity day, and what is due."""
 
 from datetime import date
+from itertools import product
 
 import pytest
 
@@ -75,11 +76,11 @@ def test_it_is_narrowed_by_institution_and_state(signed_in, cast):
     assert cell(dues, "2018-05-16").count('class="tz-due ') == 0
 
 
-@pytest.mark.parametrize("text", ["2018-13", "mai", "2018-05-01"])
-def test_an_unreadable_month_is_refused_in_words(signed_in, text):
-    response = signed_in("secretary").get(f"/calendar/?month={text}")
-    assert response.status_code == 422
-    assert f"“{text}”不是月份。请写成 2018-05 的样式。" in response.content.decode()
+def test_an_unreadable_month_is_refused_in_words(signed_in):
+    for text in ("2018-13", "mai", "2018-05-01"):
+        response = signed_in("secretary").get(f"/calendar/?month={text}")
+        assert response.status_code == 422, text
+        assert f"“{text}”不是月份。请写成 2018-05 的样式。" in response.content.decode(), text
 
 
 def test_nobody_looks_beyond_his_reach(signed_in):
@@ -133,21 +134,22 @@ def test_what_begins_is_counted_and_opened(signed_in):
     assert opened.count('class="tz-duty ') > 1
 
 
-@pytest.mark.parametrize(("kind", "shown"), [("meetings", False), ("activity", False), ("due", True)])
-def test_it_is_narrowed_by_kind(signed_in, cast, kind, shown):
+def test_it_is_narrowed_by_kind(signed_in, cast):
     gathering(cast, title="某次会议")
-    page = read(signed_in("secretary"), f"/calendar/?kind={kind}")
-    assert ("/duties/" in page.split("<tbody")[1]) is shown
-    assert ("某次会议" in page) is (kind == "meetings")
-    assert ("tz-day-activity" in page) is (kind == "activity")
+    for kind, shown in (("meetings", False), ("activity", False), ("due", True)):
+        page = read(signed_in("secretary"), f"/calendar/?kind={kind}")
+        assert ("/duties/" in page.split("<tbody")[1]) is shown, kind
+        assert ("某次会议" in page) is (kind == "meetings"), kind
+        assert ("tz-day-activity" in page) is (kind == "activity"), kind
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "district_officer"])
-@pytest.mark.parametrize("view", ["month", "week", "list", "day"])
-@pytest.mark.parametrize("more", ["", "&reach=own", "&kind=starts", "&kind=visits"])
-def test_every_view_is_shown_to_everyone_with_a_reach(signed_in, cast, part, view, more):
+def test_every_view_is_shown_to_everyone_with_a_reach(signed_in, cast):
     gathering(cast)
-    assert "<h1>" in read(signed_in(part), f"/calendar/?view={view}&day=2018-05-16{more}")
+    queries = list(product(("month", "week", "list", "day"), ("", "&reach=own", "&kind=starts", "&kind=visits")))
+    for part in ("secretary", "street_officer", "district_officer"):
+        client = signed_in(part)
+        for view, more in queries:
+            assert "<h1>" in read(client, f"/calendar/?view={view}&day=2018-05-16{more}"), (part, view, more)
 
 
 def test_it_offers_the_organisations_within_reach(signed_in):
@@ -160,8 +162,6 @@ def test_today_is_marked_in_words(signed_in):
     assert "今天" in cell(read(signed_in("secretary")), "2018-05-18")
 
 
-@pytest.mark.parametrize(
-    "query", ["view=week&day=x", "view=day&day=9999-12-31", "day=0001-01-01&view=week", "month=9999-12"]
-)
-def test_days_that_cannot_be_shown_are_refused_in_words(signed_in, query):
-    assert signed_in("secretary").get(f"/calendar/?{query}").status_code == 422
+def test_days_that_cannot_be_shown_are_refused_in_words(signed_in):
+    for query in ("view=week&day=x", "view=day&day=9999-12-31", "day=0001-01-01&view=week", "month=9999-12"):
+        assert signed_in("secretary").get(f"/calendar/?{query}").status_code == 422, query

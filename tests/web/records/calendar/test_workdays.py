@@ -43,9 +43,9 @@ def test_a_published_year_is_entered_and_one_not_published_is_offered_for_typing
     assert not CalendarDay.objects.filter(day__year=2028).exists()
 
 
-@pytest.mark.parametrize("year", ["x", "99999999", "1", "-5", "２０１８"])
-def test_an_impossible_year_is_refused_in_words(officer, year):
-    assert officer.get("/calendar/workdays/", {"year": year}).status_code == 422
+def test_an_impossible_year_is_refused_in_words(officer):
+    for year in ("x", "99999999", "1", "-5", "２０１８"):
+        assert officer.get("/calendar/workdays/", {"year": year}).status_code == 422, year
 
 
 def test_a_preview_changes_nothing_and_the_change_is_undone(officer):
@@ -90,19 +90,19 @@ def test_a_sheet_is_shown_as_lines_before_anything_changes(officer):
     assert not CalendarDay.objects.exists()
 
 
-@pytest.mark.parametrize("content", [b"", b"PK\x03\x04 broken", b"<html>", b"\xd0\xcf\x11\xe0 old"])
-def test_a_file_that_is_no_workbook_is_refused_in_words(officer, content):
-    answer = officer.post(CHANGES, {**GIVEN, "lines": "", "file": SimpleUploadedFile("假日.xlsx", content)})
-    assert answer.status_code == 422
-    assert not CalendarDay.objects.exists()
+def test_a_file_that_is_no_workbook_is_refused_in_words(officer):
+    for content in (b"", b"PK\x03\x04 broken", b"<html>", b"\xd0\xcf\x11\xe0 old"):
+        answer = officer.post(CHANGES, {**GIVEN, "lines": "", "file": SimpleUploadedFile("假日.xlsx", content)})
+        assert answer.status_code == 422, content
+        assert not CalendarDay.objects.exists(), content
 
 
-@pytest.mark.parametrize("part", ["secretary", "street_officer", "leader", "member"])
-def test_nobody_else_changes_them(signed_in, part):
-    browser = signed_in(part)
-    for address in (CHANGES, "/calendar/workdays/loading/"):
-        assert browser.post(address, {**GIVEN, "lines": "2018-06-18 休 端午节"}).status_code == 403
-    assert not CalendarDay.objects.exists()
+def test_nobody_else_changes_them(signed_in):
+    for part in ("secretary", "street_officer", "leader", "member"):
+        browser = signed_in(part)
+        for address in (CHANGES, "/calendar/workdays/loading/"):
+            assert browser.post(address, {**GIVEN, "lines": "2018-06-18 休 端午节"}).status_code == 403
+        assert not CalendarDay.objects.exists(), part
 
 
 def test_whoever_may_enter_holidays_is_told_that_they_are_missing(signed_in, settings):

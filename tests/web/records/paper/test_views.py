@@ -175,10 +175,10 @@ def test_without_a_file_nothing_happens(cast, signed_in):
     assert "未选择文件" in page and not PaperUpload.objects.exists()
 
 
-@pytest.mark.parametrize("address", ["&period=2018-M13", "&institutions=L99", "&institutions=L05&day=moon", "&duty=x"])
-def test_a_choice_that_cannot_be_is_a_sentence(cast, signed_in, address):
-    response = signed_in("secretary").get(f"/paper/sheets/?organization=HJ1{address}")
-    assert response.status_code == 422
+def test_a_choice_that_cannot_be_is_a_sentence(cast, signed_in):
+    for address in ("&period=2018-M13", "&institutions=L99", "&institutions=L05&day=moon", "&duty=x"):
+        response = signed_in("secretary").get(f"/paper/sheets/?organization=HJ1{address}")
+        assert response.status_code == 422, address
 
 
 @pytest.mark.parametrize("address", ["/paper/?organization=HJ1&period=", "/paper/sheets/?organization=HJ1&period="])
