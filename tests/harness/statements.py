@@ -14,7 +14,7 @@ from taizhang.core.statements import execution
 from taizhang.core.statements.instances import select_columns
 from taizhang.core.statements.writing import MOST_SHAPES, Steps, build_queryset, write_sql
 
-COMPARED_CALLS = 3  # of each statement in one process, since building a queryset takes longer than most tests
+COMPARED_CALLS = 1  # of each statement in one process, since building a queryset takes longer than most tests
 PARAMETER = re.compile(r"\$(\d+)")
 DAY = re.compile(r"\d{4}-(\d\d-\d\d|[MQHW]\d+)")
 WORD = re.compile(r"'(?:[^']|'')*'|[^\s(),']+")

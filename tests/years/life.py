@@ -21,7 +21,6 @@ from taizhang.core.statements.writing import find_writer
 from taizhang.kernel import isolation
 from taizhang.kernel.errors import Refused
 from tests import databases
-from tests.harness import statements
 from tests.harness.file_readers import run_directly
 from tests.harness.repeatable import clock_at, seeded_randomness
 from tests.settings import REAL_CACHES
@@ -149,7 +148,6 @@ def new_installation() -> Iterator[None]:
         with override_settings(CACHES={**settings.CACHES, **REAL_CACHES}), pytest.MonkeyPatch.context() as patch:
             patch.setattr(cache, "OVERVIEW_AGE", timedelta())
             patch.setattr(isolation, "run_in_child", run_directly)
-            patch.setattr(statements, "COMPARED_CALLS", 1)  # A simulation runs many hundreds of different statements.
             for backend in caches.all():
                 backend.clear()
             find_writer.cache_clear()  # Writing a statement draws random bytes, so every seed must write its own.
