@@ -1,4 +1,4 @@
-# Small faults, each with a test of the default run that catches it. See docs/developing/testing.md.
+# Small faults, each with a test that catches it. See docs/developing/testing.md.
 
 - subject: money
   fault: Money that was returned to a lower organisation still counts as held.

@@ -16,6 +16,7 @@ from tests import article_systems
 from tests.factories import registers
 from tests.web.district import browser_of, district
 
+pytestmark = pytest.mark.slow
 MAY = date(2018, 5, 31)
 MARCH = date(2018, 3, 31)
 PRINTED = sorted(printed.id for printed in printed_figures())

@@ -37,6 +37,7 @@ from tests import databases, people
 from tests.factories import inspections
 from tests.web.district import district, gathering
 
+pytestmark = pytest.mark.slow
 ROOT = Path(__file__).resolve().parents[1]
 
 

@@ -22,7 +22,7 @@ from tests.joined_assignments import find_joined_assignments
 from tests.site_routes import addresses
 from tests.sources import list_sources
 
-pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
+pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
 FOLDERS = [ROOT / name for name in ("taizhang", "bench", "bundle", "development", "tests")]
 LINES = {".py": 500, ".html": 120, ".css": 250, ".js": 250}

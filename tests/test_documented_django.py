@@ -11,6 +11,7 @@ from django.db.models.sql import Query
 
 from tests.sources import list_sources
 
+pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).parents[1] / "taizhang"
 OF_QUERY = frozenset(dir(Query(None)))
 DOCUMENTED = frozenset({"_meta", "_state", "_base_manager", "_default_manager", "_fields"})  # the last of named tuples

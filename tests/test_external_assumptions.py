@@ -13,6 +13,7 @@ from django.utils import translation
 
 from taizhang.domain.notices.models.delivery import Door
 
+pytestmark = pytest.mark.slow
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGE = ROOT / "taizhang"
 # Used as their manuals say, on so many pages that whatever they did otherwise would show at once.

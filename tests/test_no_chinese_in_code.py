@@ -10,7 +10,7 @@ from django.utils.translation import gettext
 
 from tests.sources import list_sources
 
-pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
+pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 PACKAGE = Path(__file__).resolve().parents[1] / "taizhang"
 CHINESE = re.compile("[\u4e00-\u9fff]+")
 # Each with the reason why Chinese stands there: never add one for a sentence that a page says.

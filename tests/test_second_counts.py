@@ -8,6 +8,7 @@ import yaml
 
 from tests.second_counts import Search
 
+pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).resolve().parents[1] / "taizhang"
 GROUPS = yaml.safe_load(Path(__file__).with_name("second_counts.yaml").read_text("utf-8"))
 EXCEPTIONS = [name for group in GROUPS for name in group["functions"]]

@@ -11,7 +11,7 @@ from taizhang.kernel.workflow import Move
 from taizhang.web.access.verbs import VERBS
 from tests.update_messages import CATALOGUE, updated
 
-pytestmark = pytest.mark.xdist_group("sources")  # one process reads them, once
+pytestmark = [pytest.mark.xdist_group("sources"), pytest.mark.slow]  # one process reads them, once
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGE = ROOT / "taizhang"
 PLACEHOLDER = re.compile(r"%\((\w+)\)s|\{(\w+)\}")

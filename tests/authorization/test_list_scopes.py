@@ -29,6 +29,7 @@ from tests.factories import access, orgs
 from tests.snapshots import once_built
 from tests.web.district import browser_of, seen_lately
 
+pytestmark = pytest.mark.slow
 enter()
 
 # Route names, some with a query. Each of these lists shows the street's officer a row of the hidden branch.

@@ -22,6 +22,7 @@ from tests.factories.reports import hand
 from tests.people import Cast
 from tests.web.district import MOMENT, browser_of, district
 
+pytestmark = pytest.mark.slow
 EARLIER = "2018-05-10"
 MOVED_ON = date(2018, 5, 20)
 PHONE = "12900007731"

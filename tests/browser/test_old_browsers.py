@@ -8,6 +8,7 @@ import pytest
 from taizhang.web.ui.assets import STYLES
 from tests.browser.newer_features import CALCULATED_COLOUR, NEWER_MARKUP, NEWER_SCRIPT, find_newer_styles
 
+pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).parents[2] / "taizhang"
 STATIC = PACKAGE / "web" / "static"
 TEMPLATES = sorted(PACKAGE.glob("**/templates/**/*.html"))

@@ -11,7 +11,7 @@ from tests.factories.schemes import publish_first_versions
 from tests.web.axe import too_small, violations
 from tests.web.district import enter
 
-pytestmark = pytest.mark.browser
+pytestmark = [pytest.mark.browser, pytest.mark.slow]
 TWO_SCREENS = 1688
 
 

@@ -7,7 +7,7 @@ from taizhang.domain.ballots.models import Count
 from tests.factories import surveys
 from tests.web.axe import too_small, violations
 
-pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True)]
+pytestmark = [pytest.mark.browser, pytest.mark.parametrize("screen", ["phone"], indirect=True), pytest.mark.slow]
 GRADES = ("满意", "比较满意", "一般", "不满意", "不了解")
 
 

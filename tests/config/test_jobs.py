@@ -12,6 +12,7 @@ from taizhang.domain.access.models import Grant, Key
 from taizhang.domain.access.roles import Role
 from tests.factories import access
 
+pytestmark = pytest.mark.slow
 SHANGHAI = timezone(timedelta(hours=8))
 
 

@@ -11,7 +11,7 @@ from taizhang.domain.reports.files import report_file
 from tests.factories import records
 from tests.factories import reports as make
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture(autouse=True)

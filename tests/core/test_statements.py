@@ -26,6 +26,7 @@ from tests.factories import orgs
 from tests.harness.statements import write_prepared_call
 from tests.web.district import actor, district, gathering
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 31)
 built = []
 

@@ -15,12 +15,12 @@ import pytest
 import yaml
 
 ROOT = Path(__file__).resolve().parents[2]
-COPIED_FOLDERS = ("taizhang", "tests")
+COPIED_FOLDERS = ("development", "taizhang", "tests")
 
 
 @dataclass(frozen=True)
 class Mutation:
-    """A small fault, as a replacement in one file, and a test of the default run that notices it."""
+    """A small fault, as a replacement in one file, and a test that notices it."""
 
     subject: str
     fault: str
@@ -44,7 +44,7 @@ def main(words: list[str]) -> int:
             shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__"))
         shutil.copy(ROOT / "pyproject.toml", copy)
         if run_tests([mutation.test for mutation in mutations], copy) != pytest.ExitCode.OK:
-            print("No mutation is chosen, or their tests do not pass in the default run without any mutation.")
+            print("No mutation is chosen, or their tests do not pass without any mutation.")
             return 1
         missed = [mutation for mutation in mutations if not try_mutation(mutation, copy)]
     print(f"The tests caught {len(mutations) - len(missed)} of {len(mutations)} mutations.")
@@ -63,10 +63,10 @@ def try_mutation(mutation: Mutation, copy: Path) -> bool:
 
 
 def run_tests(tests: list[str], copy: Path) -> int:
-    """Run those of some tests that belong to the default run, and return pytest's exit code."""
+    """Run some tests, and return pytest's exit code."""
     if not tests:
         return pytest.ExitCode.NO_TESTS_COLLECTED
-    command = [sys.executable, "-m", "pytest", "--part=default", "--exitfirst", "--tb=no", *tests]
+    command = [sys.executable, "-m", "pytest", "--exitfirst", "--tb=no", *tests]
     return subprocess.run(command, cwd=copy, check=False, capture_output=True).returncode
 
 

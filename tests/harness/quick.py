@@ -17,6 +17,7 @@ ROOT = Path(__file__).resolve().parents[2]
 MAIN_BRANCHES = ("main", "origin/main")
 EVERYTHING = "tests"
 MATRIX = "tests/authorization"
+WHOLE_MATRIX = f"{MATRIX}/test_whole_matrix.py"
 ALL_APPS = "taizhang"
 ENDPOINTS = "taizhang.web.api.endpoints"
 # Every request passes through these, so a change to them runs all rows of the permission matrix.
@@ -52,7 +53,8 @@ class Choice:
 
     def list_arguments(self) -> list[str]:
         """Return the arguments with which pytest runs these tests."""
-        slow = [f"--with-slow={path}" for path in self.paths_with_slow]
+        matrix = [WHOLE_MATRIX] if self.matrix_apps else []
+        slow = [f"--with-slow={path}" for path in (*self.paths_with_slow, *matrix)]
         rows = [f"--rows-of={app}" for app in self.matrix_apps]
         return ["--part=default", *slow, *rows, *self.paths]
 

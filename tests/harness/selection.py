@@ -45,12 +45,6 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     config.hook.pytest_deselected(items=deselected)
 
 
-def pytest_unconfigure(config: pytest.Config) -> None:
-    """End a default run by saying how to run what it left out."""
-    if config.option.part == DEFAULT and not hasattr(config, "workerinput"):
-        print("This run left out the slow test files. Run them with ./dev test --rest, or all with ./dev test --whole.")
-
-
 @cache
 def find_part(path: Path) -> str:
     """Return the part that a test file belongs to."""

@@ -1,4 +1,4 @@
-"""The database of the tests is migrated. `./dev test` runs this test first, which compiles the test files."""
+"""The database of the tests is migrated."""
 
 import pytest
 from django.db import connection

@@ -7,6 +7,8 @@ import pytest
 
 from tests.harness.quick import ALL_APPS, MATRIX, OTHERS, ROOT, choose_tests, list_changed_files
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("changed", "chosen"),

@@ -8,6 +8,7 @@ import pytest
 
 from tests.harness.selection import DEFAULT, FILE_MARKS, RELEASE, REST, ROOT, find_part, list_test_files
 
+pytestmark = pytest.mark.slow
 MARK = "pytest.mark."
 PLUGIN = """
 import pathlib, tests.harness.selection as selection

@@ -18,6 +18,7 @@ from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, count, find_access, lock, read
 from tests.web.district import actor, district, gathering
 
+pytestmark = pytest.mark.slow
 ABSENCES = "absences leave unexcused absentees participants"
 POINTS = "organizations branch_mean members member_mean"
 JULY = date(2018, 7, 6)

@@ -2,6 +2,8 @@
 
 from datetime import date
 
+import pytest
+
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.periods import Period
@@ -9,6 +11,7 @@ from tests.indicators.agreement import compare_with_naive
 from tests.update_indicators import REFERENCE, write_reference
 from tests.web.district import district
 
+pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
 
 

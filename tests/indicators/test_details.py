@@ -18,6 +18,7 @@ from tests.modules.dues.steps import BY, assess
 from tests.modules.indicator_steps import TODAY, read
 from tests.web.district import district, gathering
 
+pytestmark = pytest.mark.slow
 BIRTHDAY = date(1982, 5, 1)  # Everybody is 35 in April, and 36 in May.
 APRIL = date(2018, 4, 16)
 

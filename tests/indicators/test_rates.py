@@ -14,6 +14,8 @@ from tests.modules.dues.steps import BY, assess
 from tests.modules.indicator_steps import NO_DATA, TODAY, read
 from tests.web.district import district, gathering
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def town(db):

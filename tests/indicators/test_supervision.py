@@ -16,7 +16,7 @@ from tests.factories import assessments, inspections, orgs
 from tests.indicators.agreement import compare_with_naive
 from tests.people import assemble
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 9, 3)
 
 

@@ -24,7 +24,7 @@ from tests.modules.elections import stages
 from tests.people import Cast
 from tests.web.district import actor, district
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 
 @dataclass

@@ -12,7 +12,7 @@ from taizhang.domain.records.entry import DecisionEntry
 from taizhang.seeds import burden
 from tests.web.district import district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 TODAY = date(2018, 5, 31)
 
 

@@ -20,6 +20,7 @@ from tests.factories.orgs import DAY, SEED
 from tests.snapshots import once_built
 from tests.web.district import district
 
+pytestmark = pytest.mark.slow
 VIEW = Permission.DUTIES_VIEW
 WAIVE = Permission.DUTIES_WAIVE
 LEFT = "DXL"

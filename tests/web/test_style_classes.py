@@ -3,8 +3,11 @@
 import re
 from pathlib import Path
 
+import pytest
+
 from tests.sources import list_sources
 
+pytestmark = pytest.mark.slow
 PACKAGE = Path(__file__).parents[2] / "taizhang"
 SOURCE_ENDINGS = {".html", ".js", ".py"}
 NO_SELECTOR = re.compile(r'/\*.*?\*/|url\(.*?\)|"[^"\n]*"', re.DOTALL)

@@ -1,7 +1,11 @@
 """A seed decides its script, and a failing script is shortened to the steps that matter."""
 
+import pytest
+
 from tests.years.events import load_events
 from tests.years.script import draw_script, shorten
+
+pytestmark = pytest.mark.slow
 
 
 def list_kinds(seed):

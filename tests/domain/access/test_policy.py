@@ -14,6 +14,7 @@ from taizhang.domain.orgs.models import Membership, Placement
 from tests.factories import access, orgs
 from tests.factories.orgs import DAY, SEED
 
+pytestmark = pytest.mark.slow
 P = Permission
 
 

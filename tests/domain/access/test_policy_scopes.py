@@ -15,6 +15,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import access, orgs
 from tests.factories.orgs import DAY, SEED
 
+pytestmark = pytest.mark.slow
 VIEW = Permission.RECORDS_VIEW
 PATHS = ("/d/", "/d/e/", "/d/e/1/", "/d/east/", "/d/w/")
 

@@ -14,6 +14,7 @@ from taizhang.kernel.scoring import shown
 from taizhang.packs import FOLDER, SCHEMES
 from tests.factories.schemes import FIRST_VERSIONS
 
+pytestmark = pytest.mark.slow
 NATIONAL = FOLDER / "national.yaml"
 SMALL = """
 scheme: small

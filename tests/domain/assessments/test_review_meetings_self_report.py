@@ -15,7 +15,7 @@ from taizhang.domain.records.actions.reviews import approve_records
 from taizhang.web.assessments.review_meetings.views.reports import source_url
 from tests.web.district import actor, browser_of, district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 31)
 
 

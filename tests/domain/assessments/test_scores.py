@@ -3,6 +3,8 @@
 from collections.abc import Iterator
 from datetime import date
 
+import pytest
+
 from taizhang.domain.assessments.calculation import calculate_period
 from taizhang.domain.assessments.explanations import explain_score
 from taizhang.domain.assessments.models import SchemeVersion
@@ -17,6 +19,8 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, Mean, Score
 from tests.domain.assessments.quarter import CLOSING, Q1, set_up
 from tests.factories import duties, schemes
+
+pytestmark = pytest.mark.slow
 
 
 def parts_of(score: Score) -> Iterator[Score]:

@@ -22,6 +22,7 @@ from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import ACCEPTED, attempt
 from tests.web.district import district
 
+pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")
 LATER = date(2018, 6, 20)
 

@@ -27,6 +27,8 @@ from tests.factories.orgs import DAY, FOUNDED, NOW, SEED
 from tests.modules.attempts import attempt
 from tests.web.district import actor, district, gathering
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def cast(db):

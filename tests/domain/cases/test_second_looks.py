@@ -26,6 +26,7 @@ from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
 from tests.factories import access, cases, duties, orgs, records
 
+pytestmark = pytest.mark.slow
 MAY = Period.parse("2018-M05")
 JUDGE = Actor("赵复核", cases.LATER, uuid4())
 TODAY = MAY.last

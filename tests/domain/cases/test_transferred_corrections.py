@@ -11,7 +11,7 @@ from taizhang.domain.orgs.actions.merges import undo_merge
 from tests.domain.orgs.merges.merging import merge
 from tests.factories import cases, orgs
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 BY = orgs.SEED.later(cases.LATER)
 
 

@@ -4,6 +4,7 @@ from collections.abc import Callable
 from datetime import date
 from threading import Barrier, Thread
 
+import pytest
 from django.db import connection
 
 from taizhang.core.models import AuditEntry
@@ -13,6 +14,8 @@ from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Pack, Waiver
 from taizhang.kernel.errors import Refused
 from tests.factories.duties import MAY, actor, duty, pack, pack_file, stand
+
+pytestmark = pytest.mark.slow
 
 
 def at_once(*acts: Callable[[], object]) -> list[object]:

@@ -13,7 +13,7 @@ from taizhang.domain.reports.statistics.returns import load_annual_return
 from tests.factories import orgs
 from tests.modules.indicator_steps import count
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JANUARY = date(2018, 1, 10)
 MARCH = date(2018, 3, 1)
 MAY = date(2018, 5, 20)

@@ -36,6 +36,7 @@ from tests.factories import access, duties, orgs, registers
 from tests.harness.page_cache import real_cache
 from tests.web.district import actor, district, gathering
 
+pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
 MAY = Period.parse("2018-M05")
 OPERATOR = Viewer(None, TODAY, TODAY)

@@ -14,6 +14,7 @@ from taizhang.kernel.periods import Period
 from tests.factories import duties
 from tests.web.district import actor, district, gathering
 
+pytestmark = pytest.mark.slow
 TODAY = date(2018, 5, 31)
 PERIODS = [Period.parse(code) for code in ("2018-M03", "2018-M04", "2018-M05", "2018-M06", "2018-Q2", "2018")]
 

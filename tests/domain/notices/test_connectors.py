@@ -19,7 +19,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories import notices
 from tests.factories.orgs import SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def message(**more) -> Message:

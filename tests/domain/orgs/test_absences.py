@@ -13,7 +13,7 @@ from taizhang.domain.records.attendance import load_full_roll
 from tests.factories import orgs
 from tests.factories.orgs import DAY, SEED
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 SINCE = date(2018, 2, 1)
 DAYS = (date(2018, 1, 31), SINCE, date(2018, 5, 30), DAY)
 

@@ -18,6 +18,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories import orgs
 from tests.factories.orgs import DAY, SEED
 
+pytestmark = pytest.mark.slow
 BEFORE = DAY - timedelta(days=1)
 FEBRUARY = date(2018, 2, 1)
 

@@ -19,7 +19,7 @@ from tests.domain.refusals import refused
 from tests.factories import duties, policies, records
 from tests.factories.records import EVENING, Upload
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 16)
 EARLIER = Actor("区委党建办", EVENING - timedelta(days=10))
 

@@ -11,7 +11,7 @@ from taizhang.kernel.errors import Refused
 from tests.factories.duties import decision_duty, duty
 from tests.factories.records import DAY, Upload, branch
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 @pytest.fixture

@@ -17,7 +17,7 @@ from tests.factories import duties, orgs, records
 from tests.factories.orgs import SEED
 from tests.factories.records import DAY, EVENING
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 LAST = date(2018, 5, 31)
 
 

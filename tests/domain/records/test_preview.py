@@ -12,7 +12,7 @@ from taizhang.domain.records.plan import preview_entry
 from tests.factories import records
 from tests.factories.records import EVENING
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 EMPTY_TEXTS = (
     "（略）",
     "同 上。",

@@ -14,6 +14,7 @@ from taizhang.packs import REGISTERS
 from tests.factories.orgs import SEED
 from tests.factories.registers import entry, register, step_taken
 
+pytestmark = pytest.mark.slow
 UMBRELLAS = """\
 register: lost-umbrellas
 version: 1

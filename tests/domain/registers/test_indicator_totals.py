@@ -21,7 +21,7 @@ from tests.factories.orgs import DAY, SEED
 from tests.factories.registers import entry, step_taken
 from tests.indicators.agreement import compare_with_naive
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)
 MONTHS = [Period.parse(f"2018-M0{month}") for month in range(1, 6)]
 MARCH = MONTHS[2]

@@ -22,7 +22,7 @@ from tests.factories.registers import as_imported, entry, log_row, register, ste
 from tests.indicators.agreement import compare_with_naive
 from tests.web.district import district
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = Period.parse("2018-M05")
 FIELDS = (
     "grant: {type: decimal, label: {zh: 补助（万元）}}",

@@ -19,7 +19,7 @@ from tests.factories.definitions import define
 from tests.factories.orgs import DAY, SEED, street
 from tests.factories.registers import as_imported, entry, register
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 FIELDS = (
     "pay: {type: money, label: {zh: 工资}}",
     "less: {type: money, label: {zh: 扣款}}",

@@ -16,7 +16,7 @@ from taizhang.kernel.periods import Period
 from tests.factories.orgs import DAY, street
 from tests.factories.registers import entry, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_a_document_names_a_number_of_a_register_and_cites_its_entries():

@@ -14,7 +14,7 @@ from taizhang.packs import REGISTERS
 from tests.factories.orgs import DAY, SEED, district, person
 from tests.factories.registers import entry, log_row, participation, register, step_taken
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 PROJECT = {"tier": "provincial", "investment": 240_000_000, "planned_year": 1000}
 
 

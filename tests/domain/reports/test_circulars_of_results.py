@@ -20,7 +20,7 @@ from tests.factories import assessments, orgs
 from tests.factories.reports import hand
 from tests.snapshots import built_once
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 KIND = "assessment-circular"
 AUGUST = datetime(2018, 8, 1, 2, tzinfo=UTC)
 # The grade of each township, and those of its branches. The scheme's lowest is "fair".

@@ -18,7 +18,7 @@ from tests.factories.orgs import SEED
 from tests.factories.reports import hand
 from tests.snapshots import built_once
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = datetime(2018, 6, 12, 2, tzinfo=UTC)
 JULY = datetime(2018, 7, 2, 2, tzinfo=UTC)
 MONTH = f"{SEED.on:%Y-M%m}"  # in which the factories raise findings

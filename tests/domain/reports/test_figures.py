@@ -23,6 +23,8 @@ from taizhang.kernel.periods import Period
 from tests.factories import orgs, reports
 from tests.modules.indicator_steps import count, find_access
 
+pytestmark = pytest.mark.slow
+
 
 def test_every_source_is_a_figure_the_article_prints():
     assert set(SOURCES) <= {printed.id for printed in printed_figures()}

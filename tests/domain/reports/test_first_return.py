@@ -11,6 +11,8 @@ from taizhang.domain.reports.statistics.returns import load_annual_return
 from tests.domain.orgs.imports import offering
 from tests.factories import orgs
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.usefixtures("own_database")  # an import has two connections
 def test_the_rosters_of_the_first_year_are_neither_admissions_nor_transfers(settings, tmp_path):

@@ -16,7 +16,7 @@ from taizhang.kernel.tables.cells import NO_VALUE, CellError, Merged, cell_text,
 from taizhang.kernel.tables.files import read_sheets
 from tests.domain.refusals import refused
 
-pytestmark = pytest.mark.child_process
+pytestmark = [pytest.mark.child_process, pytest.mark.slow]
 ROWS = [["代码", "名称"], ["410103091", "测试街道"]]
 ROSTERS = Path(__file__).parents[2] / "domain" / "orgs" / "imports" / "files"
 

@@ -16,7 +16,7 @@ from tests.modules.appraisal.appraised_branches import Branches, with_open_sheet
 from tests.modules.attempts import local_time, request_of
 from tests.web.district import MOMENT, actor, browser_of, district, gathering
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 FIGURE = re.compile(r'class="tz-figure-value"[^>]*>([^<]+)<')
 
 

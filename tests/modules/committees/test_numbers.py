@@ -24,6 +24,7 @@ from tests.people import Cast
 from tests.snapshots import once_built
 from tests.web.district import browser_of, district
 
+pytestmark = pytest.mark.slow
 JANUARY = date(2018, 1, 25)
 
 

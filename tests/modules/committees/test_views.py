@@ -4,12 +4,16 @@ from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
 
+import pytest
+
 from taizhang.domain.reports.figures import find_sources
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.trees import ROOT
 from taizhang.modules.committees.models import Resolution
 from tests.factories import committees, registers
 from tests.web.api.programs import program_of
+
+pytestmark = pytest.mark.slow
 
 
 def read(client, address: str) -> str:

@@ -24,7 +24,7 @@ from taizhang.modules.dues.models import Payment, Relief, Remittance
 from tests.factories import dues
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 16)
 
 

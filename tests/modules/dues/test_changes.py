@@ -18,7 +18,7 @@ from tests.factories import access, dues
 from tests.modules.dues.steps import upload_sheet
 from tests.web.district import actor, browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MAY = date(2018, 5, 16)
 NEXT_YEAR = date(2019, 6, 1)
 

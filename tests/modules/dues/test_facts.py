@@ -17,6 +17,7 @@ from tests.factories import duties, orgs
 from tests.modules.dues.steps import BY, TODAY, acting_on, assess, import_sheet, may
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 JANUARY = date(2018, 1, 1)
 MARCH = date(2018, 3, 1)
 YEAR_END = date(2018, 12, 31)

@@ -3,6 +3,7 @@
 from datetime import date
 from decimal import Decimal
 
+import pytest
 from django.urls import reverse
 
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
@@ -28,6 +29,7 @@ from tests.modules.dues.steps import (
 )
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 1)
 APRIL = date(2018, 4, 1)
 

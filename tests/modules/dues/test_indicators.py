@@ -29,7 +29,7 @@ from tests.modules.dues.steps import BY, acting_on, assess, give, import_sheet, 
 from tests.modules.indicator_steps import NO_DATA, TODAY, find_access, lock, read, read_page
 from tests.web.district import gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 MONTHS = list(list_months(date(2018, 1, 1), TODAY))
 JANUARY, FEBRUARY, MARCH, APRIL, MAY = MONTHS
 SUMS = "due paid arrears rate"

@@ -17,6 +17,8 @@ from tests.factories import dues, duties, orgs
 from tests.factories.orgs import FOUNDED, SEED
 from tests.web.district import district
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def namesakes(db) -> tuple[Person, Person]:

@@ -35,6 +35,7 @@ from tests.modules.dues.steps import (
 from tests.web.api.programs import program_of
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 JANUARY, MARCH, APRIL, JUNE = (date(2018, month, 1) for month in (1, 3, 4, 6))
 QUARTER_END = date(2018, 3, 31)
 

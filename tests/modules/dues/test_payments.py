@@ -20,6 +20,7 @@ from tests.factories import dues
 from tests.modules.dues.steps import BY, TODAY, find_refusal, give, load_total, may, merge_first_branch
 from tests.web.district import actor, gathering
 
+pytestmark = pytest.mark.slow
 JANUARY, FEBRUARY, MARCH = (date(2018, month, 1) for month in (1, 2, 3))
 
 

@@ -22,6 +22,8 @@ from tests.modules.dues.steps import (
     send,
 )
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def funded(town):

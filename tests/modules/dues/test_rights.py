@@ -16,6 +16,7 @@ from tests.modules.dues.steps import BY, TODAY, confirm, give, merge_first_branc
 from tests.snapshots import once_built
 from tests.web.district import actor, browser_of, district, gathering
 
+pytestmark = pytest.mark.slow
 STREET = "410103010"
 
 

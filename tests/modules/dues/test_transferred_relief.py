@@ -21,6 +21,7 @@ from tests.modules.dues.steps import BY, acting_on, may
 from tests.modules.dues.test_reliefs import ask, decide
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 OLD = ("HJ1", "410103010")
 NEW = ("JYJ1", "JYJ")
 

@@ -25,7 +25,7 @@ from tests.factories import access, orgs
 from tests.modules.dues.steps import BY, TODAY, acting_on, assess, give, pay
 from tests.web.district import actor, browser_of
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 YEAR = Period.of_year(2018)
 MARCH = date(2018, 3, 10)
 JANUARY = date(2019, 1, 8)

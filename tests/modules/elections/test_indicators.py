@@ -14,7 +14,7 @@ from tests.modules.elections import stages
 from tests.modules.indicator_steps import NO_DATA, lock
 from tests.web.district import actor, browser_of
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 JULY = date(2018, 7, 5)
 count = partial(indicator_steps.count, "elections", "held due pending overdue soon rate unknown")
 

@@ -24,7 +24,7 @@ from tests.factories.orgs import SEED
 from tests.modules.elections import stages
 from tests.modules.elections.stages import ENTRY, Scene, find_refusal
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ from tests.modules.elections import stages
 from tests.modules.elections.stages import CONFIRMED_ON, Scene
 from tests.web.district import actor, browser_of
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 GROUNDS = [Ending.DIED, Ending.MOVED_OUT, Ending.LEFT_PARTY, Ending.SUSPENDED]
 

@@ -23,7 +23,7 @@ from tests.modules.elections.stages import Scene
 from tests.web.api.programs import Program, key_of, new
 from tests.web.district import MOMENT
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 
 @pytest.fixture

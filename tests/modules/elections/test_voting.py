@@ -19,7 +19,7 @@ from tests.factories.elections import DAY, Meeting
 from tests.modules.elections import stages
 from tests.modules.elections.stages import Scene, find_refusal
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 
 @pytest.fixture

@@ -29,6 +29,7 @@ from tests.modules.attempts import attempt
 from tests.modules.exams.held_exam import HeldExam, held_exam, sit
 from tests.web.district import MOMENT, browser_of
 
+pytestmark = pytest.mark.slow
 ARTICLE = "第[一二三四五六七八九十]+条"
 EXPLAINED = Question(Kind.ONE, "预备期是多久？", ("半年", "一年", "一年半", "两年"), ("B",), "故选B。D是最长期限。")
 ABROAD = "因私出国并在国外长期居住超过几年的党员，一般停止党籍？"  # a wording that was supplied, and is wrong

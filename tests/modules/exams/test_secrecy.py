@@ -44,6 +44,7 @@ from tests.snapshots import once_built
 from tests.web.district import MOMENT, actor, browser_of, district
 from tests.web.doubts import read_confirmation
 
+pytestmark = pytest.mark.slow
 JUNE = {"starts_on": date(2018, 6, 10), "ends_on": date(2018, 6, 20)}
 REASON = "一般每季度一次"  # the explanation of the first question
 SECRET = "exams.secret"

@@ -10,7 +10,7 @@ from taizhang.modules.experts.models import Consultation, Diagnosis, Expert
 from tests.factories.experts import PROBLEM
 from tests.web.district import actor, browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 ANSWER = {"words": "时间定在工作日下午", "words_1": "把党日改到晚上，连试两个月", "due_1": "2018-07-31"}
 
 

@@ -4,6 +4,8 @@ from dataclasses import replace
 from datetime import date, time
 from types import SimpleNamespace
 
+import pytest
+
 from taizhang.kernel.ids import uuid7
 from taizhang.modules.learning.actions.courses import change_course, fill_places, offer_course, share_places
 from taizhang.modules.learning.actions.invitations import (
@@ -21,6 +23,8 @@ from tests.factories.learning import ENTRY, MORNING
 from tests.factories.orgs import DAY, SEED
 from tests.modules.attempts import ACCEPTED, attempt, local_time
 from tests.web.district import actor
+
+pytestmark = pytest.mark.slow
 
 
 def test_a_course_has_1_to_2000_places(offers):

@@ -25,7 +25,7 @@ from tests.factories import learning, orgs, registers
 from tests.factories.learning import ENTRY, MORNING
 from tests.web.district import actor
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 JUNE = date(2018, 6, 5)
 MAY = date(2018, 5, 16)
 

@@ -19,7 +19,7 @@ from tests.modules.dues.steps import BY, acting_on
 from tests.modules.indicator_steps import NO_DATA, find_access, lock, read, read_page
 from tests.web.district import gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 count = partial(indicator_steps.count, "study")
 
 

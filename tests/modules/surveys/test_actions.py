@@ -24,7 +24,7 @@ from tests.factories import surveys as make
 from tests.factories.orgs import SEED
 from tests.web.district import actor, district
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def reword(survey, *first: str, people=None):

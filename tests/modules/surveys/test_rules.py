@@ -26,7 +26,7 @@ from tests.people import Cast
 from tests.snapshots import once_built
 from tests.web.district import actor, district
 
-pytestmark = pytest.mark.usefixtures("db", "demo_day")
+pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
 
 def revise(survey: Survey, by=SEED, **changes) -> Survey:

@@ -5,6 +5,7 @@ import pytest
 from taizhang.domain.reports.models import Template
 from tests.web.api.programs import new, problem
 
+pytestmark = pytest.mark.slow
 OFFICE = "410103010"
 KIND = "templates/monthly-report"
 READ = f"{KIND}?organization={OFFICE}"

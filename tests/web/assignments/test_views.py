@@ -23,7 +23,7 @@ from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.web.api.programs import program_of
 from tests.web.district import actor, browser_of, gathering
 
-pytestmark = pytest.mark.usefixtures("demo_day")
+pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 SENT = {"text": "推荐1个典型案例", "due_on": "2018-06-08", "organizations": ["HJ1", "HJ2"]}
 
 

@@ -20,7 +20,7 @@ from taizhang.web.history.entries import SENTENCES, describe_entry
 from tests.factories.orgs import SEED
 from tests.web.district import actor, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 DAY = date(2018, 5, 20)
 HJ1 = "/organizations/HJ1/history/"
 NOON = datetime(2018, 5, 20, 12, tzinfo=ZoneInfo("Asia/Shanghai"))

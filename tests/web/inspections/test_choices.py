@@ -11,7 +11,7 @@ from taizhang.web.inspections import choices
 from tests.factories import inspections, orgs
 from tests.web.district import browser_of, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def read(browser, address: str) -> str:

@@ -3,8 +3,12 @@
 import re
 from datetime import UTC, date, datetime
 
+import pytest
+
 from taizhang.domain.leaves.models import Leave
 from taizhang.domain.leaves.retention import delete_past_leaves
+
+pytestmark = pytest.mark.slow
 
 
 def test_leave_stands_on_the_roll_of_its_day_until_it_is_withdrawn(signed_in, cast, settings):

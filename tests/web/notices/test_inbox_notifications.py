@@ -20,7 +20,7 @@ from taizhang.domain.records.actions.reviews import approve_records, recall_reco
 from tests.factories import access, duties
 from tests.web.district import actor, browser_of, district, gathering
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 NOW = datetime(2018, 5, 18, 10, tzinfo=ZoneInfo("Asia/Shanghai"))
 
 

@@ -16,6 +16,7 @@ from tests.web.district import browser_of
 from tests.web.editing.tabs import Tab
 from tests.web.programme.reading import Overview
 
+pytestmark = pytest.mark.slow
 SETTINGS = "/overview/programme/"
 
 

@@ -3,9 +3,13 @@
 import re
 from datetime import date
 
+import pytest
+
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.records.models import Activity
 from tests.web.records.test_form import NEW, typed
+
+pytestmark = pytest.mark.slow
 
 
 def members(cast, count):

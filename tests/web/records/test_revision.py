@@ -12,7 +12,7 @@ from tests.factories import duties
 from tests.web.district import actor, gathering
 from tests.web.records.test_form import typed
 
-pytestmark = pytest.mark.usefixtures("demo_day")
+pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
 
 
 def open_revision(client, activity) -> tuple[list[str], str]:

@@ -15,6 +15,7 @@ from tests.web.api.programs import new, program_of
 from tests.web.district import gathering
 from tests.web.records.test_form import NEW, typed
 
+pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 18)
 
 

@@ -3,11 +3,14 @@
 import re
 from datetime import time
 
+import pytest
+
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.queries import find_current_duties
 from tests.web.district import gathering
 from tests.web.records.test_form import NEW, typed
 
+pytestmark = pytest.mark.slow
 WENT = "已送五里堡街道审核"
 
 

@@ -9,7 +9,7 @@ from tests.web.district import browser_of
 from tests.web.registers.test_periods import read_inputs
 from tests.web.registers.test_views import at, said
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_the_cells_of_the_district_and_of_a_confirmed_step_are_locked_for_the_street(town):

@@ -8,6 +8,7 @@ from lxml import html
 from tests.factories import registers
 from tests.web.district import browser_of, district
 
+pytestmark = pytest.mark.slow
 MAIN_BUTTON = "//*[@class='tz-head-do']/a[contains(@class, 'tz-button-primary')]/@href"
 
 

@@ -16,6 +16,7 @@ from tests.factories import inspections
 from tests.factories.reports import hand
 from tests.web.district import actor, browser_of
 
+pytestmark = pytest.mark.slow
 QUESTION = "请确认发文机关名称和代字"
 NAME = "中共郑州市二七区淮河路街道工作委员会"
 

@@ -23,6 +23,7 @@ from tests.factories.orgs import SEED
 from tests.indicators.agreement import compare_with_naive
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 MARCH = date(2018, 3, 27)
 TODAY = date(2018, 5, 31)
 JUNE = date(2018, 6, 5)

@@ -25,6 +25,7 @@ from tests.factories import inspections, schemes
 from tests.factories.orgs import SEED
 from tests.factories.schemes import FOLDER
 
+pytestmark = pytest.mark.slow
 YEAR = Period.of_year(2018)
 DUE = date(2018, 7, 15)
 MAY = date(2018, 5, 2)

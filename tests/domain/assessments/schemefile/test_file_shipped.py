@@ -11,6 +11,7 @@ from taizhang.domain.assessments.schemefile.file import check_scheme, load_schem
 from taizhang.kernel.scoring import walk
 from tests.factories.schemes import DEFAULT_SCHEMES, FIRST_VERSIONS
 
+pytestmark = pytest.mark.slow
 FOLDER = Path(taizhang.__file__).parent / "packs" / "schemes"
 SCHEMES = sorted(path for path in FOLDER.glob("*.yaml") if not path.name.endswith(".example.yaml"))
 REAL = [path for path in SCHEMES if path.stem not in DEFAULT_SCHEMES]

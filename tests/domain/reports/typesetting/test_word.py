@@ -11,6 +11,7 @@ from taizhang.domain.reports.typesetting.document import Form
 from taizhang.domain.reports.typesetting.word import to_docx
 from tests.domain.reports.typesetting.papers import paper
 
+pytestmark = pytest.mark.slow
 # What may stand in these elements, in the order that the schema demands (of what we write).
 ORDERS = {
     "w:pPr": "pStyle keepNext keepLines pageBreakBefore widowControl numPr pBdr shd tabs autoSpaceDE autoSpaceDN"

@@ -9,6 +9,8 @@ from tests.factories.orgs import SEED
 from tests.factories.schemes import publish_first_versions
 from tests.web.assessments.schemes.drafting import here, read
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def defaults(town):

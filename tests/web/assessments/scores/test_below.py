@@ -11,6 +11,8 @@ from taizhang.kernel.periods import Period
 from tests.factories.duties import fulfilment
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def secretary(schemed):

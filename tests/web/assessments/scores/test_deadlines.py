@@ -22,6 +22,7 @@ from taizhang.kernel.scoring.scheme import COMMITTEE_KINDS
 from tests.domain.assessments.quarter import result
 from tests.web.district import actor, browser_of, gathering
 
+pytestmark = pytest.mark.slow
 APRIL = Period.parse("2018-M04")
 MAY = Period.parse("2018-M05")
 

@@ -15,6 +15,7 @@ from tests.web.assessments.scores.test_cycle import read
 from tests.web.district import actor as officer
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 DUTY = re.compile(r"/duties/([0-9a-f-]{36})/")
 LATER = datetime(2018, 6, 1, 1, tzinfo=UTC)
 

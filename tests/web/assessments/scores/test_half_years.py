@@ -16,6 +16,7 @@ from tests.factories.duties import actor
 from tests.factories.schemes import FIRST_VERSIONS, FOLDER
 from tests.web.district import browser_of
 
+pytestmark = pytest.mark.slow
 VILLAGES = FOLDER / "jinan-village-stars.yaml"
 H1 = Period.parse("2018-H1")
 JULY = datetime(2018, 7, 10, 1, tzinfo=UTC)

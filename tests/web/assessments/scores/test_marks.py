@@ -4,6 +4,7 @@ import pytest
 
 from taizhang.domain.assessments.models import Mark
 
+pytestmark = pytest.mark.slow
 GIVEN = {
     "organization": "HJ1",
     "measure": "mark:visit",

@@ -9,7 +9,7 @@ from taizhang.kernel.ids import uuid7
 from tests.factories.inspections import finding, signer
 from tests.web.inspections.findings.test_findings import at, form
 
-pytestmark = pytest.mark.django_db
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 
 
 def test_findings_of_a_visit_sent_twice_are_raised_once_and_shown_again(office, visit):

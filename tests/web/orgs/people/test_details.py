@@ -34,6 +34,7 @@ from tests.factories.filling import blank_form
 from tests.factories.orgs import DAY, SEED
 from tests.web.api.programs import new, program_of
 
+pytestmark = pytest.mark.slow
 INPUTS = list_inputs(PersonDetails)
 HEADINGS = [detail.heading for detail in PLAIN_DETAILS.values()]
 # These follow rules of their own, and so have code of their own wherever they appear.
