@@ -19,7 +19,7 @@ from tests.authorization.moved_member import EARLIER, KEPT, NEW, NEW_DUES, NEW_M
 from tests.authorization.sweeps import add_query, build_address, list_reading_routes, read
 from tests.authorization.world import World, world
 from tests.harness.page_cache import clear_caches
-from tests.response_texts import describe_difference
+from tests.response_texts import BADGE, describe_difference
 from tests.site_routes import Address
 from tests.snapshots import once_built
 from tests.surface import UUID
@@ -86,11 +86,15 @@ def find_marked(texts: dict[str, str], markers: Iterable[str]) -> list[str]:
     return [f"{address}: {marker}" for address, text in texts.items() for marker in markers if marker in text]
 
 
+def strip_volatile(text: str) -> str:
+    return UUID.sub("", BADGE.sub("", text))
+
+
 def find_changed(there: World, client: Client, texts: dict[str, str]) -> list[str]:
-    """Read again what named the member, and list what differs besides the new identifiers in forms."""
+    """Read again what named the member, and list what differs besides the new identifiers in forms and the bell."""
     clear_caches()
     again = {address: read(client, address) for address, text in texts.items() if names_mover(there, address, text)}
-    pairs = {address: (UUID.sub("", text), UUID.sub("", texts[address])) for address, text in again.items()}
+    pairs = {address: (strip_volatile(text), strip_volatile(texts[address])) for address, text in again.items()}
     return [f"{address}: {describe_difference(*pair)}" for address, pair in pairs.items() if pair[0] != pair[1]]
 
 

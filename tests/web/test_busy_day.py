@@ -23,8 +23,9 @@ from tests.domain.registers.offices import acting, standing
 from tests.domain.registers.test_membership import send
 from tests.factories.audit import act
 from tests.harness.statements import write_prepared_call
+from tests.response_texts import BADGE
 from tests.web.district import actor, browser_of, gathering
-from tests.web.test_cached_counts import ANEW, BADGE
+from tests.web.test_cached_counts import ANEW
 
 pytestmark = pytest.mark.slow
 DAILY = (

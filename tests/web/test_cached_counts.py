@@ -24,6 +24,7 @@ from tests.factories.access import grant
 from tests.factories.orgs import FOUNDED, SEED
 from tests.factories.registers import entry, register
 from tests.modules.exams.test_holding import sit
+from tests.response_texts import BADGE
 from tests.web.district import actor, browser_of, district, gathering, seen_lately
 from tests.web.registers.test_sealed import HARDSHIP
 from tests.web.test_query_counts import grow
@@ -38,7 +39,6 @@ LISTS = ("/people/", "/organizations/", "/ledger/?view=records", "/ledger/?view=
          "/settings/?view=staffing", "/elections/")  # fmt: skip
 FIGURES = "/overview/?view=figures"
 ANEW = re.compile(r"[0-9a-f]{8}-[0-9a-f-]{27}|\.?[A-Za-z0-9_=:-]{40,}")  # identifiers that a form is given each time
-BADGE = re.compile(r'<span class="tz-bell-count".*?</span>')  # without a cache, the browser fetches it later
 TABLE = re.compile(r'(?:FROM|JOIN) "?([a-z]+_[a-z]+)')
 UNCHANGING = {"assessments_schemeversion"}  # A version that an assessment refers to is never edited.
 LONG_AGO = date(2018, 1, 31)
