@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from importlib import import_module
 from itertools import count
 from pathlib import Path
+from pkgutil import resolve_name
 from urllib.request import urlopen
 
 from development.needs import FONT_PACKAGES
@@ -64,6 +65,16 @@ pytest_plugins = [
     "tests.harness.action_writes",  # after the plugin that it imports
 ]
 PAGE_FOLDERS = ("authorization", "browser", "invariants", "modules", "refusals", "web")
+# These cache by a row's identifier, which is the same in all tests that share a scenario.
+CACHED_BY_IDENTIFIER = (
+    "taizhang.domain.assessments.calculation:_frozen_facts",
+    "taizhang.domain.assessments.coverage:_list_uneven_parts",
+    "taizhang.domain.assessments.losses:_find_greatest_losses",
+    "taizhang.modules.exams.answering:_load_paper",
+    "taizhang.modules.exams.answering:_draw",
+    "taizhang.modules.exams.drawing:load_pool",
+    "taizhang.modules.exams.secrecy:_identify_questions",
+)
 NUMBERS = count(1)
 SHARED_DATABASE = "test_" + os.environ.get("PYTEST_XDIST_WORKER", "main")
 VACUUM_EVERY = 20  # tests in the shared database
@@ -192,6 +203,8 @@ def empty_caches() -> None:
     for cache in caches.all():
         cache.clear()
     import_module("taizhang.domain.indicators.catalogue")._LATEST_BUILDS.clear()
+    for name in CACHED_BY_IDENTIFIER:
+        resolve_name(name).cache_clear()
 
 
 @pytest.fixture(autouse=True)
