@@ -1,6 +1,7 @@
 """A browser that asks with the tag of what it holds gets whatever has changed for its user.
 
-A whole page never repeats its tag, because its CSRF token changes. These tests therefore use a part that htmx fetches.
+A whole page never repeats its tag, because its CSRF token changes. These tests therefore use the API and a part of
+the wall.
 """
 
 import pytest
@@ -12,7 +13,8 @@ from taizhang.domain.orgs.kinds import Kind
 from tests.web.cast import browser_of, hold, someone, stand
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
-PLACES = "/organizations/tree/"
+PLACES = "/api/v1/organizations"
+WALL = "/wall/"
 PART = {"HX-Request": "true"}
 
 
@@ -25,41 +27,42 @@ def officer(tree):
     return client
 
 
-@pytest.fixture
-def again(officer) -> dict[str, str]:
-    """The headers that ask for the list again, which is answered with 304 as long as nothing has changed."""
-    first = officer.get(PLACES, headers=PART)
+def hold_tag(client: Client, address: str) -> dict[str, str]:
+    """Return the header that asks again, after showing that it gets 304 as long as nothing has changed."""
+    first = client.get(address, headers=PART)
     assert {"no-cache", "private"} <= set(first.headers["Cache-Control"].split(", "))
-    headers = {**PART, "If-None-Match": first.headers["ETag"]}
-    assert officer.get(PLACES, headers=headers).status_code == 304
-    return headers
+    again = {"If-None-Match": first.headers["ETag"]}
+    assert client.get(address, headers=PART | again).status_code == 304
+    return again
 
 
-def read(client: Client, headers: dict[str, str]) -> str:
-    response = client.get(PLACES, headers=headers)
+def read(client: Client, address: str, headers: dict[str, str]) -> str:
+    response = client.get(address, headers=headers)
     assert response.status_code == 200
     return response.text
 
 
-def test_a_list_with_another_row_is_sent_again(officer, tree, again):
-    stand("N", "北街", Kind.STREET, tree.district)
-    assert "北街" in read(officer, again)
+def test_a_list_with_another_row_is_sent_again(officer, tree):
+    again = hold_tag(officer, PLACES)
+    stand("NORTH", "北街", Kind.STREET, tree.district)
+    assert "NORTH" in read(officer, PLACES, again)
 
 
-def test_a_list_in_another_language_is_sent_again(officer, again):
-    assert "members" in read(officer, {**again, "Accept-Language": "en"})
-
-
-def test_a_user_with_another_scope_gets_their_own_list(officer, tree, again):
+def test_a_user_with_another_scope_gets_their_own_list(officer, tree):
     other = someone("other", name=officer.account.person.name)
     hold(other, Role.OFFICE, tree.east)
-    assert "西街" in read(officer, PART)
-    assert "西街" not in read(browser_of(other), again)
+    again = hold_tag(officer, PLACES)
+    assert '"W1"' in read(officer, PLACES, {})
+    assert '"W1"' not in read(browser_of(other), PLACES, again)
 
 
-def test_the_tag_of_a_part_is_no_answer_to_a_whole_page(officer, again):
-    assert "<html" not in read(officer, PART)
-    assert "<html" in read(officer, {"If-None-Match": again["If-None-Match"]})
+def test_the_tag_of_a_part_fits_neither_another_language_nor_the_whole_page(signed_in):
+    client = signed_in("leader")
+    client.get(WALL)
+    again = hold_tag(client, WALL)
+    assert "<html" in read(client, WALL, again)
+    client.cookies["django_language"] = "en"
+    assert "<html" not in read(client, WALL, PART | again)
 
 
 def test_a_message_is_shown_exactly_once(officer):
