@@ -5,9 +5,17 @@ from types import SimpleNamespace
 import pytest
 
 from tests.harness import durations
-from tests.harness.durations import FileTimer, order_longest_first, read_durations, write_durations
+from tests.harness.durations import (
+    REFERENCE_PROBE,
+    Cost,
+    FileTimer,
+    count_tests,
+    order_longest_first,
+    read_costs,
+    write_costs,
+)
 
-FIRST = "tests/test_dev.py"
+FIRST = "tests/test_bench.py"
 SECOND = "tests/test_docs.py"
 
 
@@ -24,18 +32,26 @@ def test_groups_start_by_the_sum_of_their_files_and_a_divided_file_counts_in_sha
 
 
 @pytest.mark.parametrize(
-    ("is_recording", "exit_code", "seconds"),
-    [(True, pytest.ExitCode.OK, 3.5), (True, pytest.ExitCode.TESTS_FAILED, 1.0), (False, pytest.ExitCode.OK, 1.0)],
+    ("is_recording", "has_failed", "exit_code", "is_recorded"),
+    [
+        (True, False, pytest.ExitCode.OK, True),
+        (True, True, pytest.ExitCode.TESTS_FAILED, False),
+        (True, False, pytest.ExitCode.INTERRUPTED, False),
+        (False, False, pytest.ExitCode.OK, False),
+    ],
 )
-def test_a_passing_run_records_its_own_files_on_request(tmp_path, monkeypatch, is_recording, exit_code, seconds):
+def test_a_machine_of_twice_the_speed_records_twice_the_time_of_the_files_that_passed(
+    tmp_path, monkeypatch, is_recording, has_failed, exit_code, is_recorded
+):
     monkeypatch.setattr(durations, "DURATIONS", tmp_path / "durations.txt")
-    write_durations({FIRST: 1.0, SECOND: 2.0, "tests/test_deleted.py": 9.0})
+    write_costs({FIRST: Cost(1, 1), SECOND: Cost(2, 1), "tests/test_deleted.py": Cost(9, 1)})
     timer = FileTimer()
-    for test, duration in (("test_a", 3.0), ("test_b[x::y]@group", 0.5)):
-        timer.pytest_runtest_logreport(SimpleNamespace(nodeid=f"{FIRST}::{test}", duration=duration))
+    for test, cost in (("test_a", 3.0), ("test_b[x::y]@group", 0.5)):
+        report = SimpleNamespace(nodeid=f"{FIRST}::{test}", cost=cost, probes=[REFERENCE_PROBE / 2], failed=has_failed)
+        timer.pytest_runtest_logreport(report)
     config = SimpleNamespace(option=SimpleNamespace(record_durations=is_recording))
-    timer.pytest_sessionfinish(SimpleNamespace(config=config), exit_code)
-    assert read_durations() == {FIRST: seconds, SECOND: 2.0}
+    timer.pytest_sessionfinish(SimpleNamespace(config=config, shouldfail=False), exit_code)
+    assert read_costs() == {FIRST: Cost(7, count_tests(FIRST)) if is_recorded else Cost(1, 1), SECOND: Cost(2, 1)}
 
 
 def test_a_part_of_a_file_is_not_recorded_as_its_duration():
