@@ -25,15 +25,11 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption("--delay-scripts", type=float, default=0, metavar="SECONDS", help="serve every script this late")
 
 
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    for item in items if config.option.without_browser else ():
-        if "browser" in item.fixturenames or item.get_closest_marker("browser"):
-            item.add_marker(pytest.mark.skip(reason=f"{item.originalname} needs a browser"))
-
-
 @pytest.fixture(scope="session")
-def browser() -> Iterator[Browser]:
+def browser(pytestconfig: pytest.Config) -> Iterator[Browser]:
     """The machine's Chromium. Without one the test fails, so that no run leaves it out unasked."""
+    if pytestconfig.option.without_browser:
+        pytest.skip("This test needs a browser.")
     program = find_chromium()
     if program is None:
         pytest.fail(describe_missing([describe_chromium()]), pytrace=False)
