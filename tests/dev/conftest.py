@@ -41,3 +41,4 @@ def machine(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Iterator[Machine
     kept = {name: value for name, value in os.environ.items() if name.startswith(("LD_", "PYTEST_"))}
     with patch.dict(os.environ, kept | variables, clear=True):
         yield Machine(tmp_path)
+        monkeypatch.undo()  # Any later, it would put this machine's variables into the real environment.
