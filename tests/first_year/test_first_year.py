@@ -26,7 +26,7 @@ CASES = [name if name == "november" else pytest.param(name, marks=pytest.mark.re
 @pytest.fixture(scope="module", params=CASES)
 def year(request, django_db_setup, django_db_blocker) -> FirstYear:
     with django_db_blocker.unblock(), new_installation(), pytest.MonkeyPatch.context() as patch:
-        patch.setattr(statements, "COMPARED_CALLS", 0)  # Each day has its own statements, and other tests compare them.
+        patch.setattr(statements, "COMPARED_CALLS", 0)  # Other tests compare these statements.
         return live_first_year(*STARTS[request.param])
 
 

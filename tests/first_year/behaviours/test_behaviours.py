@@ -21,7 +21,7 @@ OVERRATED = {cast.ONE_LINE}
 @pytest.fixture(scope="module")
 def year(django_db_setup, django_db_blocker) -> HalfYear:
     with django_db_blocker.unblock(), new_installation(), pytest.MonkeyPatch.context() as patch:
-        patch.setattr(statements, "COMPARED_CALLS", 0)  # Each day has its own statements, and other tests compare them.
+        patch.setattr(statements, "COMPARED_CALLS", 0)  # Other tests compare these statements.
         return live_half_year()
 
 
