@@ -5,6 +5,8 @@ places, so that two people who add messages rarely touch the same lines.
 """
 
 import ast
+import re
+import subprocess
 from collections.abc import Container, Iterator
 from io import BytesIO
 from pathlib import Path
@@ -32,6 +34,7 @@ KEYWORDS = {
     "ngettext": (1, 2), "ngettext_lazy": (1, 2),
     "pgettext": CONTEXT, "pgettext_lazy": CONTEXT, "npgettext": ((1, "c"), 2, 3),
 }  # fmt: skip
+CALLED = re.compile(r'(?:pgettext\w*\("([^"]+)", |(?:\bN?_|\bgettext\w*)\()"([^"]+)"')  # its context and its English
 TEMPLATES = "**/templates/**.html"
 
 
@@ -85,5 +88,28 @@ def updated() -> str:
     return HEADER + text.getvalue().decode()
 
 
+def list_reused(added: str, removed: str) -> list[str]:
+    """List the messages that some added lines take from elsewhere, with their Chinese, which may not fit there."""
+    texts = set(CALLED.findall(added)) - set(CALLED.findall(removed))
+    with CATALOGUE.open("rb") as file:
+        entries = [entry for entry in read_po(file) if (entry.context or "", entry.id) in texts]
+    return [f"{entry.id}  →  {entry.string}" for entry in entries if entry.string]
+
+
+def print_reused() -> None:
+    """Print what the uncommitted changes reuse."""
+    commands = (["diff", "HEAD", "--unified=0", "--", "."], ["ls-files", "--others", "--exclude-standard"])
+    diff, untracked = (
+        subprocess.run(["git", *words], cwd=PACKAGE, capture_output=True, text=True, check=False).stdout.splitlines()
+        for words in commands
+    )
+    added = [line for line in diff if line.startswith("+")]
+    added += [(PACKAGE / name).read_text("utf-8") for name in untracked if name.endswith((".py", ".html"))]
+    if reused := list_reused("\n".join(added), "\n".join(line for line in diff if line.startswith("-"))):
+        print("Check that the Chinese fits each new place. If it does not, give the message a context:")
+        print(*reused, sep="\n")
+
+
 if __name__ == "__main__":
     CATALOGUE.write_text(updated(), "utf-8")
+    print_reused()
