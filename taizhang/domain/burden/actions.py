@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import date, timedelta
+from datetime import date
 from uuid import UUID
 
 from django.db import transaction
@@ -33,12 +33,12 @@ from taizhang.domain.orgs.fields import require_near, require_reason
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, Level
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement
+from taizhang.domain.reviews.corrections import find_correction_deadline
 from taizhang.kernel.characters import strip_hidden_characters
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 
 MAX_ANSWER_SIZE = 200_000  # characters of a draft
-REOPENED_FOR = timedelta(days=7)
 OPENED = "opened"  # when the form was first opened; stored with its draft to measure the time
 MAX_CAP_MINUTES = 600  # minutes: ten hours a month
 
@@ -88,7 +88,7 @@ def reopen_answers(*, sending: Sending, answer: Answer | None = None, because: s
     because = require_reason(because)
     form = _lock_form(sending.form)
     _require_stage(form, Stage.LIVE, by)
-    until = min(max(sending.due_on, by.on + REOPENED_FOR), form.expires_on)
+    until = min(find_correction_deadline(sending.due_on, by.on), form.expires_on)
     answers = Answer.objects.filter(sending=sending)
     answers = answers.filter(pk=answer.pk) if answer else answers.missing()
     keys = dict(answers.values_list("pk", "organization_id"))

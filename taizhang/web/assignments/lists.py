@@ -23,7 +23,14 @@ from taizhang.web.ui.lists.tables import FILE, Column, Table
 from taizhang.web.ui.lists.views import Listing
 from taizhang.web.ui.pages import PageRequest
 
-STATES = {"open": _("Not done yet"), "overdue": _("overdue"), "done": _("done"), "withdrawn": _("withdrawn")}
+STATES = {
+    "open": _("Not done yet"),
+    "overdue": _("overdue"),
+    "done": _("done"),
+    "withdrawn": _("withdrawn"),
+    "waived": _("waived"),
+    "missed": pgettext_lazy("assignment", "not done"),
+}
 DUTY_STATES = {"open": _("Not done yet"), "done": _("done"), "waived": _("waived")}
 SIDES = {
     "": _("Given by us or to us"),
@@ -76,10 +83,10 @@ def build_assignment_listing(request: PageRequest) -> Listing:
     """Build the list of assignments: first the overdue ones, then those due soon, then the other open ones."""
     on = request.on
     table = Table(ASSIGNMENT_COLUMNS, ("-given_on", "-id"), phone=("recipients", "due_on"))
-    states = _build_state_filters(on)
+    states = _build_state_filters()
     return Listing(
         _("Assignments"),
-        replace(table, load=partial(describe_assignments, on)),
+        replace(table, load=describe_assignments),
         "assignments/list.html",
         chips=("state",),
         urgent=(states["overdue"], states["open"] & Q(due_on__lte=on + HORIZON), states["open"]),
@@ -92,7 +99,7 @@ def select_assignments(request: PageRequest, rows: QuerySet[Any], asked: Assignm
     given = Q(organization__in=list_own_ids(request))
     received = Q(own_duty__isnull=False)
     sides = {"": given | received, "given": given, "awaited": given & is_awaited(request.on), "received": received}
-    return rows.filter(sides.get(asked.side, Q()), _build_state_filters(request.on).get(asked.state, Q()))
+    return rows.filter(sides.get(asked.side, Q()), _build_state_filters().get(asked.state, Q()))
 
 
 def is_awaited(on: date) -> Q:
@@ -104,13 +111,10 @@ def is_awaited(on: date) -> Q:
     return Q(watch="", pk__in=others.values("assignment"))
 
 
-def describe_assignments(on: date, assignments: Sequence[Any]) -> None:
+def describe_assignments(assignments: Sequence[Any]) -> None:
     """Give assignments their `state`, which is a key of STATES, its label and its badge."""
     for row in assignments:
-        if row.missing:
-            row.state = "overdue" if row.due_on < on else "open"
-        else:
-            row.state = "withdrawn" if row.withdrawn_at else "done"
+        row.state = _find_state(row)
         many = gettext("Organisations: {done} of {all} done").format(done=row.done, all=row.owed)
         row.recipients_label = row.recipient_name if row.owed == 1 else many if row.owed else ""
         row.state_label = str(STATES[row.state])
@@ -176,11 +180,23 @@ def _describe_answer(duty: Any) -> str:
     return gettext("Matters still open: {count}").format(count=duty.open_rows) if duty.open_rows else ""
 
 
-def _build_state_filters(on: date) -> dict[str, Q]:
-    is_open = Q(missing__gt=0)
+def _find_state(row: Any) -> str:
+    if row.missing:
+        return "overdue" if row.late else "open"
+    if row.withdrawn_at:
+        return "withdrawn"
+    if not row.owed:
+        return "waived"
+    return "done" if row.done == row.owed else "missed"
+
+
+def _build_state_filters() -> dict[str, Q]:
+    has_ended = Q(missing=0, withdrawn_at=None)
     return {
-        "open": is_open,
-        "overdue": is_open & Q(due_on__lt=on),
-        "done": Q(missing=0, withdrawn_at=None),
+        "open": Q(missing__gt=0),
+        "overdue": Q(late__gt=0),
+        "done": has_ended & Q(owed__gt=0, done=F("owed")),
         "withdrawn": Q(missing=0, withdrawn_at__isnull=False),
+        "waived": has_ended & Q(owed=0),
+        "missed": has_ended & Q(done__lt=F("owed")),
     }

@@ -35,6 +35,7 @@ def find_visible_assignments(request: PageRequest) -> QuerySet[Any]:
         "owed": duties.owed(request.on),
         "done": duties.owed(request.on).met(request.on),
         "missing": duties.unfinished(request.on).filter(closes_on__gte=request.on),
+        "late": duties.unfinished(request.on).filter(closes_on__gte=request.on, due_on__lt=request.on),
     }
     assignments = Assignment.objects.filter(_is_reached(request) | Exists(duties), given_on__lte=request.on)
     rows: QuerySet[Any] = assignments.select_related("organization", "attachment").annotate(

@@ -87,7 +87,7 @@ def cost(request: PageRequest) -> HttpResponse:
 def assignment_detail(request: PageRequest, key: UUID) -> HttpResponseBase:
     """Show an assignment with its organisations within reach, the missing ones first."""
     assignment = lookups.find_assignment(request, key)
-    lists.describe_assignments(request.on, [assignment])
+    lists.describe_assignments([assignment])
     duties = lists.find_recipient_duties(request, assignment)
     may_give = request.on == request.today and policy.may(
         request.account, GIVE, assignment.organization_id, on=request.on

@@ -185,5 +185,5 @@ def test_the_figure_of_key_items_leaves_out_waived_ones_as_the_indicator_does(br
         item = replace(entry(branch, text=text), organization=branch.street.organization)
         add_key_item(report=draft, entry=item, by=make.hand())
     issued(draft)
-    waive_duty(duty=Duty.objects.get(title="甲"), because="任务取消", by=make.hand())
+    waive_duty(duty=Duty.objects.get(title="甲"), because="任务取消", by=orgs.SEED.later(make.hand().at))
     assert read_figure("targets.key_items", JUNE.last) == 1

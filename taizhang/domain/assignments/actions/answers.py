@@ -8,12 +8,14 @@ from taizhang.domain.assignments.actions.assignments import require_standing
 from taizhang.domain.assignments.models import Assignment, Recipient
 from taizhang.domain.assignments.notifications import notify_recipients, withdraw_unread
 from taizhang.domain.duties.actions.decisions import postpone_duties
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.givers import require_giver
+from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.records.actions.decisions import close_decision, reopen_decision
 from taizhang.domain.records.actions.evidence import Upload
 from taizhang.domain.records.models import Closing
+from taizhang.domain.reviews.corrections import find_correction_deadline
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -42,11 +44,18 @@ def withdraw_answer(*, duty: Duty, by: Actor) -> None:
 
 @action
 def return_answer(*, duty: Duty, because: str, by: Actor) -> None:
-    """Send an answer back, with a reason."""
+    """Send an answer back, with a reason. One that came in time leaves time to correct it; a late one stays late."""
     because = require_reason(because)
+    assignment = _lock_assignment(duty)
+    require_giver(assignment.organization_id, by)
+    duty.refresh_from_db(fields=["due_on"])
+    was_in_time = Fulfilment.objects.filter(duty=duty, held_on__lte=duty.due_on).exists()
     withdraw_answer(duty=duty, by=by)
+    deadline = find_correction_deadline(duty.due_on, by.on)
+    if was_in_time and deadline > duty.due_on:
+        postpone_duties(duties=[duty], due_on=deadline, by=by)
     Recipient.objects.filter(duty=duty).update(returned_because=because)
-    notify_recipients(Kind.ASSIGNMENT_RETURNED, _lock_assignment(duty), [duty], by, because)
+    notify_recipients(Kind.ASSIGNMENT_RETURNED, assignment, [duty], by, because)
     note(Note("assignments.return", duty, by, details={"because": because}))
 
 

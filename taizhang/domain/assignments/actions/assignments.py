@@ -16,7 +16,9 @@ from taizhang.domain.assignments.rules import AssignmentEntry, check_day, check_
 from taizhang.domain.assignments.signals import cap_wanted
 from taizhang.domain.duties.actions.decisions import postpone_duties
 from taizhang.domain.duties.actions.waivers import lock_duties, withdraw_waiver
+from taizhang.domain.duties.givers import require_giver
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Organization
@@ -57,7 +59,7 @@ def give_assignment(*, entry: AssignmentEntry, upload: Upload | None = None, by:
 @action
 def add_recipients(*, assignment: Assignment, organization_ids: Collection[UUID], by: Actor) -> None:
     """Give an assignment to further organisations, or again to released ones; those that have it stay as they are."""
-    assignment = _lock_standing(assignment)
+    assignment = _lock_own(assignment, by)
     _require_open_to_others(assignment, by.on)
     places = require_below(assignment.organization, organization_ids, by.on)
     duties = Duty.objects.filter(recipient__assignment=assignment, organization__in=organization_ids)
@@ -77,17 +79,20 @@ def add_recipients(*, assignment: Assignment, organization_ids: Collection[UUID]
 
 @action
 def extend_assignment(*, assignment: Assignment, due_on: date, by: Actor) -> None:
-    """Move the last day to a later one, for every organisation that is not done; twice is harmless."""
-    assignment = _lock_standing(assignment)
+    """Move the last day to a later one, for all organisations that are not done or were late; twice is harmless."""
+    assignment = _lock_own(assignment, by)
     before = assignment.due_on
     if due_on == before:
         return
     check_day(due_on, max(by.on, before + timedelta(days=1)), by.on)
-    duties = lock_duties(assignment.recipients.filter(duty__fulfilment=None).values_list("duty_id", flat=True))
-    postpone_duties(duties=duties, due_on=due_on, by=by)
+    duties = lock_duties(assignment.recipients.filter(duty__due_on__lt=due_on).values_list("duty_id", flat=True))
+    unmet = [duty for duty in duties if not hasattr(duty, "fulfilment")]
+    late = [duty for duty in duties if hasattr(duty, "fulfilment") and duty.fulfilment.held_on > duty.due_on]
+    late = leave_out_locked(late, lambda duty: (duty.organization_id, duty.due_on))
+    postpone_duties(duties=[*unmet, *late], due_on=due_on, by=by)
     assignment.due_on = due_on
     assignment.save(update_fields=["due_on"])
-    owed = [duty for duty in duties if not hasattr(duty, "waiver")]
+    owed = [duty for duty in unmet if not hasattr(duty, "waiver")]
     notify_recipients(Kind.ASSIGNMENT_EXTENDED, assignment, owed, by)
     note(
         Note("assignments.extend", assignment, by, details={"before": {"due_on": before}, "after": {"due_on": due_on}})
@@ -98,6 +103,7 @@ def extend_assignment(*, assignment: Assignment, due_on: date, by: Actor) -> Non
 def withdraw_assignment(*, assignment: Assignment, because: str, by: Actor) -> None:
     """Withdraw an assignment, with a reason; what is done stays done. Twice is harmless."""
     because = require_reason(because)
+    require_giver(assignment.organization_id, by)
     duties = [recipient.duty for recipient in assignment.recipients.owing(by.on).select_related("duty")]
     withdraw(Assignment.objects.filter(pk=assignment.pk), because, by)
     notify_recipients(Kind.ASSIGNMENT_WITHDRAWN, assignment, duties, by, because)
@@ -111,7 +117,8 @@ def require_standing(assignment: Assignment) -> None:
         )
 
 
-def _lock_standing(assignment: Assignment) -> Assignment:
+def _lock_own(assignment: Assignment, by: Actor) -> Assignment:
+    require_giver(assignment.organization_id, by)
     current = Assignment.objects.select_for_update(no_key=True).get(pk=assignment.pk)
     require_standing(current)
     return current

@@ -12,6 +12,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.repetition import require_same
 from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.duties.givers import list_assigned_by_others, not_giver_error
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.notifications import (
     notify_answered,
@@ -35,8 +36,7 @@ MAX_EXPLANATION_LENGTH = 400
 def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
     """Let an organisation off a duty, with a reason; it leaves the denominator. Sending it twice is harmless."""
     because = clean_reason(because)
-    lock_open_duty(duty, by)
-    require_unsealed([duty])
+    _lock_waivable(duty, by)
     if Fulfilment.objects.filter(duty=duty).exists():
         raise already_met_error()
     waiver = Waiver.objects.filter(duty=duty).first()
@@ -54,8 +54,7 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
 def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     """Withdraw a waiver, with a reason; the duty is owed again. The row is kept for the days on which it applied."""
     because = clean_reason(because)
-    lock_open_duty(duty, by)
-    require_unsealed([duty])
+    _lock_waivable(duty, by)
     waiver = Waiver.objects.filter(duty=duty).first()
     if waiver is None:
         raise Refused(
@@ -108,6 +107,13 @@ def lock_open_duty(duty: Duty, by: Actor) -> None:
         raise books_closed_error(duty)
 
 
+def _lock_waivable(duty: Duty, by: Actor) -> None:
+    lock_open_duty(duty, by)
+    require_unsealed([duty])
+    if list_assigned_by_others([duty], by):
+        raise not_giver_error()
+
+
 def books_closed_error(duty: Duty) -> Refused:
     """Return the error for a duty whose books are closed."""
     return Refused(
@@ -156,12 +162,13 @@ class WaivableDuties:
     refused: tuple[tuple[Duty, Refused], ...]
 
 
-def find_waivable(duties: Iterable[Duty], on: date) -> WaivableDuties:
-    """Check duties loaded with their fulfilment and waiver; writes nothing and makes no further queries."""
+def find_waivable(duties: Sequence[Duty], by: Actor) -> WaivableDuties:
+    """Check which duties an actor can waive; they are loaded with their fulfilment and waiver."""
+    foreign = list_assigned_by_others(duties, by)
     possible: list[Duty] = []
     refused: list[tuple[Duty, Refused]] = []
     for duty in duties:
-        why = _why_not(duty, on)
+        why = not_giver_error() if duty.pk in foreign else _why_not(duty, by.on)
         if why is None:
             possible.append(duty)
         else:
@@ -176,7 +183,7 @@ def waive_duties(*, duty_ids: Collection[UUID], because: str, by: Actor) -> Waiv
     Refused as a whole if locked results are based on one of them.
     """
     because = clean_reason(because)
-    duties = find_waivable(lock_duties(duty_ids), by.on)
+    duties = find_waivable(lock_duties(duty_ids), by)
     require_unsealed(duties.possible)
     rows = [
         Waiver(id=uuid7(), duty=duty, because=because, at=by.at, by_person_id=by.person_id, by_name=by.name)
@@ -293,8 +300,9 @@ def _lock_waiting(keys: Collection[UUID]) -> list[Duty]:
 
 def _require_impossible(duties: Sequence[Duty], by: Actor) -> None:
     """Refuse duties that are met, waived or closed, or for which there is still time."""
-    for _duty, why in find_waivable(duties, by.on).refused:
-        raise why
+    for duty in duties:
+        if why := _why_not(duty, by.on):
+            raise why
     for duty in duties:
         if duty.grace_until >= by.on:
             raise Refused(

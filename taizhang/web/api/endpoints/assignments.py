@@ -49,7 +49,7 @@ class AssignmentLine(Schema):
     given_on: date
     due_on: date
     wants_file: bool
-    state: str = Field(description="open, overdue, done or withdrawn")
+    state: str = Field(description="open, overdue, done, withdrawn, waived (for all), or missed (closed, but not done)")
     owed: int
     done: int
     page: str
@@ -192,7 +192,7 @@ def _find_keys(request: PageRequest, codes: list[str]) -> list[UUID]:
 
 def _list_assignments(request: PageRequest, rows: Iterable[Any]) -> list[AssignmentLine]:
     listed = list(rows)
-    lists.describe_assignments(request.on, listed)
+    lists.describe_assignments(listed)
     names = ("origin", "text", "given_on", "due_on", "wants_file", "state", "owed", "done")
     return [
         AssignmentLine(

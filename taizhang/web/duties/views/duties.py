@@ -7,6 +7,7 @@ from django.http import HttpResponse
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.givers import is_giver
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.duties.obligations import find_not_applicable
 from taizhang.domain.duties.packs import find_pack, find_rules_of
@@ -56,6 +57,7 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "explaining": build_explanation_panel(request, found, rules, asks=may_record and detail.state == "overdue"),
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
         "may_waive": _is_permitted(request, Permission.DUTIES_WAIVE, found),
+        "is_of_other_office": False,
         "may_record": may_record,
         "deadline": deadline,
         "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
@@ -87,6 +89,7 @@ def _describe_assignment(request: PageRequest, duty: Duty) -> dict[str, object]:
         "office": find_last_places([office_id], request.today)[office_id].short_name,
         "origins": read_lines(assignment_page.collect(request, assignment)),
         "sees_office": policy.may(request.account, VIEW, office_id, on=request.today),
+        "is_of_other_office": not is_giver(request.account, office_id, request.today),
         "may_answer": _is_permitted(request, Permission.ASSIGNMENTS_ANSWER, duty),
     }
 

@@ -8,6 +8,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext
 
+from taizhang.core.language import join_sentences
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waivers import (
     answer_explanations,
@@ -85,8 +86,11 @@ def explanation_answer(request: PageRequest, key: UUID) -> HttpResponse:
     verdict = request.POST.get("verdict", "")
     if verdict == "waived":
         result = waive_duties(duty_ids=duties, because=reason, by=request.by)
+        if result.refused and not result.possible:
+            raise result.refused[0][1]
         message = ngettext("%(n)s duty has been waived.", "%(n)s duties have been waived.", len(result.possible))
-        show_message(request, message % {"n": len(result.possible)})
+        reasons = dict.fromkeys(why.sentence(gettext) for _duty, why in result.refused)
+        show_message(request, join_sentences(message % {"n": len(result.possible)}, *reasons))
         return see_other(f"/duties/{key}/")
     answer_explanations(duties=duties, words=reason, noted=verdict == "noted", by=request.by)
     still = gettext("Your answer has been sent. The duty must still be done.")

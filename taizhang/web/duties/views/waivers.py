@@ -56,7 +56,7 @@ def waivers(request: PageRequest) -> HttpResponse:
     rows = _chosen(request)
     if request.method == "POST":
         return _waive(request, [duty.pk for duty in rows])
-    duties = find_waivable(rows, request.today)
+    duties = find_waivable(rows, request.by)
     rules = find_pack(request.today)
     skipped = [(_called(duty, rules, request), why.sentence(gettext)) for duty, why in duties.refused]
     context: dict[str, Any] = {"found": duties, "skipped": skipped, "name": duty_name, "rules": rules}
@@ -112,8 +112,7 @@ def _waive(request: PageRequest, keys: list[Any]) -> HttpResponse:
     result: WaivableDuties = waive_duties(duty_ids=keys, because=request.POST.get("because", ""), by=request.by)
     n = len(result.possible)
     sentence = ngettext("%(n)s duty has been waived.", "%(n)s duties have been waived.", n) % {"n": n}
-    for _duty, why in result.refused:
-        sentence = join_sentences(sentence, why.sentence(gettext))
+    sentence = join_sentences(sentence, *dict.fromkeys(why.sentence(gettext) for _duty, why in result.refused))
     undo = reverse("duties:withdrawals", args=[batch_number(request.by.at)]) + DutyFilter.carried(request.GET)
     show_message(request, sentence, undo=undo if n else "")
     return _to_list(request)

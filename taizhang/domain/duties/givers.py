@@ -1,0 +1,48 @@
+"""Decide who may change an assignment or release an organisation from it: the office that gave it, or one above."""
+
+from collections.abc import Collection, Iterable
+from datetime import date
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Account
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.models import Duty
+from taizhang.kernel.errors import N_, Refused
+
+
+def require_giver(office_id: UUID, by: Actor) -> None:
+    """Refuse an actor who cannot give assignments in the name of an office."""
+    if _list_foreign_offices({office_id}, by):
+        raise not_giver_error()
+
+
+def list_assigned_by_others(duties: Iterable[Duty], by: Actor) -> set[UUID]:
+    """List those of some duties that are assignments of an office for which the actor cannot act."""
+    keys = [duty.pk for duty in duties if duty.source_id]
+    rows = Duty.objects.filter(pk__in=keys, recipient__isnull=False)
+    offices = dict(rows.values_list("pk", "recipient__assignment__organization"))
+    foreign = _list_foreign_offices(set(offices.values()), by)
+    return {key for key, office_id in offices.items() if office_id in foreign}
+
+
+def is_giver(account: Account, office_id: UUID, on: date) -> bool:
+    """Check whether an account acts for the office that gave an assignment, or for one above it."""
+    return policy.may(account, Permission.ASSIGNMENTS_GIVE, office_id, on=on)
+
+
+def not_giver_error() -> Refused:
+    """Return the error for an actor who is not of that office."""
+    return Refused(
+        N_("Only the office that gave this assignment, or one above it, can change or waive it."),
+        N_("Ask that office."),
+        code="duties.assigned-by-others",
+    )
+
+
+def _list_foreign_offices(office_ids: Collection[UUID], by: Actor) -> set[UUID]:
+    if not office_ids or by.channel in policy.OPERATOR_CHANNELS:
+        return set()
+    account = Account.objects.filter(person_id=by.person_id).first() if by.person_id else None
+    return {key for key in office_ids if account is None or not is_giver(account, key, by.on)}

@@ -1,0 +1,85 @@
+"""Only the office that gave an assignment changes it, on whichever way, and its own delay costs nobody else."""
+
+from datetime import UTC, date, datetime
+
+import pytest
+
+from taizhang.domain.assignments.actions.answers import answer_assignment, return_answer
+from taizhang.domain.assignments.actions.assignments import add_recipients, extend_assignment, withdraw_assignment
+from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
+from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.duties.timeliness import with_timeliness
+from tests.factories.assignments import assignment, duty_of
+from tests.factories.orgs import SEED
+from tests.modules.attempts import ACCEPTED, attempt
+from tests.web.api.programs import problem, program_of
+from tests.web.district import actor, browser_of
+
+pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
+REFUSED = "duties.assigned-by-others"
+ONLY_GIVER = "只能由交办单位或其上级单位"
+DUE = date(2018, 6, 4)
+JUNE_8 = datetime(2018, 6, 8, 2, tzinfo=UTC)
+
+
+def read_timeliness(duty: Duty) -> str:
+    return with_timeliness(Duty.objects.filter(pk=duty.pk), date(2018, 6, 30)).get().timeliness
+
+
+def test_a_street_waives_its_own_assignment_but_not_the_districts_on_any_way(town):
+    foreign = duty_of(assignment(town.district, town.first), town.first)
+    own = duty_of(assignment(town.street, town.first), town.first)
+    street = browser_of(town.street_officer)
+    assert ONLY_GIVER in street.post(f"/duties/{foreign.pk}/waiver/", {"because": "人手不足"}, follow=True).text
+    sent = program_of(town.street_officer).change(f"duties/{foreign.pk}/waiver", f"duties/{foreign.pk}", because="不足")
+    assert problem(sent) == (422, REFUSED)
+    page = street.post("/duties/waivers/", {"id": [foreign.pk, own.pk], "because": "人手不足"}, follow=True).text
+    assert ONLY_GIVER in page
+    assert [waiver.duty for waiver in Waiver.objects.all()] == [own]
+    states = {line["id"]: line["state"] for line in program_of(town.street_officer).get("assignments").json()["items"]}
+    assert states[str(own.source_id)] == "waived"
+    assert "各单位均无需再办理" in street.get(f"/assignments/{own.source_id}/").text
+    assert str(own.source_id) not in street.get("/assignments/?state=done").text
+
+
+def test_the_actions_refuse_an_office_below_the_giver(town):
+    given = assignment(town.district, town.first, town.second)
+    answer_assignment(duty=duty_of(given, town.first), by=SEED)
+    waive_duty(duty=duty_of(given, town.second), because="整体外出", by=SEED)
+    changes = (
+        (withdraw_waiver, {"duty": duty_of(given, town.second), "because": "已返回"}),
+        (return_answer, {"duty": duty_of(given, town.first), "because": "不全"}),
+        (extend_assignment, {"assignment": given, "due_on": date(2018, 6, 30)}),
+        (add_recipients, {"assignment": given, "organization_ids": [town.joint.pk]}),
+        (withdraw_assignment, {"assignment": given, "because": "取消"}),
+    )
+    for account, outcome in ((town.street_officer, REFUSED), (town.district_officer, ACCEPTED)):
+        assert [attempt(change, **values, by=actor(account, SEED.at)) for change, values in changes] == [outcome] * 5
+
+
+def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, settings):
+    given = assignment(town.street, town.first, due_on=DUE)
+    duty = duty_of(given, town.first)
+    answer_assignment(duty=duty, by=SEED)
+    assert "撤回办结" in browser_of(town.secretary).get(f"/duties/{duty.pk}/").text
+    return_answer(duty=duty, because="还差<两>户", by=SEED.later(JUNE_8))
+    settings.TODAY = date(2018, 6, 9)
+    for account in (town.secretary, town.street_officer):
+        client = browser_of(account)
+        page = client.get(f"/duties/{duty.pk}/").text
+        assert "退回：还差&lt;两&gt;户" in page and "请于6月15日前重新办结" in page
+        assert str(given.pk) not in client.get("/assignments/?state=overdue&side=all").text
+    answer_assignment(duty=duty, by=SEED.later(JUNE_8.replace(day=15)))
+    assert read_timeliness(duty) == "on_time"
+
+
+def test_a_late_answer_is_helped_by_an_extension_but_not_by_a_return(town):
+    given = assignment(town.street, town.first, town.second, due_on=DUE)
+    by = SEED.later(JUNE_8)
+    returned, kept = (duty_of(given, branch) for branch in (town.first, town.second))
+    for duty in (returned, kept):
+        answer_assignment(duty=duty, by=by)
+    return_answer(duty=returned, because="不全", by=by)
+    assert (duty_of(given, town.first).due_on, read_timeliness(kept)) == (DUE, "made_up")
+    extend_assignment(assignment=given, due_on=date(2018, 6, 12), by=by)
+    assert read_timeliness(kept) == "on_time"
