@@ -120,13 +120,8 @@ def _organization_marks(version: SchemeVersion) -> Mapping[str, RequestedMark]:
 def require_requested_mark(measure: str, period: Period, on: date) -> None:
     """Refuse marks that no scheme asks for, of another kind of period, or of one that has not begun."""
     if not _is_requested(measure, period):
-        raise Refused(
-            N_("No scheme requires a score “{measure}” for {period}."),
-            N_("Choose a score item from the schemes in force, and a period that matches it."),
-            code="assessments.mark-unknown",
-            measure=measure,
-            period=period,
-        )
+        requested = find_requested_marks(on).get(measure)
+        raise unrequested_mark_error(requested, measure, period, code="assessments.mark-unknown")
     if period.first > on:
         raise Refused(
             N_("{period} has not started yet."),
@@ -134,6 +129,26 @@ def require_requested_mark(measure: str, period: Period, on: date) -> None:
             code="assessments.mark-ahead",
             period=period,
         )
+
+
+def unrequested_mark_error(requested: RequestedMark | None, measure: str, period: Period, code: str) -> Refused:
+    """Return the error for a mark that is not given for a period, with the name and the periods of its item."""
+    if requested and requested.period != period.kind:
+        return Refused(
+            N_("“{measure}” is not marked for {period}."),
+            N_("Choose a period of the same length as {example}."),
+            code=code,
+            measure=requested.name,
+            period=period,
+            example=Period.containing(period.first, requested.period),
+        )
+    return Refused(
+        N_("No scheme requires a score “{measure}” for {period}."),
+        N_("Choose a score item from the schemes in force, and a period that matches it."),
+        code=code,
+        measure=requested.name if requested else measure,
+        period=period,
+    )
 
 
 def _is_requested(measure: str, period: Period) -> bool:

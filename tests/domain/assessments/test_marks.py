@@ -77,6 +77,8 @@ def test_marks_of_what_an_ended_scheme_judged_are_given_after_its_end_as_it_aske
         with pytest.raises(Refused) as refusal:
             give_mark(entry=entry(cast, period=Period.parse(period)), by=by(cast.street_officer))
         assert refusal.value.code == "assessments.mark-unknown"
+        assert "mark:" not in str(refusal.value)
+        assert ("example" in refusal.value.values) == (period != "2018-M03")
 
 
 @pytest.mark.parametrize("part", ["secretary", "recorder", "member"])

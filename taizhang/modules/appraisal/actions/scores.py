@@ -11,7 +11,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import CALENDAR_AHEAD
 from taizhang.domain.assessments.models import SchemeVersion
-from taizhang.domain.assessments.rules import require_text
+from taizhang.domain.assessments.rules import require_text, unrequested_mark_error
 from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
@@ -77,13 +77,7 @@ def give_marks(*, organization: Organization, period: Period, entry: MarksEntry,
     scheme_file = load_scheme_file(score_round.scheme if score_round else require_version(period))
     requested = scheme_file.marks.get(entry.measure)
     if requested is None or entry.period not in period.split(requested.period) or entry.period.first > by.on:
-        raise Refused(
-            N_("No scheme requires a score “{measure}” for {period}."),
-            N_("Choose from the list."),
-            code="member-scores.measure",
-            measure=entry.measure,
-            period=entry.period,
-        )
+        raise unrequested_mark_error(requested, entry.measure, entry.period, code="member-scores.measure")
     if not entry.numbers or entry.numbers.keys() - set(list_markable(organization, period, score_round, by)):
         raise Refused(
             N_("You can give marks to other members of the branch; once scores are shown, only to those who object."),
