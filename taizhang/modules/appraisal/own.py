@@ -15,7 +15,7 @@ from taizhang.domain.orgs.models import Membership, PersonMerge
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import shown
-from taizhang.modules.appraisal.actions.scores import OWN_PAGE
+from taizhang.modules.appraisal.actions.scores import OWN_PAGE, is_share
 from taizhang.modules.appraisal.lists import describe_grade
 from taizhang.modules.appraisal.lookups import find_own_notes, keeps
 from taizhang.modules.appraisal.member_scores import calculate_running_score, find_shown_score
@@ -84,17 +84,12 @@ def list_sheets(request: PageRequest) -> Iterator[Sheet]:
     reason = gettext("Reason")
     merged = PersonMerge.objects.standing().filter(survivor=person_id).values("duplicate")
     marks = MemberMark.objects.filter(Q(person=person_id) | Q(person__in=merged))
+    numbers = (gettext("Score"), gettext("Out of"))
     yield Sheet(
         gettext("Marks given"),
-        [
-            gettext("Period"),
-            gettext("Measure"),
-            gettext("Score"),
-            gettext("Out of"),
-            reason,
-            gettext("Name of the person"),
-        ],
+        [gettext("Period"), gettext("Measure"), *numbers, reason, gettext("Name of the person")],
         [_describe_mark(given) for given in marks],
+        [gettext("Period"), gettext("Item marked"), *numbers, reason, pgettext("mark", "Given by")],
     )
     yield Sheet(
         gettext("My score"),
@@ -124,7 +119,9 @@ def _describe_mark(given: MemberMark) -> tuple[str | int, ...]:
     version = find_member_version(period.first)
     requested = load_scheme_file(version).marks.get(given.measure) if version else None
     name = in_words(requested.name) if requested else given.measure
-    return format_period(period), name, given.numerator, given.denominator, given.because, given.by_name
+    is_count = version is not None and not is_share(load_scheme_file(version).scheme, given.measure)
+    out_of = "" if is_count else given.denominator
+    return format_period(period), name, given.numerator, out_of, given.because, given.by_name
 
 
 def _list_score_rows(request: PageRequest) -> list[tuple[str, str, str, str]]:

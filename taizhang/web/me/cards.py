@@ -38,6 +38,7 @@ class Sheet(NamedTuple):
     name: str
     headings: Sequence[str]
     rows: Sequence[Sequence[Any]]  # of texts, numbers and dates
+    labels: Sequence[str] = ()  # of the page's columns, where they were reworded; programs rely on the headings
 
 
 LineSource = Callable[[PageRequest], Iterable[Line]]

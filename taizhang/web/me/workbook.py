@@ -71,8 +71,8 @@ def list_sheets(request: PageRequest) -> Iterator[tuple[str, Sequence[str], Rows
     yield gettext("Posts"), (gettext("Organisation"), gettext("Post"), *dated), post_rows
     yield gettext("Exemptions"), (gettext("Ground"), gettext("Approved by"), *dated), list(_exemptions(person))
     yield from _list_activity_sheets(person, today)
-    yield from list_module_sheets(request)
-    yield from _list_link_sheets(request)
+    for sheet in (*list_module_sheets(request), *_list_link_sheets(request)):
+        yield sheet.name, sheet.headings, sheet.rows
 
 
 def _list_activity_sheets(person: Person, today: date) -> Iterator[tuple[str, Sequence[str], Rows]]:

@@ -7,7 +7,7 @@ from django.urls import reverse
 
 from taizhang.modules.appraisal import lookups, own
 from taizhang.modules.appraisal.actions import scores, sheets, talks
-from taizhang.modules.appraisal.models import MemberScore, TalkNote
+from taizhang.modules.appraisal.models import MemberMark, MemberScore, TalkNote
 from tests.factories.appraisal import DECEMBER, YEAR
 from tests.factories.orgs import SEED
 from tests.modules.appraisal.appraised_branches import ABSENT, Branches, with_open_sheets, with_shown_scores
@@ -102,6 +102,10 @@ def test_the_data_of_a_member_hold_only_the_own_grades_marks_and_scores(shown):
     record_talk(shown)
     found = [sheet.rows for sheet in own.list_sheets(request_of(shown.town.other_secretary, DECEMBER))]
     assert found == [[("2018", "", "", "合格")], [], [], [("2018", "50.00", "", "")], []]
+    marked = MemberMark.objects.first()
+    page = browser_of(marked.person.account).get("/me/data/sheets/").text
+    assert "评分人" in page and "取数" not in page
+    assert own._describe_mark(marked)[2:4] == (marked.numerator, "")
 
 
 def test_the_own_page_shows_the_own_grade_from_its_announcement_on(shown):
