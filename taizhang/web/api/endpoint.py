@@ -231,7 +231,7 @@ def _day(text: str) -> date:
 def _unknown(name: str, parameters: dict[str, Schema]) -> Refused:
     return Refused(
         N_("There is no parameter called “{name}” here."),
-        N_("Available parameters: {known}.") if parameters else N_("Remove it."),
+        N_("Available parameters: {known}.") if parameters else N_("Remove this parameter."),
         code="api.parameter",
         name=name[:LONGEST],
         known=sorted(parameters),

@@ -151,4 +151,4 @@ def _describe_backlog(backlog: Backlog, code: str, may_act: bool) -> ToDo:
 
 
 def _offer_explanation(detail: DutyDetail) -> Act:
-    return Act(gettext("Can no longer be completed"), f"{detail.url}#explain")
+    return Act(gettext("Give an explanation"), f"{detail.url}#explain")

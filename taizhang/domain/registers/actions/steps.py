@@ -41,7 +41,7 @@ from taizhang.domain.registers.step_rules import (
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move
 
-NOTE = Prose(N_("Note"), 1000)
+NOTE = Prose(N_("Remarks"), 1000)
 
 
 @action

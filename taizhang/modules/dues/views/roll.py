@@ -101,7 +101,7 @@ def _announce(request: PageRequest, collection: Collection) -> None:
     sentence = gettext("Recorded: %(amount)s yuan. Members who paid: %(count)s.") % values
     booking = labels.describe_booking(sums["booked_on"])
     sign_ins = describe_sign_ins(Q(organization=collection.organization_id), request.by.at)
-    message = join_sentences(sentence, booking, sign_ins)
+    message = join_sentences(sentence, booking, gettext("Members can sign in to check their payments."), sign_ins)
     show_message(request, message, undo=reverse("dues:collection_withdrawal", args=[collection.pk]))
 
 

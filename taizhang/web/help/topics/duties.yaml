@@ -8,7 +8,7 @@
     en: "They are calculated automatically from the rule pack and the facts about your organisation: whether it has a committee or Party groups, and its category. Open a duty to see its clause, dates and basis. No one adds them at short notice."
   steps:
     - {zh: "到期后设有宽限期，宽限期内完成的不算逾期，记为“补开”。", en: "After the due date there is a grace period. A duty completed within it is not overdue, and is shown as made up for."}
-    - {zh: "逾期且无法补办的，点击“{Can no longer be completed}”填写原因，多个月份可一并说明；由上级决定免办、记为未开展或要求补办。", en: "If it is too late to make up for a duty, press “{Can no longer be completed}” and give the reason in one sentence. You can explain several months at once. The office above then waives the duty, records it as not done, or asks you to complete it after all."}
+    - {zh: "逾期且无法补办的，点击“{Give an explanation}”填写原因，多个月份可一并说明；由上级决定免办、记为未开展或要求补办。", en: "If it is too late to make up for a duty, press “{Give an explanation}” and give the reason in one sentence. You can explain several months at once. The office above then waives the duty, records it as not done, or asks you to complete it after all."}
 
 - code: not-applicable
   pages: [/duties/not-applicable/, /ledger/not-applicable/]

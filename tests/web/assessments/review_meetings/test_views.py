@@ -294,7 +294,7 @@ class TestBallot:
 
     def test_before_the_opening_and_after_the_close_there_is_none(self, town):
         review = prepared(town)
-        assert "测评尚未开始" in said(Client().post(at("panel"), {"code": review.codes["甲"]}))
+        assert "投票尚未开始" in said(Client().post(at("panel"), {"code": review.codes["甲"]}))
         browser_of(town.street_officer).post(at("calling_off", review.meeting.pk), {"because": "改期"})
         assert "没有与此评议码对应的评议人" in said(Client().post(at("panel"), {"code": review.codes["甲"]}))
 

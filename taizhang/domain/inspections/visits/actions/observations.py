@@ -140,7 +140,7 @@ def _load_existing(visit: Visit, entries: Iterable[ObservationEntry]) -> Existin
 
 def _build_observation(inspector: Assignment, entry: ObservationEntry, by: Actor) -> Observation:
     """Build the observation of an entry, unsaved."""
-    words = clean_text(entry.words, N_("Note"), MAX_REMARK_LENGTH, needed=False)
+    words = clean_text(entry.words, N_("What you saw"), MAX_REMARK_LENGTH, needed=False)
     details = {"item": entry.item, "seen": entry.seen, "words": words}
     who = {"visit_id": inspector.visit_id, "person_id": inspector.person_id}
     return Observation(id=entry.id, **who, **details, made_at=entry.device_at, received_at=by.at)
