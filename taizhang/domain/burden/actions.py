@@ -50,7 +50,11 @@ def submit_answer(*, answer: Answer, typed: Mapping[str, str], copy: Copy | None
     questions = list(Question.objects.filter(form=answer.sending.form_id))
     copy = copy or fill_fields(answer, questions, by.on)
     inputs = {field.key: field.read(typed.get(field.key, ""), by.on) for field in copy.list_inputs(questions)}
-    copy = replace(copy, values=copy.values | inputs)
+    copy = copy.whole or copy  # What is withheld from the organisation still goes to the offices that may see it.
+    earlier = {
+        field.key: answer.values[field.key] for field in copy.list_inputs(questions) if field.key in answer.values
+    }
+    copy = replace(copy, values=copy.values | earlier | inputs)
     is_correction = bool(answer.submitted_by_name)
     changes = list_changes(Copy.of(answer), copy, questions) if is_correction else []
     if changes:

@@ -3,7 +3,7 @@
 A value is a text or a whole number. One from a file's source may be a dictionary, with what is shown in `text`.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from typing import Any, NamedTuple, Self
@@ -67,16 +67,32 @@ class Field(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Copy:
-    """The values of an organisation as of a day."""
+    """The values of an organisation as of a day, or the part of them that a reader may see."""
 
     values: dict[str, Any]
     lines: Sequence[CopyLine] = (CopyLine(),)
     day: date | None = None
+    whole: "Copy | None" = None  # from which something was withheld; it is stored, but never shown
+    withheld: frozenset[Field] = frozenset()
 
     @classmethod
     def of(cls, answer: Answer) -> Self:
         """Return the stored copy of an answer."""
         return cls(answer.values, [CopyLine(*line) for line in answer.lines] or [CopyLine()], answer.counted_on)
+
+    @property
+    def is_partial(self) -> bool:
+        """Whether it lacks a row or a value of the whole."""
+        whole = self.whole or self
+        lacks_value = any(whole.values.get(field.key) is not None for field in self.withheld)
+        return lacks_value or len(self.lines) < len(whole.lines)
+
+    def withhold(self, lines: Collection[CopyLine], fields: Collection[Field], questions: Sequence[Question]) -> "Copy":
+        """Return it without some rows, and without the values of some fields."""
+        withheld = frozenset(field for field in fields if field.line not in lines)
+        hidden = {field.key for field in self.list_fields(questions) if field.line in lines or field in withheld}
+        values = {key: value for key, value in self.values.items() if key not in hidden}
+        return Copy(values, [line for line in self.lines if line not in lines], self.day, self, withheld)
 
     def store(self, answer: Answer) -> None:
         """Put it into an answer, without saving that."""
@@ -115,9 +131,9 @@ def find_question(key: str, questions: Iterable[Question]) -> Question | None:
 
 
 def list_values(answer: Answer, question: Question) -> list[Any]:
-    """List what a submitted answer says to a question, in all its rows."""
+    """List what a submitted answer says to a question, in all its rows that the organisation could see."""
     fields = Copy.of(answer).list_fields([question]) if answer.submitted_at else ()
-    return [answer.values.get(field.key) for field in fields]
+    return [answer.values[field.key] for field in fields if field.key in answer.values]
 
 
 def carry_over(typed: Mapping[str, Any], earlier: Sequence[Question], questions: Sequence[Question]) -> dict[str, str]:

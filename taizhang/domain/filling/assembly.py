@@ -1,6 +1,6 @@
 """Put stored copies back into the sender's layout: one alone, or all together as their summary."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from decimal import Decimal
 from itertools import chain, repeat
@@ -47,16 +47,21 @@ class Assembler:
         replacing = {part.key("filled"): REPLACE for part in filling.parts}
         self._dialogue = Dialogue(Setup(filling.dialogue.answers, **replacing))
 
-    def assemble(self, copies: Sequence[Copy], *, is_summary: bool = False) -> Filling:
-        """Return the form with the values of some copies. A summary adds up the parts that are about an office."""
+    def assemble(self, copies: Sequence[Copy], *, issuer: Copy | None = None) -> Filling:
+        """Return the form with the values of some copies.
+
+        A summary adds up the parts that are about an office, and its `issuer` tells which of their cells are withheld.
+        """
+        withheld = {field.question.key for copy in (*copies, issuer) if copy for field in copy.withheld}
         parts = []
         for part in self._filling.parts:
             rows = [StoredRow(line, copy.values) for copy in copies for line in copy.lines if line.table == part.name]
-            is_added = is_summary and not has_rows(part)
-            parts.append(self._build(part, rows, is_added=is_added) if part.kind else part)
+            is_added = issuer is not None and not has_rows(part)
+            parts.append(self._build(part, rows, withheld, is_added=is_added) if part.kind else part)
         return replace(self._filling, parts=parts)
 
-    def _build(self, live: Part, rows: Sequence[StoredRow], *, is_added: bool) -> Part:
+    def _build(self, live: Part, rows: Sequence[StoredRow], withheld: Collection[str], *, is_added: bool) -> Part:
+        """Build one part. A column with withheld cells gets no total, which would be wrong or give them away."""
         columns = [replace(column, cells=[], totals={}) for column in live.columns]
         part = replace(live, columns=columns, lines=live.lines if is_added else _assign_lines(live, rows))
         overwriting = Overwriting(part, self._filling.context, self._dialogue)
@@ -68,11 +73,12 @@ class Assembler:
             if column.choice == NUMBER:
                 filler.fill()
             elif question and is_added:
-                column.cells = [_add_up(question, column, filler, rows, line.row) for line in part.lines]
+                cells = [_add_up(question, column, filler, rows, line.row) for line in part.lines]
+                column.cells = [Cell(None)] * len(cells) if column.name in withheld else cells
             elif question:
                 column.cells = list(self._read_cells(question, column, live, [line.row.item for line in part.lines]))
             overwriting.check_lines(column)
-            column.totals = dict(list_totals(part, column, filler))
+            column.totals = {} if column.name in withheld else dict(list_totals(part, column, filler))
         return part
 
     def _read_cells(self, question: Question, column: Column, live: Part, rows: Sequence[StoredRow]) -> Iterator[Cell]:

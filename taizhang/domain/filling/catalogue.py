@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from functools import cache, partial
 from operator import attrgetter
 from typing import Any
+from uuid import UUID
 
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
@@ -40,6 +41,7 @@ from taizhang.kernel.filling.fitting import Kind
 
 OFFICE = "office"
 ORGANIZATIONS = "organizations"
+PLACE_KINDS = (OFFICE, ORGANIZATIONS, "branches", "communities", "streets", "children")
 MEMBERS = "members"
 GATHERINGS = "gatherings"
 # Begin the codes that say of one row whether it meets conditions, in words or with a tick.
@@ -68,6 +70,7 @@ class RowKind:
     period: str = ""  # the source that names the period, in a register that has a list for each
     needs_period: bool = False
     is_person: bool = False
+    find_people: Callable[[Iterable[UUID]], Mapping[UUID, UUID | None]] | None = None  # by the keys of stored rows
 
     @property
     def is_place(self) -> bool:
@@ -109,7 +112,7 @@ class RowKind:
         field, _and, choice = code.partition(AND)
         if (source := self.sources.get(field)) and choice in source.choices:
             test = Source(field, _label_choice(source, choice), "", partial(_has_choice, source, choice), Kind.FLAG)
-            return replace(test, permissions=source.permissions, lacks_period=source.lacks_period)
+            return replace(test, permissions=source.permissions, reach=source.reach, lacks_period=source.lacks_period)
         term = self.find_term(code)
         if term is None:
             return None
@@ -121,7 +124,8 @@ class RowKind:
             is_hidden = term.by_present_details and self.is_hidden is not None and self.is_hidden(row)
             return people.OUT_OF_SCOPE if is_hidden else load().get(row.key, False)
 
-        return Source(code, label, "", read, Kind.FLAG)
+        reach = people.VIEW if term.by_present_details and self.is_hidden else ()
+        return Source(code, label, "", read, Kind.FLAG, reach=reach)
 
 
 class Catalogue:
@@ -185,6 +189,7 @@ class Catalogue:
             ALL_MEMBERS,
             lambda row: row.item.person.id not in self._people.visible,
             is_person=True,
+            find_people=people.find_members,
         )
         yield members
         for code, label in MOVEMENTS.items():
@@ -237,6 +242,7 @@ class Catalogue:
                 is_sealed=register.is_sealed,
                 period=f"field.{definition.period}",
                 is_person=joined.exist,
+                find_people=joined.find_people,
             )
 
     def _group_entry_sources(self, register: RegisterSources, joined: EntryPeople) -> Groups:

@@ -43,7 +43,7 @@ class Setup(dict[str, str]):
 
 
 class Copier:
-    """Makes the copies of one form for one period. The publisher's permissions were checked, so it reads everything."""
+    """Makes the copies of one form for one period. It reads everything, so users get them only through `Returns`."""
 
     def __init__(self, form: CollectionForm, period: Period, by: Actor, *, is_for_all: bool = True) -> None:
         self.form = form

@@ -10,7 +10,7 @@ from django.utils import translation
 from django.utils.functional import cached_property
 
 from taizhang.domain.access.roles import Permission, Reach
-from taizhang.domain.burden.copies import Copy, describe_missing, fill_fields
+from taizhang.domain.burden.copies import Copy, CopyLine, describe_missing, fill_fields
 from taizhang.domain.burden.models import Answer, BlankFile, Question, Sending
 from taizhang.domain.filling.assembly import Assembler
 from taizhang.domain.filling.context import Clerk
@@ -18,6 +18,7 @@ from taizhang.domain.filling.copier import Copier, has_rows
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.plain_forms import write_plain_form
 from taizhang.domain.filling.rewrites import mark_incomplete
+from taizhang.domain.filling.screening import Screen
 from taizhang.domain.filling.sources.source import Row
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import Placement
@@ -56,6 +57,13 @@ class Returns:
         return Copier.until(self.form, self.sending.when, last_day, self.clerk.by, is_for_all=self.answer is None)
 
     @cached_property
+    def screen(self) -> Screen:
+        """What withholds from the file's copies the details that the user may not see."""
+        return Screen(
+            self.clerk, self.copier, lambda: self._fill_for(self.answer) if self.answer else self.copier.fill()
+        )
+
+    @cached_property
     def questions(self) -> list[Question]:
         """The fields of the form."""
         return self.copier.questions if self.form.file_name else list(self.form.questions.all())
@@ -82,7 +90,7 @@ class Returns:
         """Return an organisation's copy as its own user would submit it now, without what is typed."""
         if not self.form.file_name:
             return fill_fields(answer, self.questions, self.clerk.by.on)
-        return self._require_readable(answer, self.copier.cut(answer.organization, is_own=True))
+        return self._admit(answer, self.copier.cut(answer.organization, is_own=True))
 
     def read(self, answer: Answer) -> Copy:
         """Return the copy that counts: the submitted one, or else what the records say without anything typed."""
@@ -90,9 +98,11 @@ class Returns:
         if not answer.submitted_at:
             typed = {field.key for field in copy.list_inputs(self.questions)}
             copy = replace(copy, values={key: value for key, value in copy.values.items() if key not in typed})
-        if self.form.file_name and answer.counted_on is None:
+        if not self.form.file_name:
+            return copy
+        if answer.counted_on is None:
             copy = self.copier.cut(answer.organization)
-        return self._require_readable(answer, copy) if self.answer and self.form.file_name else copy
+        return self._admit(answer, copy) if self.answer else self.screen.apply(copy)
 
     def assemble(self, *, is_revealed: bool = False) -> Filling:
         """Return the file's form with the one copy, or with the summary of all."""
@@ -102,7 +112,8 @@ class Returns:
         filling = self.copier.fill()
         above = filling.context.list_places_above
         copies.sort(key=lambda copy: [up.organization.code for line in copy.lines[:1] for up in above(line.path)][::-1])
-        summary = Assembler(filling, self.questions, is_revealed=is_revealed).assemble(copies, is_summary=True)
+        issuer = self.screen.apply(_outline_issuer(filling))
+        summary = Assembler(filling, self.questions, is_revealed=is_revealed).assemble(copies, issuer=issuer)
         marks = mark_incomplete(filling.blank, filling.sheets, self.remark or _describe_scope(summary, self.answers))
         return replace(summary, rewrites=[*summary.rewrites, *marks])
 
@@ -127,8 +138,7 @@ class Returns:
     def require_whole(self) -> None:
         """Refuse a user who may not read all answers."""
         needed = self.copier.blank.permissions if self.form.file_name else []
-        path = find_nearest_place(self.form.organization_id, self.clerk.by.on).path
-        self._require(path, [Permission.FORMS_VIEW, *needed], with_lower=True)
+        _require_permissions(self.clerk, self.form.organization_id, [Permission.FORMS_VIEW, *needed], with_lower=True)
 
     @cached_property
     def _places(self) -> dict[UUID, Placement]:
@@ -172,23 +182,30 @@ class Returns:
         stem = " ".join(filter(None, words)) + (f"（{remark}）" if remark else "")
         return file_name(stem + (".docx" if self.form.file_name and self.copier.is_document else ".xlsx"))
 
-    def _require_readable(self, answer: Answer, copy: Copy) -> Copy:
-        path = find_nearest_place(answer.organization_id, self.clerk.by.on).path
+    def _admit(self, answer: Answer, copy: Copy) -> Copy:
+        """Return what the user may see of a copy that is read by itself; refuse one that is not for them at all."""
         with_lower = any(trees.label(line.path) != answer.organization.label for line in copy.lines if line.path)
-        self._require(path, self.copier.blank.permissions, with_lower=with_lower)
-        return copy
+        _require_permissions(self.clerk, answer.organization_id, self.copier.blank.permissions, with_lower=with_lower)
+        return self.screen.apply(copy)
 
-    def _require(self, path: str, permissions: Sequence[str], *, with_lower: bool) -> None:
-        for permission in permissions:
-            parts = self.clerk.find_scope(Permission(permission)).paths
-            if not any(part.covers(path) and not (with_lower and part.reach is Reach.OWN) for part in parts):
-                raise Refused(
-                    N_(
-                        "This form has records that are outside your permissions, such as those of lower organisations."
-                    ),
-                    N_("Ask the office that is responsible for all of them."),
-                    code="filling.protected",
-                )
+
+def _require_permissions(clerk: Clerk, organization_id: UUID, permissions: Sequence[str], *, with_lower: bool) -> None:
+    path = find_nearest_place(organization_id, clerk.by.on).path
+    for permission in permissions:
+        parts = clerk.find_scope(Permission(permission)).paths
+        if not any(part.covers(path) and not (with_lower and part.reach is Reach.OWN) for part in parts):
+            raise Refused(
+                N_("This form has records that are outside your permissions, such as those of lower organisations."),
+                N_("Ask the office that is responsible for all of them."),
+                code="filling.protected",
+            )
+
+
+def _outline_issuer(filling: Filling) -> Copy:
+    """Return the rows of the parts that are about the issuer as a whole, without values."""
+    context = filling.context
+    lines = [CopyLine(part.name, path=context.office.path) for part in filling.parts if not has_rows(part)]
+    return Copy({}, lines, context.day)
 
 
 def _describe_scope(summary: Filling, answers: Sequence[Answer]) -> str:

@@ -1,6 +1,6 @@
 """Join the entries of a register with their people: the details of an entry's person, and the entry of a member."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -10,11 +10,12 @@ from uuid import UUID
 from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
-from taizhang.domain.filling.sources.people import OUT_OF_SCOPE, Details, People, count_years, load_details
+from taizhang.domain.filling.sources.people import OUT_OF_SCOPE, VIEW, Details, People, count_years, load_details
 from taizhang.domain.filling.sources.registers import JOINING, RegisterSources, name_stage
 from taizhang.domain.filling.sources.source import Counted, Missing, Row, Source, find_headings, group_by_place, relay
 from taizhang.domain.filling.words import get_sign, load_section
 from taizhang.domain.registers.indicators.subjects import NOUN
+from taizhang.domain.registers.models import Entry
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_
 from taizhang.kernel.filling.fitting import Kind
@@ -42,6 +43,10 @@ class EntryPeople:
             return NOT_IN_ROSTER
         return self._details[key] if key in self._people.visible else OUT_OF_SCOPE
 
+    def find_people(self, keys: Iterable[UUID]) -> dict[UUID, UUID | None]:
+        """Find the people of some entries."""
+        return {entry.pk: self._read_key(entry) for entry in Entry.objects.filter(pk__in=keys)}
+
     def find_entry(self, member: Row) -> Row | None:
         """Find the latest entry of a member, and note the look at it."""
         row = self._latest.get(member.item.person.id)
@@ -60,7 +65,7 @@ class EntryPeople:
             elif source.code == "age" and "born_on" in self._register.definition.fields:
                 yield replace(source, read=self._read_age)
             else:
-                yield source
+                yield replace(source, reach=VIEW)
 
     def list_member_sources(self) -> Iterator[Source]:
         """Yield the fields and steps of a member's latest entry, if it is one of joining or of a transfer."""
@@ -101,7 +106,10 @@ class EntryPeople:
         )
 
     def _find_key(self, row: Row) -> UUID | None:
-        key = row.item.entry.values.get(self._field) if self._field else row.item.entry.person_id
+        return self._read_key(row.item.entry)
+
+    def _read_key(self, entry: Entry) -> UUID | None:
+        key = entry.values.get(self._field) if self._field else entry.person_id
         return UUID(str(key)) if key else None
 
     def _read_name(self, row: Row) -> str | None:

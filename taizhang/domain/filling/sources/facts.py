@@ -129,6 +129,7 @@ class MemberFacts:
             partial(self._read, fact, term, find_person),
             fact.kind,
             permissions=(*fact.permissions, term.subject.permission),
+            reach=fact.permissions,
             choices=choices,
             is_added=fact.kind in (Kind.NUMBER, Kind.MONEY),
             lacks_period=count.lacks_period,

@@ -60,7 +60,7 @@ class History:
         definition = gettext("From the member's page, as far as it is recorded in this district.")
         for code, (label, kind, read) in readers.items():
             read_row = partial(self._read, find_person, read)
-            yield Source(code, label, definition, read_row, kind, permissions=VIEW, **find_headings(code))
+            yield Source(code, label, definition, read_row, kind, permissions=VIEW, reach=VIEW, **find_headings(code))
 
     def _read(self, find_person: FindPerson, read: Callable[[Details, date], Any], row: Row) -> Any:
         person = find_person(row)

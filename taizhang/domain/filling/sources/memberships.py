@@ -1,6 +1,7 @@
 """The standing, the group and the posts of a member as sources."""
 
 from collections.abc import Callable, Iterator, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 from uuid import UUID
@@ -69,7 +70,8 @@ class Memberships:
 
     def relay_sources(self, find_person: FindPerson) -> Iterator[Source]:
         """Yield the same for other rows that have a person."""
-        return (relay(source, partial(self._find_member, find_person)) for source in self.list_sources())
+        find_member = partial(self._find_member, find_person)
+        return (replace(relay(source, find_member), reach=VIEW) for source in self.list_sources())
 
     def rank(self, row: Row, *, level: str) -> tuple[int, str, int]:
         """Return the key that orders members by their committees, the highest first, and then by their posts."""

@@ -146,7 +146,8 @@ class People:
             read_row = partial(self._read_person, code, find_person, read)
             source = Source(code, label, definition, read_row, kind, permissions=VIEW)
             remark = self._remark_on_today if code in OF_TODAY else None
-            source = replace(source, remark=remark, **find_headings(code, "member"))
+            reach = VIEW if code in WITHOUT_HISTORY else ()
+            source = replace(source, remark=remark, reach=reach, **find_headings(code, "member"))
             yield replace(source, definition=in_years) if kind is Kind.NUMBER else source
 
     def _remark_on_today(self, row: Row) -> str:
@@ -244,6 +245,11 @@ def load_members(path: str, on: date) -> list[Row]:
 def load_details(keys: Iterable[UUID]) -> dict[UUID, Details]:
     """Load some people by their keys."""
     return {row[0]: Details._make(row) for row in Person.objects.filter(pk__in=keys).values_list(*Details._fields)}
+
+
+def find_members(keys: Iterable[UUID]) -> dict[UUID, UUID]:
+    """Find the people of some memberships."""
+    return dict(Membership.objects.filter(pk__in=keys).values_list("pk", "person"))
 
 
 def _build_reader(detail: PlainDetail) -> tuple[str, Kind, ReadDetail]:

@@ -32,6 +32,7 @@ from taizhang.kernel.tables.values import KnownDay
 PLACE_CODES = ("organization", "code", "parent", "community", "street")  # from the nearest to the furthest
 NUMBER = "number"  # the source of running numbers
 WHOLE = "whole"
+SECRETARY = "secretary."  # begins the codes of the secretary's details
 DEPUTIES = (PostKind.DEPUTY_SECRETARY, PostKind.FULLTIME_DEPUTY)
 COMMISSIONERS = tuple(kind for kind in COMMITTEE_POSTS if kind not in (PostKind.SECRETARY, *DEPUTIES))
 SECOND_TIER = (kinds.Kind.STREET, kinds.Kind.UNIT)
@@ -137,7 +138,7 @@ class Places:
         for source in (*self._people.list_sources(self._find_secretary), since):
             yield replace(
                 source,
-                code=f"secretary.{source.code}",
+                code=SECRETARY + source.code,
                 label=f"{gettext('Secretary')} · {source.label}",
                 headings=tuple(
                     owner + heading
@@ -147,6 +148,7 @@ class Places:
                 ),
                 hints=source.headings,
                 permissions=VIEW,
+                reach=() if source is since else VIEW,
             )
 
     def _list_readers(self) -> dict[str, tuple[str, Kind, Callable[[Row], Any]]]:

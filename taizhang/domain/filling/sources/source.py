@@ -71,6 +71,7 @@ class Source:
     headings: tuple[str, ...] = ()  # that certainly mean it
     hints: tuple[str, ...] = ()  # headings that may mean it
     permissions: tuple[Permission, ...] = ()
+    reach: tuple[Permission, ...] = ()  # with which a reader must reach a row's person today; copies rely on it
     choices: tuple[str, ...] = ()  # each of which may have a column of ticks
     is_tick: bool = False
     is_several: bool = False  # whether a value may join several choices with 、

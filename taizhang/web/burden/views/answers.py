@@ -139,12 +139,14 @@ def _render_stored(request: PageRequest, answer: Answer) -> HttpResponse:
     def may(permission: Permission) -> bool:
         return policy.scope(request.account, permission, on=request.today).covers(path)
 
-    context = _describe_copy(answer, returns, returns.read(answer)) | {
+    copy = returns.read(answer)
+    corrections = returns.screen.select_corrections(answer.corrections, copy) if form.file_name else answer.corrections
+    context = _describe_copy(answer, returns, copy) | {
         "edit": None,
         "may_fill": answer.is_open(request.today) and may(FILL),
         "may_return": not answer.is_missing and form.stage(request.today) == "live" and may_issue(request, form),
         "may_reveal": returns.has_masked_values and may(Permission.PEOPLE_REVEAL),
-        "corrections": [{**one, "at": datetime.fromisoformat(one["at"])} for one in reversed(answer.corrections)],
+        "corrections": [{**one, "at": datetime.fromisoformat(one["at"])} for one in reversed(corrections)],
     }
     return render_page(request, "burden/forms/copy.html", context)
 

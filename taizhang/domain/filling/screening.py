@@ -1,0 +1,198 @@
+"""Withhold from a copy what its reader could not put into a form of their own today.
+
+Copies are filled and stored whole, because a higher office may reach people whom the organisation has lost.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from datetime import date
+from functools import cache
+from typing import Any
+from uuid import UUID
+
+from django.utils.functional import cached_property
+
+from taizhang.domain.access.past_scopes import covered
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import WHOLE_TREE
+from taizhang.domain.burden.copies import Copy, CopyLine, Field
+from taizhang.domain.filling.assembly import LISTED
+from taizhang.domain.filling.catalogue import GATHERINGS, IS, PLACE_KINDS, RowKind
+from taizhang.domain.filling.context import Clerk
+from taizhang.domain.filling.copier import Copier
+from taizhang.domain.filling.filling import Filling
+from taizhang.domain.filling.mappings import name_question
+from taizhang.domain.filling.parts import Part
+from taizhang.domain.filling.rows import list_filters
+from taizhang.domain.filling.sources.places import SECRETARY
+from taizhang.domain.filling.sources.source import Source
+from taizhang.domain.indicators.access import Access
+from taizhang.domain.indicators.catalogue import Catalogue
+from taizhang.domain.indicators.extents import Extent, Viewer
+from taizhang.domain.indicators.terms import AND, Term
+from taizhang.domain.orgs.fields import ONE_DAY
+from taizhang.domain.orgs.homes import find_home_paths
+from taizhang.domain.orgs.kinds import PostKind
+from taizhang.domain.orgs.models import Membership, Post
+from taizhang.kernel import trees
+from taizhang.kernel.periods import Span
+
+Correction = dict[str, Any]  # as an answer stores it
+
+
+class Screen:
+    """What one reader gets of the copies of a form. `fill` is called only if the form can tell about single people."""
+
+    def __init__(self, clerk: Clerk, copier: Copier, fill: Callable[[], Filling]) -> None:
+        self._clerk = clerk
+        self._copier = copier
+        self._fill = fill
+
+    def apply(self, copy: Copy) -> Copy:
+        """Return a copy without the rows and the values that are out of the reader's reach."""
+        if not self._is_about_people:
+            return copy
+        day = copy.day or self._filling.context.day
+        dropped = set[CopyLine]()
+        withheld = set[Field]()
+        for part in self._filling.parts:
+            lines = [line for line in copy.lines if line.table == part.name and line.path]
+            if part.kind and lines:
+                dropped |= self._reach.find_hidden_rows(part.kind, self._filters[part.name], lines, day)
+                withheld.update(self._list_hidden_fields(part, part.kind, lines, day))
+        if dropped:  # A sentence that sums up the list would name or count them.
+            fields = copy.list_fields(self._copier.questions)
+            withheld.update(field for field in fields if field.question.source.startswith(LISTED))
+        return copy.withhold(dropped, withheld, self._copier.questions) if dropped or withheld else copy
+
+    def select_corrections(self, corrections: Sequence[Correction], copy: Copy) -> list[Correction]:
+        """Keep the changes to what a screened copy shows. They have only labels, so a row that is gone is left out."""
+        if not self._is_about_people or (copy.whole is None and self._reach.is_unlimited(Permission.PEOPLE_VIEW)):
+            return list(corrections)
+        shown = set(copy.list_fields(self._copier.questions)) - copy.withheld
+        hidden = set((copy.whole or copy).list_fields(self._copier.questions)) - shown
+        labels = {field.label for field in shown} - {field.label for field in hidden}
+        selected = (
+            correction | {"changes": [change for change in correction["changes"] if change[0] in labels]}
+            for correction in corrections
+        )
+        return [correction for correction in selected if correction["changes"]]
+
+    @cached_property
+    def _is_about_people(self) -> bool:
+        """Whether the form lists records, describes a secretary, or counts by present details."""
+        questions = self._copier.questions
+        rows = (answer for key, answer in self._copier.blank.setup.items() if name_question(key) == "rows")
+        if any(answer.partition(AND)[0] not in PLACE_KINDS for answer in rows):
+            return True
+        if any(question.source.startswith(SECRETARY) for question in questions):
+            return True
+        indicators = Catalogue(self._clerk.by.on)
+        terms = (indicators.find(question.term) for question in questions if question.term)
+        return any(term and term.by_present_details for term in terms)
+
+    @cached_property
+    def _filling(self) -> Filling:
+        return self._fill()
+
+    @cached_property
+    def _reach(self) -> "RowReach":
+        return RowReach(self._clerk, self._filling)
+
+    @cached_property
+    def _filters(self) -> Mapping[str, list[Source]]:
+        """The tests by which the rows of each part were selected."""
+        return {
+            part.name: [
+                test for code in list_filters(part, self._filling.dialogue) if (test := part.kind.find(IS + AND + code))
+            ]
+            for part in self._filling.parts
+            if part.kind
+        }
+
+    def _list_hidden_fields(self, part: Part, kind: RowKind, lines: Sequence[CopyLine], day: date) -> Iterator[Field]:
+        sources = {column.name: column.source for column in part.columns}
+        find_unreached = cache(lambda permissions: self._reach.find_unreached(kind, lines, permissions, day))
+        for question in self._copier.questions:
+            if source := sources.get(question.key):
+                narrow = self._reach.find_narrow_counts(source.term, lines, day) if source.term else set()
+                yield from (Field(question, line) for line in find_unreached(source.reach) | narrow)
+
+
+class RowReach:
+    """Which stored rows of a form are about people and organisations that a reader does not reach today."""
+
+    def __init__(self, clerk: Clerk, filling: Filling) -> None:
+        self._clerk = clerk
+        self._places = filling.context.places
+        self._counts = filling.catalogue.counts
+        self._access = Access(Viewer(clerk.account, clerk.by.on, clerk.by.on), filling.context.office)
+        self._find_organizations = cache(replace(filling.context, clerk=clerk).find_reached)
+        self.is_unlimited = cache(self._is_unlimited)
+
+    def find_hidden_rows(
+        self, kind: RowKind, filters: Sequence[Source], lines: Sequence[CopyLine], day: date
+    ) -> set[CopyLine]:
+        """Find the rows that moved away with their organisation, or whose being on the list tells a present detail."""
+        if kind.is_place:
+            return set()
+        limited = [permission for permission in kind.permissions if not self.is_unlimited(permission)]
+        moved = {line for line in lines for permission in limited if self._has_moved(kind, line, permission)}
+        needed = [permission for test in filters for permission in test.reach]
+        return moved | self.find_unreached(kind, lines, needed, day)
+
+    def find_unreached(
+        self, kind: RowKind, lines: Sequence[CopyLine], permissions: Sequence[Permission], day: date
+    ) -> set[CopyLine]:
+        """Find the rows whose person is out of reach, or can no longer be told. An applicant has no home to reach."""
+        limited = [self._clerk.find_visibility(needed) for needed in permissions if not self.is_unlimited(needed)]
+        if not limited:
+            return set()
+        people = self._find_secretaries(lines, day) if kind.is_place else _find_people(kind, lines)
+        homes = find_home_paths(filter(None, people.values()), self._clerk.by.on)
+        gone = {person for person, home in homes.items() if not all(reach.reaches(home) for reach in limited)}
+        return {line for line in lines if line not in people or people[line] in gone}
+
+    def find_narrow_counts(self, term: Term, lines: Sequence[CopyLine], day: date) -> set[CopyLine]:
+        """Find the organisations whose count would tell a present detail of a former member who is out of reach."""
+        if not term.by_present_details:
+            return set()
+        days = self._counts.plan(term)[1]
+        mask = self._access.find_mask(term, Extent(trees.ROOT, days, day, self._clerk.by.on))
+        if mask is None:
+            return set()
+        counted = Span(day, day) if term.subject.is_stock else Span(days.first - ONE_DAY, days.last)
+        labels = {trees.label(line.path) for line in lines}
+        above = {place.organization_id: labels & set(place.path.split("/")) for place in self._places.values()}
+        members = Membership.objects.between(counted.first, counted.last)
+        members = members.filter(organization__in=[key for key, listed in above.items() if listed])
+        branches = mask.annotate_reach(members).filter(is_reached=False).values_list("organization", flat=True)
+        narrow = {label for branch in branches for label in above[branch]}
+        return {line for line in lines if trees.label(line.path) in narrow}
+
+    def _is_unlimited(self, permission: Permission) -> bool:
+        scope = self._clerk.find_scope(permission)
+        return scope == WHOLE_TREE or scope.boundless
+
+    def _has_moved(self, kind: RowKind, line: CopyLine, permission: Permission) -> bool:
+        """Check that a row's organisation is out of reach. A former office keeps the gatherings of its own time."""
+        if self._find_organization(line) in self._find_organizations(permission):
+            return False
+        return kind.code != GATHERINGS or not covered(self._clerk.find_scope(permission), line.path)
+
+    def _find_organization(self, line: CopyLine) -> UUID | None:
+        place = self._places.get(trees.label(line.path))
+        return place.organization_id if place else None
+
+    def _find_secretaries(self, lines: Sequence[CopyLine], day: date) -> Mapping[CopyLine, UUID | None]:
+        """Find the secretary whom each row describes: of several, the first."""
+        keys = {line: key for line in lines if (key := self._find_organization(line))}
+        posts = Post.objects.on(day).filter(kind=PostKind.SECRETARY, organization__in=keys.values())
+        holders = dict(posts.order_by("-starts_on", "-pk").values_list("organization", "person"))
+        return {line: holders[key] for line, key in keys.items() if key in holders}
+
+
+def _find_people(kind: RowKind, lines: Sequence[CopyLine]) -> Mapping[CopyLine, UUID | None]:
+    keys = {line: UUID(line.key) for line in lines}
+    people = kind.find_people(keys.values()) if kind.find_people else {}
+    return {line: people[key] for line, key in keys.items() if key in people}
