@@ -1,12 +1,13 @@
 """The copies of a published form show nobody the present details of a person whom they no longer reach."""
 
+import re
 import zipfile
 from datetime import date
 from io import BytesIO
 
 import pytest
 
-from taizhang.domain.burden.models import Answer
+from taizhang.domain.burden.models import Answer, CollectionForm, Sending
 from taizhang.domain.filling.actions import publish_form
 from taizhang.domain.filling.publishing import PublicationEntry
 from taizhang.domain.filling.sources.people import OUT_OF_SCOPE
@@ -16,7 +17,7 @@ from taizhang.domain.orgs.actions.placements import move_organization
 from taizhang.domain.policies.switches import Switch
 from taizhang.kernel.periods import Period
 from tests.domain.filling.clerks import Desk
-from tests.domain.filling.test_publishing import TERMS, download, hand_in, publish
+from tests.domain.filling.test_publishing import BY_UNIT, SUMMARY, TERMS, download, hand_in, publish
 from tests.factories import policies
 from tests.factories.filling import blank_form, read_rows
 from tests.factories.orgs import DAY, SEED
@@ -106,3 +107,15 @@ def test_each_source_declares_whether_it_needs_the_person_in_reach(town):
     hidden = {code for code, source in part.kind.sources.items() if source.read(row) is OUT_OF_SCOPE}
     assert "job" in hidden
     assert hidden == {code for code, source in part.kind.sources.items() if source.reach}
+
+
+def test_a_repeated_publication_leads_to_the_sending(town):
+    address = f"/filling/{Desk(town.district_officer, SUMMARY, BY_UNIT).run.pk}/publication/"
+    office = browser_of(town.district_officer)
+    terms = TERMS | {"period": "2018-M05", "audience": "children", "categories": list("ABCD"), "type-0": "number"}
+    terms["seen"] = re.search('"seen" value="(.+)"', office.get(address).text)[1]
+    first, again = (office.post(address, terms) for _time in range(2))
+    assert first.url == again.url == f"/forms/sendings/{Sending.objects.get().pk}/"
+    assert "未再次下发" in office.get(again.url).text
+    assert CollectionForm.objects.count() == 1
+    assert browser_of(town.street_officer).post(address, terms).status_code == 404

@@ -52,6 +52,7 @@ from taizhang.domain.filling.sources.source import Masked
 from taizhang.domain.filling.uploads import Draft, load_blank, load_draft, save_draft
 from taizhang.domain.orgs.actions.import_runs import BLANK_FORM, store_file
 from taizhang.domain.orgs.actions.people import reveal_values
+from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.imports import storage
 from taizhang.domain.orgs.models import ImportRun
@@ -137,6 +138,9 @@ def write_form(*, run: ImportRun, filling: Filling, because: str | None, by: Act
 @action
 def publish_form(*, run: ImportRun, filling: Filling, entry: PublicationEntry, by: Actor) -> CollectionForm:
     """Register a form that was set up, and send it. If its office has published it before, this is a new version."""
+    wait_for_lock(Lock.FORMS)
+    if published := CollectionForm.objects.filter(pk=entry.id).first():
+        return published  # The same request was sent twice at once.
     require_ready(filling)
     earlier = find_earlier_version(run, filling, by)
     form = _draft_publication(run, filling, entry, earlier, by)

@@ -1,6 +1,7 @@
 """Publish a form that was set up."""
 
-from dataclasses import fields
+from contextlib import suppress
+from dataclasses import fields, replace
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
@@ -40,7 +41,7 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.burden import labels
 from taizhang.web.burden.forms import SendingForm
-from taizhang.web.burden.lookups import ISSUE, find_own_answers, unknown_form
+from taizhang.web.burden.lookups import ISSUE, find_own_answers, may_issue, unknown_form
 from taizhang.web.filling.lookups import get_clerk, get_upload
 from taizhang.web.ui.forms import DayField
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
@@ -131,6 +132,11 @@ def fill_for_publishing(request: PageRequest, run: ImportRun) -> Filling:
 @page(ISSUE, methods=("GET", "POST"))
 def publication(request: PageRequest, key: UUID) -> HttpResponse:
     """Show what a form would cost, and publish it unless the cost differs from the one that was shown."""
+    if published := _find_published(request, key):
+        show_message(
+            request, gettext("This form has already been published, so it was neither sent again nor changed.")
+        )
+        return _open_published(published)
     run = get_upload(request, key)
     filling = fill_for_publishing(request, run)
     earlier = find_earlier_version(run, filling, request.by)
@@ -147,17 +153,32 @@ def publication(request: PageRequest, key: UUID) -> HttpResponse:
             context["seen"] = _mark(cost)
     if context["cost"] and request.POST.get("seen") == context["seen"]:
         with catch_refusal(form):
-            return _finish(request, run, publish_form(run=run, filling=filling, entry=entry, by=request.by))
+            return _publish(request, run, filling, entry)
     return render_form(request, "filling/publication.html", form, context)
 
 
-def _finish(request: PageRequest, run: ImportRun, form: CollectionForm) -> HttpResponse:
-    cancel(run=run, by=request.by)
-    if sending := form.sendings.first():
+def _publish(request: PageRequest, run: ImportRun, filling: Filling, entry: PublicationEntry) -> HttpResponse:
+    """Publish an upload and delete it. The form takes its identifier, by which a repeated request is recognised."""
+    form = publish_form(run=run, filling=filling, entry=replace(entry, id=run.pk), by=request.by)
+    with suppress(Refused):  # A simultaneous repetition has deleted it.
+        cancel(run=run, by=request.by)
+    if sending := form.sendings.last():
         show_message(request, labels.describe_sending(sending))
-        return see_other(reverse("form_answers", args=[sending.pk]))
-    show_message(request, gettext("That period has closed, so the new version holds from the next one."))
-    return see_other(reverse("form", args=[form.pk]))
+    else:
+        show_message(request, gettext("That period has closed, so the new version holds from the next one."))
+    return _open_published(form)
+
+
+def _find_published(request: PageRequest, key: UUID) -> CollectionForm | None:
+    """Find the form that an upload has become, if the user may publish for its office."""
+    form = CollectionForm.objects.filter(pk=key).first()
+    return form if form and may_issue(request, form) else None
+
+
+def _open_published(form: CollectionForm) -> HttpResponse:
+    """Go to the first sending of a form; a version that begins with the next period has none yet."""
+    sending = form.sendings.last()
+    return see_other(reverse("form_answers", args=[sending.pk]) if sending else reverse("form", args=[form.pk]))
 
 
 def _mark(cost: FormCost) -> str:
