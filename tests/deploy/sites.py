@@ -17,7 +17,7 @@ from tests.servers import reserve_port, wait_until
 
 DEPLOY = Path(__file__).resolve().parents[2] / "deploy"
 NGINX = "/usr/sbin/nginx"
-# As a distribution's own file, this logs every request unless a site says otherwise.
+# As a distribution's own file, this logs every request and compresses pages unless a site says otherwise.
 MAIN_FILE = """
 daemon off;
 master_process off;
@@ -26,6 +26,7 @@ error_log error.log info;
 events {}
 http {
     access_log access.log;
+    gzip on;
     underscores_in_headers on;
     client_body_temp_path body;
     proxy_temp_path proxy;

@@ -243,6 +243,13 @@ def test_the_office_posts_forms_of_more_than_nginx_takes_by_default(proxy):
     assert_logs_name_nobody(proxy)
 
 
+def test_only_taizhang_decides_what_is_compressed(proxy):
+    for site in (proxy.office, proxy.phones):
+        session = Visitor(proxy, site).session
+        pages = [session.get(f"{site}/cases/new/", headers={"Sec-Fetch-Site": way}) for way in ("none", "cross-site")]
+        assert [page.headers.get("Content-Encoding") for page in pages] == ["gzip", None]
+
+
 def test_plain_http_redirects_pages_and_refuses_the_api(proxy):
     session = Visitor(proxy, proxy.office).session
     site = f"http://127.0.0.1:{proxy.plain_port}"
