@@ -124,7 +124,7 @@ SCRIPT_MODULES = {
     "[data-theme-choice]": "js/theme.js",
     "[data-letters-choice]": "js/letters.js",
     "[data-chart]": "js/chart.js",
-    "form[data-autosave]": "js/autosave.js",
+    "form[data-draft-key]": "js/autosave.js",
     "[data-pack-draft]": "js/pack-draft.js",
     "[data-baseline]": "js/baseline.js",
     "[data-roll]": "js/attendance.js",

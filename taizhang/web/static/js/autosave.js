@@ -1,4 +1,5 @@
 // A draft is saved as one types: to the server after a pause, and in the browser at once, so that nothing is lost.
+// A form without an address for that has only the draft in the browser.
 const PAUSE = 1200;
 const LONGEST = 60000;
 const CONFLICT = 409;
@@ -16,7 +17,7 @@ export function enhance(form) {
 
   const later = (pause) => {
     clearTimeout(draft.timer);
-    draft.timer = setTimeout(save, pause);
+    if (form.dataset.autosave) draft.timer = setTimeout(save, pause);
   };
 
   async function save() {
@@ -29,6 +30,7 @@ export function enhance(form) {
     say("saving");
     try {
       const answer = await fetch(form.dataset.autosave, { method: "POST", body: content(form), headers: { "X-Autosave": "1" } });
+      document.dispatchEvent(new CustomEvent("fetch:answered", { detail: { response: answer, canLeave: false } }));
       const contradicts = answer.status === CONFLICT;
       if (!contradicts && (!answer.ok || answer.redirected)) throw new Error(String(answer.status));
       draft.wait = PAUSE;
@@ -56,6 +58,7 @@ export function enhance(form) {
   }
   form.addEventListener("input", changed);
   form.addEventListener("change", changed);
+  form.querySelector("[data-discard]")?.addEventListener("click", () => forget(key));
   window.addEventListener("online", () => {
     if (status?.dataset.state === "kept") later(0);
   });

@@ -28,13 +28,14 @@ export function enhance(form) {
     form.elements[area.dataset.input].value = readLines(area.cloneNode(true)).join(area === body ? "\n" : "");
     decorate(body, headings);
     markUnsaved();
+    form.dispatchEvent(new Event("change")); // for the draft in the browser
   };
-  // Going back, a browser puts earlier input into the fields, not into the sheet.
+  // A draft, or a browser that goes back, puts earlier input into the fields, not into the sheet.
   const restore = () => {
     for (const area of areas) {
       const field = form.elements[area.dataset.input];
       if (isUnsaved || field.value === field.defaultValue) continue;
-      const lines = field.value.split("\n").map((line) => buildLine(line, known));
+      const lines = field.value.split("\n").map((line) => buildLine(line, (name) => known(name) ?? buildChip(name)));
       area.replaceChildren(...(area === body ? lines : lines[0].childNodes));
     }
     if (areas.some(({ dataset: { input } }) => form.elements[input].value !== form.elements[input].defaultValue)) changed(body);
@@ -78,6 +79,7 @@ export function enhance(form) {
   document.addEventListener("submit", (event) => isUnsaved && saveAndPass(event, form), { capture: true });
   form.querySelector("[data-discard]").addEventListener("click", leave);
   window.addEventListener("beforeunload", (event) => isUnsaved && askBeforeLeaving(event));
+  form.addEventListener("draft:restored", restore);
   window.addEventListener("pageshow", () => setTimeout(restore));
   forAll("[data-plain]", (part) => (part.hidden = true));
   forAll("[data-report-sheet], [data-inserts], [data-remove]", (part) => (part.hidden = false));
@@ -212,6 +214,15 @@ function buildLine(text, known) {
   const figure = known(text);
   if (figure?.dataset.figure) return figure;
   return lineOf(...text.split(NAME).map((piece) => known(piece) ?? piece));
+}
+
+// Stands for an indicator that was inserted on an earlier page. As plain text, its name would no longer be a number.
+function buildChip(name) {
+  if (name.match(NAME)?.[0] !== name) return null;
+  const chip = Object.assign(document.createElement("span"), { className: "tz-number tz-number-new", contentEditable: "false" });
+  chip.textContent = name.slice(1, -1);
+  chip.dataset.field = name;
+  return chip;
 }
 
 function lineOf(...pieces) {
