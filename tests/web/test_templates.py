@@ -16,7 +16,7 @@ from taizhang.web.ui.subjects import BRANCH_MENU, LEADER_MENU, MEMBER_MENU, OFFI
 pytestmark = pytest.mark.slow
 WEB = Path(__file__).parents[2] / "taizhang" / "web"
 TEMPLATES = sorted(Path(WEB.parent).glob("**/templates/**/*.html"))
-EARLY = {"js/start.js", "js/theme-first.js"}
+EARLY = {"js/failures.js", "js/start.js", "js/theme-first.js"}
 
 
 def test_every_style_sheet_is_linked_once() -> None:

@@ -51,6 +51,8 @@ export function enhance(dialog) {
       const answer = await fetch(dialog.dataset.palette, {
         method: "POST", body: new FormData(form), headers: { "HX-Request": "true" }, signal: mine.signal,
       });
+      document.dispatchEvent(new CustomEvent("fetch:answered", { detail: { response: answer, canLeave: true } }));
+      if (answer.headers.has("HX-Redirect")) return dialog.close();
       if (!answer.ok || answer.redirected) throw new Error(String(answer.status));
       list.innerHTML = await answer.text();
       said.textContent = list.querySelector("[data-said]")?.dataset.said ?? "";

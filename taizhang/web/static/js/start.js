@@ -31,11 +31,11 @@ const once = (module, element, selector) => {
 };
 
 // A draft that was sent is forgotten when an answer has come, not before: the connection may drop in between.
+// A page that is reached by Back, by a typed address or by a link of failure.html is no answer.
 const sent = sessionStorage.getItem("draft-sent");
-if (sent && performance.getEntriesByType("navigation")[0]?.type === "navigate") {
-  localStorage.removeItem(sent);
-  sessionStorage.removeItem("draft-sent");
-}
+const arrival = performance.getEntriesByType("navigation")[0]?.type;
+if (sent && arrival === "navigate" && document.referrer) localStorage.removeItem(sent);
+if (arrival !== "reload") sessionStorage.removeItem("draft-sent");
 
 // Offices share computers: a draft goes on signing out, when someone else signs in, and after three days.
 const DRAFT_LIFE = 3 * 24 * 3600 * 1000;
@@ -53,24 +53,6 @@ document.addEventListener("submit", (event) => {
 // The second click of a double click would send the form again, and the answer to the first would never be seen.
 document.addEventListener("click", (event) => {
   if (event.detail > 1 && event.target.closest("form[method=post] button")) event.preventDefault();
-});
-
-// A busy server says so among the messages until it answers again. The page and what was typed stay as they are.
-const busyNotice = document.createElement("div");
-document.addEventListener("htmx:afterRequest", ({ detail: { xhr, successful } }) => {
-  const target = xhr.status === 503 && xhr.getResponseHeader("HX-Retarget");
-  if (successful) busyNotice.remove();
-  if (!target) return;
-  busyNotice.innerHTML = xhr.responseText;
-  document.querySelector(target)?.append(busyNotice);
-});
-
-// A part that could not be fetched says so, beside its link (kit/fetched.html).
-document.addEventListener("htmx:afterRequest", ({ detail: { elt, successful } }) => {
-  const status = successful ? null : elt.querySelector(".tz-fetch");
-  if (status?.closest("[hx-trigger]") !== elt) return;
-  status.classList.add("tz-fetch-failed");
-  status.firstElementChild.textContent = status.dataset.failure;
 });
 
 // htmx itself starts only after this file has run.

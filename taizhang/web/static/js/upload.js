@@ -1,7 +1,7 @@
 // Sends a file with a bar and a way to stop; without script the form sends it plainly.
 
-// A window runs a module once for each address, so a page that is written into it needs another address for start.js.
-const startAgain = () => import(`${document.querySelector("script[type=module]").src}#${Date.now()}`);
+// A window runs a module once for each address, so a page that is written into it needs another address for each.
+const startAgain = () => document.querySelectorAll("script[type=module]").forEach(({ src }) => import(`${src}#${Date.now()}`));
 
 export function enhance(form) {
   const state = form.querySelector("[data-upload-state]");
@@ -35,7 +35,8 @@ export function enhance(form) {
     clearInterval(clock);
     const type = request.getResponseHeader("content-type") ?? "";
     if (!type.includes("html")) {
-      location.reload();
+      if (request.status >= 500) rest(form.dataset.lost); // A proxy has answered, and reloading would empty the form.
+      else location.reload();
       return;
     }
     history.pushState({}, "", request.responseURL);
