@@ -14,8 +14,9 @@ from django.utils.log import log_response
 
 from taizhang.config.turns import Turns
 from taizhang.config.waiting import seconds_waited
-from taizhang.web.busy import busy_response, restore_referrer
+from taizhang.web.busy import busy_response
 from taizhang.web.ui.http import SAFE
+from taizhang.web.ui.kept_forms import restore_referrer
 
 # The seconds that a request may wait for a thread.
 WRITE_WAIT = 15
@@ -54,6 +55,6 @@ class OverloadMiddleware:
         return response
 
     def process_view(self, request: HttpRequest, view: Callable[..., HttpResponse], *_arguments: object) -> None:
-        """Prepare a form that is submitted again after a refusal, once it has passed the CSRF check."""
+        """Prepare a form that is submitted again after a failure, once it has passed the CSRF check."""
         if request.method == "POST" and not getattr(view, "csrf_exempt", False):
             restore_referrer(request)

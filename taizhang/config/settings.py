@@ -193,6 +193,7 @@ SESSION_COOKIE_AGE = 12 * 3600  # seconds: one working day from signing in, howe
 COOKIE_PREFIX = "__Host-" if HTTPS else ""  # browsers then let no other host of the domain set the cookie
 SESSION_COOKIE_NAME = f"{COOKIE_PREFIX}sessionid"
 CSRF_COOKIE_NAME = f"{COOKIE_PREFIX}csrftoken"
+CSRF_FAILURE_VIEW = "taizhang.web.ui.errors.expired_form"
 BROWSER_COOKIE_NAME = f"{COOKIE_PREFIX}browser"  # taizhang/web/access/lockout.py
 SESSION_COOKIE_SECURE = CSRF_COOKIE_SECURE = SECURE_SSL_REDIRECT = HTTPS
 # A monitor on the machine itself speaks plain HTTP, and so may WeCom when it verifies the domain.

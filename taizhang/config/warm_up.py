@@ -19,7 +19,7 @@ DAILY = (
     *("orgs/people/branch.html", "orgs/people/calls.html", "indicators/*.html", "orgs/list.html"),
     *("duties/lamp.html", "duties/unissued.html", "help/parts.html", "orgs/as_of.html", "notices/inbox_head.html"),
     *("inspections/findings/beside.html", "access/staffing/parts.html", "programme/parts.html", "wall/*.html"),
-    *("account/login.html", "me/me.html", "me/parts.html", "busy.html", "errors/fragment.html"),
+    *("account/login.html", "me/me.html", "me/parts.html", "failure.html", "errors/fragment.html"),
 )
 
 

@@ -4,7 +4,7 @@ from collections.abc import Callable
 
 from django.contrib import messages
 from django.contrib.auth import logout
-from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
+from django.http import HttpRequest, HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
@@ -17,9 +17,10 @@ from taizhang.web.access.receivers import BY_PASSWORD, METHOD
 from taizhang.web.api.problems import FORBIDDEN, problem_response
 from taizhang.web.ui import clock
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.http import is_htmx, redirect_to_sign_in, refusal_sentence
+from taizhang.web.ui.http import refusal_sentence
 from taizhang.web.ui.middleware import MACHINES
 from taizhang.web.ui.pages import signed_in_account
+from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in, redirect_to_sign_in_step
 
 OPEN_PATHS = ("/accounts/logout/", "/accounts/first-password/", "/language/", "/static/", "/help/")
 OWN_ACCOUNT = "/accounts/"  # where the second factor is set up, after entering the password again
@@ -54,7 +55,7 @@ def require_secure_account(
         url = _find_missing_step(request)
         if not url:
             return get_response(request)
-        return HttpResponse(headers={"HX-Redirect": url}) if is_htmx(request) else HttpResponseRedirect(url)
+        return redirect_to_sign_in_step(request, url)
 
     return answer
 

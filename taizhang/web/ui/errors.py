@@ -4,13 +4,11 @@ import errno
 import logging
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
 
 from django.conf import settings
 from django.core.exceptions import DisallowedHost, RequestDataTooBig, TooManyFieldsSent, TooManyFilesSent
 from django.http import HttpRequest, HttpResponse
-from django.template.loader import get_template, render_to_string
-from django.utils import translation
+from django.template.loader import render_to_string
 from django.utils.translation import gettext
 from django.views.defaults import bad_request
 from psycopg import InterfaceError, OperationalError
@@ -19,8 +17,9 @@ from psycopg.errors import DiskFull, QueryCanceled
 from taizhang.core.time_limits import TimeLimitExceeded
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui.browsers import identify_browser
+from taizhang.web.ui.failure_page import Failure, failure_response
 from taizhang.web.ui.http import immediate_refusal
-from taizhang.web.ui.templating import language_tag
+from taizhang.web.ui.kept_forms import keep_form
 
 FULL = (errno.ENOSPC, errno.EDQUOT, errno.EFBIG)  # no space, no quota, no larger files
 STORAGE = 507
@@ -45,9 +44,8 @@ FAILURE_SENTENCES = {
     FAILURE: (
         N_("Something went wrong, and this step was not saved."),
         N_(
-            "What was already saved is safe, and what you were typing is kept as a draft on this device. "
-            "Please wait a moment and try again. If it still fails, tell the system administrator when the "
-            "error happened."
+            "What was already saved is safe. Please wait a moment and try again. If it still fails, tell the system "
+            "administrator when the error happened."
         ),
     ),
     TIMEOUT: (
@@ -65,39 +63,30 @@ FAILURE_SENTENCES = {
         ),
     ),
 }
+EXPIRED = Failure(
+    403,
+    N_("This form has expired."),
+    N_("Nothing was changed. This happens after signing in again, or if the browser refuses this site's cookies."),
+)
 log = logging.getLogger(__name__)
 TOO_LARGE = 413
 REMEDY = N_("Go back: what you typed is still there. Shorten it, or attach a long text as a file; nothing was changed.")
 
 
-@dataclass(frozen=True, slots=True)
-class FailureMessage:
-    """What happened and what to do, in one language."""
-
-    tag: str
-    said: str
-    remedy: str
-
-
 def server_error(request: HttpRequest) -> HttpResponse:
     """Show the page of a failure; for a full disk, before a page could mistake it for a refusal, with what to do."""
-    failure = sys.exc_info()[1]
-    status = STORAGE if is_disk_full(failure) else TIMEOUT if is_timeout(failure) else FAILURE
-    if status == FAILURE and is_outage(failure):
-        response = _failure_page(request, UNAVAILABLE, OUTAGE_SENTENCES)
+    error = sys.exc_info()[1]
+    status = STORAGE if is_disk_full(error) else TIMEOUT if is_timeout(error) else FAILURE
+    if status == FAILURE and is_outage(error):
+        response = failure_response(request, Failure(UNAVAILABLE, *OUTAGE_SENTENCES), keep_form(request))
         response.headers["Retry-After"] = RETRY_AFTER
         return response
-    return _failure_page(request, status, FAILURE_SENTENCES[status])
+    return failure_response(request, Failure(status, *FAILURE_SENTENCES[status]), keep_form(request))
 
 
-def _failure_page(request: HttpRequest, status: int, sentences: tuple[str, str]) -> HttpResponse:
-    reader = translation.get_language_from_request(request)
-    other = "zh-hans" if reader == "en" else "en"
-    failure_messages = [_spoken(sentences, each) for each in (reader, other)]
-    with translation.override(reader):
-        context = {"spoken": failure_messages, "title": gettext("Taizhang"), "home": gettext("Return to the home page")}
-        page = get_template("failure.html").render({**context, "browser": identify_browser(request)})
-    return HttpResponse(page, status=status)
+def expired_form(request: HttpRequest, reason: str = "") -> HttpResponse:
+    """Answer a form that has failed the CSRF check; Django logs the reason."""
+    return failure_response(request, EXPIRED, keep_form(request, renews_token=True))
 
 
 def is_disk_full(failure: BaseException | None) -> bool:
@@ -114,12 +103,6 @@ def is_outage(failure: BaseException | None) -> bool:
     """Check whether the database is away; errors of the driver and of its pool have no SQLSTATE."""
     errors = (one for one in _causes(failure) if isinstance(one, OperationalError | InterfaceError))
     return any(error.sqlstate is None or error.sqlstate.startswith(OUTAGES) for error in errors)
-
-
-def _spoken(sentences: tuple[str, str], language: str) -> FailureMessage:
-    message, remedy = sentences
-    with translation.override(language):
-        return FailureMessage(language_tag(language), gettext(message), gettext(remedy))
 
 
 def _full(failure: BaseException) -> bool:

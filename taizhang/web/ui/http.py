@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from django.contrib import messages
-from django.contrib.auth.views import redirect_to_login
 from django.core.cache import cache
 from django.http import FileResponse, HttpRequest, HttpResponse, HttpResponseRedirect, JsonResponse, QueryDict
 from django.shortcuts import render
@@ -27,7 +26,7 @@ from taizhang.web.ui import clock
 TYPED = "typed:"  # before what comes back with a refusal
 CAME_FROM = "came_from"  # the input that names the page of a form, after a question has come between
 WORTH = 20  # characters: less is typed again sooner than copied
-SECRET = ("password", "csrf", "secret", "token", "income")
+SECRET = re.compile(r"password|secret(?!ar)|\bincome$")  # names of inputs whose values are never sent back
 UNREADABLE_FORM = "web.unseen"  # of a form that was refused before its page read it
 NUMBER = re.compile(r"[\dXx\s()+./-]*")  # identity, telephone, day: hidden characters around digits mean nothing
 UNPROCESSABLE = 422
@@ -65,14 +64,19 @@ def show_message(request: HttpRequest, sentence: str, *, undo: str = "") -> None
 
 def return_refusal(request: HttpRequest, sentence: str) -> None:
     """Show a refusal on the page the form was on, with the longer texts that were typed: nothing of them is lost."""
-    texts = [
+    texts = list_typed_texts(request.POST)
+    messages.error(request, sentence, extra_tags=TYPED + "\n\n".join(texts) if texts else "")
+
+
+def list_typed_texts(data: QueryDict) -> list[str]:
+    """List the texts of a form that are worth copying."""
+    return [
         value.strip()
-        for name, values in request.POST.lists()
-        if not any(word in name for word in SECRET)
+        for name, values in data.lists()
+        if not SECRET.search(name)
         for value in values
         if len(value.strip()) >= WORTH and any(sign.isspace() or not sign.isascii() for sign in value.strip())
     ]
-    messages.error(request, sentence, extra_tags=TYPED + "\n\n".join(texts) if texts else "")
 
 
 def clean_input(request: HttpRequest) -> None:
@@ -169,16 +173,6 @@ def forbidden_response(request: HttpRequest, permission: Permission) -> HttpResp
     posts = [form.name for form in ROLES.values() if permission in form.permissions]
     context = {"posts": posts, "askable": _security_administrators()}
     return render(request, "errors/forbidden.html", context, status=403)
-
-
-def redirect_to_sign_in(request: HttpRequest) -> HttpResponse:
-    """Redirect to the sign-in page, and back here afterwards."""
-    if wants_json(request):
-        return JsonResponse({"refused": gettext("Please sign in first."), "code": "access.sign-in"}, status=401)
-    response = redirect_to_login(request.get_full_path() if request.method in SAFE else "/")
-    if is_htmx(request):
-        return HttpResponse(headers={"HX-Redirect": response.url})
-    return response
 
 
 def redirect_back(request: HttpRequest, otherwise: str = "/") -> HttpResponse:

@@ -11,8 +11,9 @@ from django.http import HttpRequest, HttpResponse
 from django.urls import Resolver404, resolve
 from django.utils.translation import gettext, ngettext
 
-from taizhang.web.ui.http import is_htmx, redirect_to_sign_in
+from taizhang.web.ui.http import is_htmx
 from taizhang.web.ui.pages import signed_in_account
+from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
 
 # In the session: the times of the last activity and of signing in.
 SEEN = "seen"
@@ -74,7 +75,7 @@ def _explain_end(session: SessionBase, now: int, *, is_wall: bool) -> str:
     """Return why a session is over; "" if it is not."""
     longest = settings.SESSION_COOKIE_AGE + (WALL_SECONDS if is_wall else 0)
     if now - session.get(STARTED, now) > longest:
-        sentence = gettext("You were signed out %(hours)s hours after signing in. What you typed was kept as a draft.")
+        sentence = gettext("You were signed out %(hours)s hours after signing in.")
         return sentence % {"hours": longest // 3600}
     if not is_wall and now - session.get(SEEN, now) > settings.IDLE_SECONDS:
         return _sentence(settings.IDLE_SECONDS // 60)
@@ -83,7 +84,7 @@ def _explain_end(session: SessionBase, now: int, *, is_wall: bool) -> str:
 
 def _sentence(minutes: int) -> str:
     return ngettext(
-        "You were signed out after %(minutes)s minute without activity. What you typed was kept as a draft.",
-        "You were signed out after %(minutes)s minutes without activity. What you typed was kept as a draft.",
+        "You were signed out after %(minutes)s minute without activity.",
+        "You were signed out after %(minutes)s minutes without activity.",
         minutes,
     ) % {"minutes": minutes}

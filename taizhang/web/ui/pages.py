@@ -35,10 +35,11 @@ from taizhang.domain.orgs.models.placement import PlacementQuerySet
 from taizhang.domain.orgs.past_places import choose_nearest, ended_before
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.ui import clock, navigation
-from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, redirect_to_sign_in, refusal_response
+from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, refusal_response
 from taizhang.web.ui.page_request import PageRequest as PageRequest  # exported to the views
 from taizhang.web.ui.page_views import get_view_query
 from taizhang.web.ui.periods import choose_tree_day, read_period_end
+from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
 from taizhang.web.ui.typed_names import find_meant_organization
 
 EARLIEST = date(1921, 7, 1)

@@ -1,0 +1,78 @@
+"""Copy a form that could not be handled into the answer, so that it can be submitted again. Nothing is stored."""
+
+from dataclasses import dataclass
+
+from django.core.exceptions import BadRequest, SuspiciousOperation
+from django.http import HttpRequest, QueryDict
+from django.http.multipartparser import MultiPartParserError
+from django.middleware.csrf import get_token
+
+from taizhang.web.ui.http import SECRET, list_typed_texts
+
+CSRF_FIELD = "csrfmiddlewaretoken"
+REFERRER_FIELD = "original_referrer"
+CODE_FIELD = "code"
+CREDENTIAL_PATHS = ("/accounts/", "/setup/")  # Their forms take one-time codes, under ordinary names.
+CODE_PATHS = ("/vote/", "/panel/", "/exam/", "/cases/receipt/")  # Here the field `code` takes the place of a sign-in.
+
+
+@dataclass(frozen=True, slots=True)
+class KeptForm:
+    """What a page needs to submit a form again."""
+
+    fields: list[tuple[str, str]]
+    texts: list[str]  # to read and copy, in case the form keeps failing
+    file_names: dict[str, list[str]]  # by field; a page cannot choose files for its user
+    needs_code: bool
+    is_own: bool  # The browser has confirmed that it comes from one of our pages.
+
+    @property
+    def has_input(self) -> bool:
+        """Whether a page sent more than the press of a button."""
+        names = {name for name, _value in self.fields}
+        return CSRF_FIELD in names and bool(self.file_names or names - {CSRF_FIELD, REFERRER_FIELD})
+
+
+def keep_form(request: HttpRequest, *, renews_token: bool = False) -> KeptForm | None:
+    """Return the submitted form, unless it cannot be read, holds a secret, or comes from another site.
+
+    Only a form that is known to be ours gets a new CSRF token, so a forged one fails however often it is submitted.
+    """
+    try:
+        own_origin = f"{request.scheme}://{request.get_host()}"
+        origin = request.headers.get("Origin")
+        is_own = origin == own_origin
+        if request.path_info.startswith(CREDENTIAL_PATHS) or (not is_own and (origin or renews_token)):
+            return None
+        data = request.POST.copy()
+    except (BadRequest, MultiPartParserError, OSError, SuspiciousOperation):
+        return None
+    if not data or _has_secret(data):
+        return None
+    needs_code = request.path_info.startswith(CODE_PATHS) and CODE_FIELD in data
+    if needs_code:
+        del data[CODE_FIELD]
+    if renews_token:
+        data[CSRF_FIELD] = get_token(request)
+    data.setdefault(REFERRER_FIELD, request.headers.get("Referer", ""))
+    return KeptForm(
+        fields=[(name, value) for name, values in data.lists() for value in values],
+        texts=list_typed_texts(data),
+        file_names={name: [str(upload) for upload in uploads] for name, uploads in request.FILES.lists()},
+        needs_code=needs_code,
+        is_own=is_own,
+    )
+
+
+def restore_referrer(request: HttpRequest) -> None:
+    """Let a form that is submitted again lead back to the page on which it was filled in.
+
+    Like the header that it replaces, the value is checked by the views that redirect to it.
+    """
+    if "HTTP_REFERER" in request.META and REFERRER_FIELD in request.POST:
+        request.META["HTTP_REFERER"] = request.POST[REFERRER_FIELD]
+        vars(request).pop("headers", None)  # It is a cached copy of META.
+
+
+def _has_secret(data: QueryDict) -> bool:
+    return any(SECRET.search(name) and any(values) for name, values in data.lists())
