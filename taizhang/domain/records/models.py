@@ -18,6 +18,7 @@ from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.reviews.models import Submission, has_state, select_state
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.item_numbers import number_items
 from taizhang.kernel.periods import Period, Span
 from taizhang.kernel.workflow import State
 
@@ -149,6 +150,11 @@ class Activity(BaseModel):
     def turnout(self) -> str:
         """The numbers present and expected; empty if there was no roll and no one was named."""
         return f"{self.present} / {self.expected}" if self.expected else ""
+
+    @property
+    def numbered_topics(self) -> list[str]:
+        """The topics, each with one number."""
+        return number_items(self.topics)
 
 
 class Claim(BaseModel):

@@ -14,7 +14,7 @@ from taizhang.domain.reports.typesetting.document import (
     plain_text,
 )
 from taizhang.domain.reports.word_file import read_wording_file
-from taizhang.domain.reports.wording import Wording, parse_paragraph
+from taizhang.domain.reports.wording import Wording, parse_paragraphs
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.word import document as word_document
 from taizhang.kernel.word.runs import PICTURE
@@ -110,24 +110,26 @@ def read_template_file(file: bytes) -> Wording:
 
 
 def _lines_and_tables(file: bytes) -> Iterator[Paragraph | word_document.Table]:
-    """Yield the non-empty lines and the tables, in their order."""
-    for part in read_wording_file(file).blocks:
-        if isinstance(part, word_document.Table):
-            yield part
-        elif text := _clean(part.text):
-            yield _line(part.number + text, part.style.capitalize())
+    """Yield the non-empty lines and the tables, in their order; a heading is known by its number or its style."""
+    blocks = read_wording_file(file).blocks
+    parts = [part for part in blocks if isinstance(part, word_document.Table) or _clean(part.text)]
+    lines = [part for part in parts if not isinstance(part, word_document.Table)]
+    levels = [_read_style_level(line.style.capitalize()) for line in lines]
+    headings = {position for position, line in enumerate(lines) if levels[position] or line.number}
+    parsed = parse_paragraphs([line.number + _clean(line.text) for line in lines], headings)
+    paragraphs = (Paragraph(line.runs, line.level or level) for line, level in zip(parsed, levels, strict=True))
+    for part in parts:
+        yield part if isinstance(part, word_document.Table) else next(paragraphs)
 
 
 def _clean(text: str) -> str:
     return text.replace(PICTURE, "").strip()
 
 
-def _line(text: str, style: str) -> Paragraph:
-    """Read a line; detect a heading by its number, or by its style where Word itself numbers it."""
-    paragraph = parse_paragraph(text)
+def _read_style_level(style: str) -> int:
+    """Return the level of a style of headings, and 0 for any other."""
     level = style.removeprefix(HEADING_STYLE)
-    styled = style.startswith(HEADING_STYLE) and level.isdecimal() and int(level) <= DEEPEST_LEVEL
-    return Paragraph(paragraph.runs, int(level)) if styled and not paragraph.level else paragraph
+    return int(level) if style.startswith(HEADING_STYLE) and level.isdecimal() and int(level) <= DEEPEST_LEVEL else 0
 
 
 def _table(grid: word_document.Table, name: str) -> Table:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from hashlib import sha256
 from itertools import pairwise, takewhile
@@ -43,12 +43,9 @@ from taizhang.domain.reports.typesetting.document import (
     unpack_document,
 )
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.item_numbers import join_headings, read_headings, remove_number
 
 FIELD = re.compile(r"\{\{\s*+([^{}]*[^{}\s]|)\s*\}\}")  # blanks can be matched in one way only, so it is fast
-CHINESE_DIGITS = "一二三四五六七八九十"
-HEADING_PATTERNS = tuple(
-    map(re.compile, (rf"[{CHINESE_DIGITS}]+、", rf"（[{CHINESE_DIGITS}]+）", r"\d+[.．](?!\d)", r"（\d+）"))
-)
 OPTIONAL_HINT = re.compile(r"（选填[：:][^{}]*）")  # stands for a paragraph that may stay empty, and is never printed
 IF_ANY = "（如有）"  # begins a paragraph that is printed only if one of its numbers counts something
 SILENT_AT_ZERO = re.compile(  # of these, “，免办0项” tells nothing
@@ -301,9 +298,10 @@ class _Writer:
 
     def _points(self, section: Section) -> Iterator[Block]:
         points = [point for point in self.points if point.section is section]
+        level = find_point_level(section, len(points))
         paragraphs = []
         for point in points:
-            written = Paragraph((point.text,), find_point_level(section, len(points)))
+            written = Paragraph((remove_number(point.text) if level else point.text,), level)
             filled = [block for block in self._paragraphs(written) if isinstance(block, Paragraph)]
             self.point_texts[point.id] = "".join(block.text for block in filled)
             paragraphs += filled
@@ -452,26 +450,21 @@ def _list_lines(wording: Wording) -> Iterator[str]:
             yield from ("".join(map(plain_text, row)) for row in block.rows)
 
 
-def parse_paragraph(text: str) -> Paragraph:
-    """Parse a typed line: one like 一、 is a heading, and is numbered again."""
-    for level, number in enumerate(HEADING_PATTERNS, 1):
-        match = number.match(text)
-        if match:
-            return Paragraph((text[match.end() :].strip(),), level)
-    return Paragraph((text,))
+def parse_paragraphs(lines: Sequence[str], known_headings: Collection[int] = ()) -> list[Paragraph]:
+    """Parse typed lines: one with a number like 一、 is a heading, and is numbered again."""
+    return [Paragraph((item.text,), item.level) for item in read_headings(lines, known_headings)]
 
 
 def parse_wording(title: str, text: str, tables: Iterable[Table]) -> Wording:
     """Parse a typed wording; 【表：…】 is the table of that name."""
     tables_by_name = {table.caption: table for table in tables}
-    return Wording(
-        title.strip(), tuple(_block(line.strip(), tables_by_name) for line in text.splitlines() if line.strip())
-    )
+    paragraphs = parse_paragraphs([line.strip() for line in text.splitlines() if line.strip()])
+    return Wording(title.strip(), tuple(_block(paragraph, tables_by_name) for paragraph in paragraphs))
 
 
 def wording_as_text(wording: Wording) -> str:
     """Return it as editable text."""
-    return "\n".join(_line_text(block, label) for block, label in number_headings(wording.blocks))
+    return "\n".join(join_headings([(label, _line_text(block)) for block, label in number_headings(wording.blocks)]))
 
 
 def table_marker(name: str) -> str:
@@ -479,10 +472,10 @@ def table_marker(name: str) -> str:
     return f"【表：{name}】"
 
 
-def _block(line: str, tables: Mapping[str, Table]) -> Block:
-    table = TABLE_MARKER.fullmatch(line)
-    if table is None:
-        return parse_paragraph(line)
+def _block(paragraph: Paragraph, tables: Mapping[str, Table]) -> Block:
+    table = TABLE_MARKER.fullmatch(paragraph.text)
+    if table is None or paragraph.level:
+        return paragraph
     if table[1] not in tables:
         raise Refused(
             N_("There is no table “{name}” in this document."),
@@ -494,5 +487,5 @@ def _block(line: str, tables: Mapping[str, Table]) -> Block:
     return tables[table[1]]
 
 
-def _line_text(block: Block, label: str) -> str:
-    return label + block.text if isinstance(block, Paragraph) else table_marker(block.caption)
+def _line_text(block: Block) -> str:
+    return block.text if isinstance(block, Paragraph) else table_marker(block.caption)

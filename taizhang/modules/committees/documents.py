@@ -56,8 +56,7 @@ def _list_facts(facts: dict[str, str]) -> Iterator[Block]:
 
 
 def _list_agenda(detail: MeetingDetail) -> Iterator[Block]:
-    items = enumerate(detail.sheet.agenda or [detail.meeting.name], start=1)
-    yield from _build_section(gettext("Agenda"), [Paragraph((f"{number}. {item}",)) for number, item in items])
+    yield from _build_section(gettext("Agenda"), [Paragraph((item,)) for item in detail.agenda])
     yield from _build_section(gettext("Still open from earlier meetings"), _tabulate(detail.carried))
 
 

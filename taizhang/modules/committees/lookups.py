@@ -13,6 +13,7 @@ from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import BY_NAME
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.item_numbers import number_items
 from taizhang.modules.committees.entries import SheetEntry
 from taizhang.modules.committees.labels import describe_meeting
 from taizhang.modules.committees.models import MeetingSheet, Resolution
@@ -109,6 +110,11 @@ class MeetingDetail:
     def sheet(self) -> SheetEntry:
         """Its agenda and minutes."""
         return read_sheet(self.meeting)
+
+    @property
+    def agenda(self) -> list[str]:
+        """The items of its agenda with their numbers; without any, its subject."""
+        return number_items(self.sheet.agenda or [self.meeting.name])
 
     @property
     def noted(self) -> str:

@@ -34,17 +34,16 @@ from taizhang.domain.reports.typesetting.document import (
     heading_label,
 )
 from taizhang.domain.reports.wording import (
-    HEADING_PATTERNS,
     TABLE_MARKER,
     Wording,
     build_key,
     is_optional,
     list_fields,
-    parse_paragraph,
     strip_line,
     table_marker,
     wording_as_text,
 )
+from taizhang.kernel.item_numbers import HEADING_PATTERNS, Item, read_headings
 from taizhang.kernel.periods import Period
 from taizhang.web.reports.field_names import NAMED_TERM, list_field_names, name_fields
 
@@ -115,7 +114,7 @@ class Editor:
     figures: Sequence[Figure]
     slots: Sequence[Slot]
     coverage: str  # the note that is printed after the text
-    heading_patterns: Sequence[str] = tuple(pattern.pattern for pattern in HEADING_PATTERNS)
+    heading_patterns: Sequence[str] = HEADING_PATTERNS
     table_pattern: str = TABLE_MARKER.pattern
 
 
@@ -156,8 +155,8 @@ class EditorBuilder:
         title = texts["title"]
         text = texts["text"]
         slots = {slot.name: slot for slot in (self._build_slot(section, texts) for section in Section)}
-        typed = filter(None, map(str.strip, name_fields(text, self.catalogue).splitlines()))
-        lines = [slots.get(line) or self._build_line(line) for line in typed]
+        typed = list(filter(None, map(str.strip, name_fields(text, self.catalogue).splitlines())))
+        lines = [slots.get(item.label + item.text) or self._build_line(item) for item in read_headings(typed)]
         groups: dict[str, list[Chip]] = {}
         for chip in self.chips.values():
             groups.setdefault(chip.group, []).append(chip)
@@ -191,20 +190,19 @@ class EditorBuilder:
                 chips[name] = self._fill(Chip(name, field, group), values.get(field, ""))
         return chips
 
-    def _build_line(self, line: str) -> Line | Figure:
+    def _build_line(self, item: Item) -> Line | Figure:
+        line = item.label + item.text
         table = TABLE_MARKER.fullmatch(line)
         if figure := self.figures.get(table_marker(table[1]) if table else line):
             return figure
         if line in self.hints or is_optional(line):
             return Line(hint=line)
-        paragraph = parse_paragraph(line)
-        number = line.removesuffix(paragraph.text)
-        parts = self._split(paragraph.text)
-        printed = [block for block in self.paragraphs if block.level == paragraph.level and _fits(parts, block.runs)]
+        parts = self._split(item.text)
+        printed = [block for block in self.paragraphs if block.level == item.level and _fits(parts, block.runs)]
         if printed:
             parts = tuple(self._fill_part(part, run) for part, run in zip(parts, printed[0].runs, strict=True))
         repeats = any(isinstance(part, Chip) and part.group and FIELD_GROUPS[part.group].many for part in parts)
-        return Line((number, *parts), paragraph.level, repeats=tuple(printed[1:]) if repeats else ())
+        return Line((item.label, *parts), item.level, repeats=tuple(printed[1:]) if repeats else ())
 
     def _split(self, text: str) -> tuple[str | Chip, ...]:
         return tuple(self.chips.get(piece) or self._read_term(piece) for piece in NAME.split(text) if piece)

@@ -12,7 +12,7 @@ from taizhang.domain.reports.actions.reports import change_wording
 from taizhang.domain.reports.documents import find_kind, report_wording
 from taizhang.domain.reports.points.edits import PointEdits, PointMove
 from taizhang.domain.reports.schedule import list_periods
-from taizhang.domain.reports.wording import parse_paragraph
+from taizhang.domain.reports.wording import parse_paragraphs
 from taizhang.kernel.errors import Refused
 from tests.domain.assessments import quarter
 from tests.domain.reports.test_yearly import read, write
@@ -75,7 +75,7 @@ def test_one_click_takes_a_township_with_the_lowest_grade_out_and_an_annex_can_l
     [point] = [point for point in wording.points if point.names == "石门乡"]
     edits = PointEdits(moves={point.id: PointMove.HIDE_NAMES})
     assert "石门乡" not in read(change_wording(report=report, wording=wording, edits=edits, by=hand(at=AUGUST)))
-    listed = replace(wording, blocks=(*wording.blocks, parse_paragraph("{{graded.grade}}：{{graded.names}}。")))
+    listed = replace(wording, blocks=(*wording.blocks, *parse_paragraphs(["{{graded.grade}}：{{graded.names}}。"])))
     assert "好：柏香镇、紫陵镇。一般：石门乡。" in read(
         change_wording(report=report, wording=listed, by=hand(at=AUGUST))
     )

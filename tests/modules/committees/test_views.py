@@ -28,7 +28,7 @@ def read_word(client, address: str) -> str:
 
 def plan(client, subject: str, day: str) -> str:
     sent = {"id": uuid7(), "organization": "410103", "series": "standing", "subject": subject, "planned_on": day}
-    return client.post("/committees/new/", sent | {"agenda": "听取汇报\n研究奖补"}).url
+    return client.post("/committees/new/", sent | {"agenda": "1. 听取汇报\n研究奖补"}).url
 
 
 def test_from_the_agenda_to_the_closed_decision(signed_in, cast, django_assert_max_num_queries):
@@ -80,3 +80,11 @@ def test_after_an_extension_the_minutes_keep_the_day_that_was_decided(signed_in,
     office.post(f"/assignments/{resolution.pk}/extension/", {"due_on": "2018-06-20"})
     assert "6月20日" in read_word(office, f"/committees/{later.pk}/agenda.docx")
     assert "5月30日" in read_word(office, f"/committees/{resolution.entry_id}/minutes.docx")
+
+
+def test_an_item_of_the_agenda_has_one_number(signed_in, cast):
+    office = signed_in("district_officer")
+    registers.register("committee-meetings")
+    meeting = plan(office, "研究阵地建设", "2018-05-16")
+    assert "<li>1. 听取汇报</li><li>2. 研究奖补</li>" in read(office, meeting)
+    assert ">1. 听取汇报<" in read_word(office, meeting + "agenda.docx")
