@@ -105,9 +105,13 @@ def enter_on_page(town, details: dict) -> str:
     return answer.text
 
 
-def enter_by_api(town, details: dict) -> str:
+def post_body(town, details: dict) -> dict:
     body = {**details, "id": uuid7(), "organization": "HJ1", "starts_on": RETURNED_ON}
-    answer = browser_of(town.secretary).post("/api/v1/people", body, content_type="application/json").json()
+    return browser_of(town.secretary).post("/api/v1/people", body, content_type="application/json").json()
+
+
+def enter_by_api(town, details: dict) -> str:
+    answer = post_body(town, {"replace_known": True} | details)
     return " ".join(answer["warnings"]) if "people.known" in answer.get("warning_codes", ()) else ""
 
 
@@ -159,9 +163,20 @@ def test_items_that_are_left_empty_stay_and_the_history_names_the_others(town):
     assert AuditEntry.objects.get(verb="people.amend", subject_id=person.pk).details["changed"] == ["job"]
 
 
+def test_the_api_replaces_nothing_unless_it_is_asked_to(town):
+    stored = build_details(0) | {"job": ""}
+    person = leave(town.second, Ending.MOVED_OUT, **stored)
+    assert post_body(town, build_details(1))["code"] == "orgs.id-other-name"
+    assert read_details(person) == stored
+    assert not Membership.objects.on(RETURNED_ON).filter(person=person).exists()
+    answer = post_body(town, build_details(1) | {"name": person.name, "joined_month_only": True})
+    assert answer["warning_codes"] == ["people.known"]
+    assert read_details(person) == stored | {"job": "退休"}
+
+
 def test_a_new_admission_after_leaving_the_party_drops_the_earlier_confirmation(town):
     person = leave(town.first, Ending.LEFT_PARTY, **build_details(0))
-    assert enter_by_api(town, {"name": person.name, "id_number": NUMBER, "joined_on": RETURNED_ON})
+    assert post_body(town, {"name": person.name, "id_number": NUMBER, "joined_on": RETURNED_ON})["id"] == str(person.pk)
     assert read_details(person) == build_details(0) | {"joined_on": RETURNED_ON, "confirmed_on": None}
 
 

@@ -9,7 +9,7 @@ from taizhang.core.doubts import Doubt
 from taizhang.core.inputs import list_inputs
 from taizhang.core.repetition import build_saved_refusal
 from taizhang.domain.orgs.details import MONTH_FLAGS
-from taizhang.domain.orgs.fields import label_detail
+from taizhang.domain.orgs.fields import ONE_DAY, label_detail
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.models.person import Ending
@@ -18,6 +18,7 @@ from taizhang.domain.orgs.secrets import reveal
 from taizhang.kernel.errors import N_, Refused
 
 SEALED_ITEMS = ("id_number", "phone", "address")
+ADMISSION_ITEMS = ("joined_on", "confirmed_on")
 
 
 def read_entered_items(entered: Person, chosen: Collection[str] = ()) -> dict[str, Any]:
@@ -42,17 +43,30 @@ def find_changes(person: Person, entered: Person, chosen: Collection[str] = ()) 
     return changes
 
 
-def find_known_doubts(person: Person, entry: PersonEntry, entered: Person) -> Iterator[Doubt]:
-    """Say what an entry does to the record that its user has chosen, or that its identity number has found."""
-    if entry.same_as is not None:
-        return _find_doubts_of_record(person, find_changes(person, entered, entry.chosen))
-    if entry.organization is None and person.name != entered.name:  # Only a new member's record may be renamed.
+def plan_changes(person: Person, entry: PersonEntry, entered: Person) -> dict[str, Any]:
+    """Return what an entry stores in a known record. Unless it asks to replace items, it only fills empty ones."""
+    changes = find_changes(person, entered, entry.chosen)
+    is_new_admission = _is_admitted_again(person, entered)
+    if is_new_admission:
+        changes.setdefault("confirmed_on", entered.confirmed_on)
+    if entry.same_as is not None or (entry.replace_known and entry.organization):
+        return changes
+    if person.name != entered.name:
         raise Refused(
             N_("The register has this identity number under another name."),
             N_("Check the name and the number."),
             code="orgs.id-other-name",
         )
-    return _find_doubts_of_number(person, entered, entry.chosen)
+    kept = read_entered_items(person).keys() - (ADMISSION_ITEMS if is_new_admission else ())
+    kept |= {flag for name, flag in MONTH_FLAGS.items() if name in kept}
+    return {name: value for name, value in changes.items() if name not in kept}
+
+
+def find_known_doubts(person: Person, entry: PersonEntry, entered: Person) -> Iterator[Doubt]:
+    """Say what an entry does to the record that its user has chosen, or that its identity number has found."""
+    if entry.same_as is not None:
+        return _find_doubts_of_record(person, find_changes(person, entered, entry.chosen))
+    return _find_doubts_of_number(person, entry, entered)
 
 
 def require_repetition(person: Person, entry: PersonEntry, entered: Person) -> None:
@@ -64,23 +78,27 @@ def require_repetition(person: Person, entry: PersonEntry, entered: Person) -> N
         raise build_saved_refusal()
 
 
-def is_admitted_again(person: Person, entered: Person) -> bool:
-    """Check whether the stored confirmation belongs to an earlier admission, after which the person left the Party."""
-    if not (person.confirmed_on and entered.joined_on and person.confirmed_on < entered.joined_on):
+def _is_admitted_again(person: Person, entered: Person) -> bool:
+    """Check whether the stored days belong to an earlier admission, after which the person left the Party."""
+    last_day = person.confirmed_on or person.joined_on
+    if not (last_day and entered.joined_on and last_day < entered.joined_on):
         return False
-    return person.memberships.filter(Q(ending=Ending.LEFT_PARTY) | Q(later_ending=Ending.LEFT_PARTY)).exists()
+    ended = person.memberships.filter(Q(ending=Ending.LEFT_PARTY) | Q(later_ending=Ending.LEFT_PARTY))
+    return ended.filter(ends_on__gte=(person.joined_on or last_day) - ONE_DAY).exists()
 
 
-def _find_doubts_of_number(person: Person, entered: Person, chosen: Collection[str]) -> Iterator[Doubt]:
+def _find_doubts_of_number(person: Person, entry: PersonEntry, entered: Person) -> Iterator[Doubt]:
     """Say that an identity number is known, and what is stored.
 
     The number also finds people who are out of the user's reach. So the sentence names all entered items, and not
     only those that differ, which would let the stored ones be guessed.
     """
-    items = read_entered_items(entered, chosen)
+    items = read_entered_items(entered, entry.chosen)
     yield Doubt(
         N_("The register already has a record with the identity number of {name}, so no second one is created."),
-        N_("These entered items replace those of the record: {fields}. Items that are left empty keep their values."),
+        N_("These entered items replace those of the record: {fields}. Items that are left empty keep their values.")
+        if entry.replace_known
+        else N_("These entered items are stored only where the record has none: {fields}."),
         code="people.known",
         name=entered.name,
         fields=[label_detail(name) for name in items if name != "id_number"],

@@ -25,3 +25,4 @@ class PersonEntry(PersonDetails):
     same_as: Person | None = None  # the record that the register already has of this person
     other_than: Sequence[Person] = ()  # records that are alike, but of other people
     chosen: Collection[str] = ()  # items that the user chose although they equal the default
+    replace_known: bool = False  # The items replace those of a record that the identity number finds.

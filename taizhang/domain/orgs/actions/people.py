@@ -133,7 +133,8 @@ def _check_day_order(person: Person) -> None:
 def register_person(*, entry: PersonEntry, by: Actor, allow_fictional: bool = False) -> Person:
     """Enter a person in the register as a member of an organisation; sending an entry (by its id) twice enters one.
 
-    A person who is in the register and belongs nowhere belongs to the organisation again, with the entered items.
+    A person who is in the register and belongs nowhere belongs to the organisation again, and gets the entered items
+    as far as `plan_changes` allows.
     """
     if entry.same_as is not None:
         refuse_merged([entry.same_as.pk])
@@ -155,10 +156,8 @@ def tell_people_apart(*, person: Person, others: Sequence[Person], by: Actor) ->
 def _update_known_person(person: Person, entry: PersonEntry, entered: Person, by: Actor) -> list[Doubt]:
     """Store the entered items in the record that a person already has; return what the user must be told."""
     person.refresh_from_db(from_queryset=Person.objects.select_for_update())
-    changes = known_entries.find_changes(person, entered, entry.chosen)
+    changes = known_entries.plan_changes(person, entry, entered)
     doubts = list(known_entries.find_known_doubts(person, entry, entered))
-    if known_entries.is_admitted_again(person, entered):
-        changes.setdefault("confirmed_on", None)
     because = in_site_language(N_("The person was registered again."))
     with collect_doubts():  # These would quote stored days, and the entered ones are examined anyway.
         update_person(person=person, changes=changes, because=because, by=by, allow_fictional=True)

@@ -179,6 +179,9 @@ class PersonSent(ItemsSent):
     standing: Standing = Standing.FORMAL
     starts_on: Day | None = Field(default=None, description="Belongs there from this day on; by default today")
     refuse_duplicate: bool = Field(default=False, description="Refuse if somebody within reach is likely this person")
+    replace_known: bool = Field(
+        default=False, description="Replace the name and the other items of a former member with this identity number"
+    )
 
 
 class AmendmentSent(ItemsSent, BrieflyBecause):
@@ -223,7 +226,7 @@ class TransferSent(BrieflyBecause):
 
 @post("people", "person_registration", EDIT, Person)
 def registration(request: PageRequest, body: PersonSent) -> Person | Created:
-    """Enter a person in the register; a former member who belongs nowhere keeps the identifier and gets the items."""
+    """Enter a person in the register; a former member who belongs nowhere keeps the identifier and the items."""
     place = find_organization(request, body.organization)
     with run_once(request, body) as before:
         if not before:

@@ -251,6 +251,7 @@ def build_entry(said: dict[str, Any]) -> PersonEntry:
     values["sex"] = Sex(int(said["sex"] or 0))
     values["standing"] = Standing(said["standing"])
     values["registration"] = Registration(said["registration"])
+    values["replace_known"] = True  # The page asks before anything is replaced.
     return PersonEntry(**values, chosen=("registration",))  # The form has no empty choice for it.
 
 
