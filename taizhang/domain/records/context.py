@@ -1,6 +1,6 @@
 """Load what entries refer to: organisations, rolls, packs of rules, and the duties they may count for."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date
 from typing import Any, NamedTuple
@@ -19,11 +19,13 @@ from taizhang.domain.records.attendance import RecordRequirements, Roll, Rosters
 from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import STANDING_STATES, Claim, Evidence
+from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Span
 
 YEARLY_SPAN = 364  # days from the first of a year to its last
 RecordedEntry = tuple[RecordEntry, Actor]
+SubmittedRolls = Mapping[UUID, SubmittedRoll]  # of the records that are revised
 
 
 class CandidateDuty(NamedTuple):
@@ -205,9 +207,10 @@ class EntryContext:
     people: set[UUID]
     evidence: dict[UUID, Evidence]
     packs: PacksByDay
+    submitted: SubmittedRolls
 
     @classmethod
-    def load(cls, recorded: Sequence[RecordedEntry]) -> "EntryContext":
+    def load(cls, recorded: Sequence[RecordedEntry], submitted: SubmittedRolls | None = None) -> "EntryContext":
         """Load all data for these entries, in ten queries for any number."""
         entries = [entry for entry, _by in recorded]
         ids = {entry.organization_id for entry in entries}
@@ -222,6 +225,7 @@ class EntryContext:
             people=set(find_current_records().filter(pk__in=people).values_list("pk", flat=True)) if people else set(),
             evidence=Evidence.objects.in_bulk(list(files)) if files else {},
             packs=PacksByDay.load(),
+            submitted=submitted or {},
         )
 
     def pack(self, on: date) -> PackRules | None:
@@ -239,7 +243,9 @@ class EntryContext:
         if pack is None or not entry.institutions or not codes.issuperset(entry.institutions):
             return Roll(())
         committee = is_committee_meeting(pack, entry.institutions)
-        return self.rosters.roll(entry.organization_id, entry.held_on, committee=committee)
+        registered = self.rosters.roll(entry.organization_id, entry.held_on, committee=committee)
+        submitted = self.submitted.get(entry.id)
+        return submitted.choose_roll(registered, entry, pack) if submitted else registered
 
     def exists(self, person_id: UUID) -> bool:
         """Return whether a named person exists."""

@@ -116,6 +116,7 @@ class RecordEntry:
     ballots: tuple[BallotEntry, ...] = ()
     evidence_ids: tuple[UUID, ...] = ()
     decision_duty_ids: tuple[UUID, ...] = ()
+    update_roll: bool = False  # of a revision: the roll is made from the register again
     draft_id: UUID | None = None
     id: UUID = field(default_factory=uuid7)
 

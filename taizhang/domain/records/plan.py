@@ -20,7 +20,7 @@ from taizhang.domain.records.attendance import (
     calculate_turnout,
 )
 from taizhang.domain.records.birthdays import Honoured, find_birthday_warnings
-from taizhang.domain.records.context import CandidateDuty, EntryContext, RecordedEntry
+from taizhang.domain.records.context import CandidateDuty, EntryContext, RecordedEntry, SubmittedRolls
 from taizhang.domain.records.doubts import (
     RecordFacts,
     describe_doubts,
@@ -74,12 +74,12 @@ def plan_entry(entry: RecordEntry, by: Actor, known: EntryContext) -> Plan:
     return Plan(entry, by, roll, requirements, came, claims, _count_votes(entry, came, known), refusals)
 
 
-def plan_entries(recorded: Sequence[RecordedEntry]) -> list[Plan]:
+def plan_entries(recorded: Sequence[RecordedEntry], submitted: SubmittedRolls | None = None) -> list[Plan]:
     """Plan many entries, in the order of their days, each counting for what the earlier ones left open.
 
     The first entry with a problem is refused, and with it all of them.
     """
-    context = EntryContext.load(recorded)
+    context = EntryContext.load(recorded, submitted)
     plans = []
     for entry, by in sorted(recorded, key=lambda each: each[0].held_on):
         plan = plan_entry(entry, by, context)
@@ -222,17 +222,21 @@ class Preview:
         return len({award.person_id for award in self.points if award.person_id is not None})
 
 
-def preview_entry(entry: RecordEntry, by: Actor, recorded_on: date | None = None) -> Preview:
+def preview_entry(
+    entry: RecordEntry, by: Actor, recorded_on: date | None = None, submitted: SubmittedRolls | None = None
+) -> Preview:
     """Preview an entry as if this person submitted it now. A revision keeps the day on which it was `recorded_on`."""
-    return preview_entries([entry], by, recorded_on)[0]
+    return preview_entries([entry], by, recorded_on, submitted)[0]
 
 
-def preview_entries(entries: Sequence[RecordEntry], by: Actor, recorded_on: date | None = None) -> list[Preview]:
+def preview_entries(
+    entries: Sequence[RecordEntry], by: Actor, recorded_on: date | None = None, submitted: SubmittedRolls | None = None
+) -> list[Preview]:
     """Preview many entries, those held earlier counting first; a fixed number of queries.
 
     The results are in the order of the entries.
     """
-    context = EntryContext.load([(entry, by) for entry in entries])
+    context = EntryContext.load([(entry, by) for entry in entries], submitted)
     found: dict[UUID, _Planned] = {}
     for entry in sorted(entries, key=lambda record_entry: record_entry.held_on):
         plan = plan_entry(entry, by, context)

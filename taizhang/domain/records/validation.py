@@ -272,7 +272,7 @@ def who_problems(entry: RecordEntry, known: EntryContext, roll: Roll, turnout: T
             code="records.unknown-person",
             number=len(unknown),
         )
-    yield from _find_outsiders(entry, known)
+    yield from _find_outsiders(entry, known, roll)
     yield from _find_missing_people(entry, known.asked(entry), turnout)
 
 
@@ -296,11 +296,11 @@ def _find_missing_people(entry: RecordEntry, requirements: RecordRequirements, t
             )
 
 
-def _find_outsiders(entry: RecordEntry, context: EntryContext) -> Iterator[Refused]:
+def _find_outsiders(entry: RecordEntry, context: EntryContext, roll: Roll) -> Iterator[Refused]:
     """Find outsiders: only a gathering's own people get work; they or a guest lead it."""
     strangers = [
         person
-        for person in entry.people - entry.guests - entry.came
+        for person in entry.people - entry.guests - entry.came - roll.by_person.keys()
         if context.exists(person) and not context.rosters.belongs(person, entry.organization_id, entry.held_on)
     ]
     if strangers:

@@ -398,6 +398,7 @@ class RecordSent(build_body(RecordEntry, GatheringSent, exclude=["guest_names"])
     ballots: list[BallotSent] = Field(default=[], max_length=60)
     duties: list[UUID] = Field(default=[], max_length=100, description="What it carries out besides, by your own word")
     evidence: list[UUID] = Field(default=[], max_length=100)
+    update_roll: bool = Field(default=False, description="In a revision, make the roll from the register again")
 
     def entry(self, organization_id: UUID, key: UUID) -> RecordEntry:
         """Convert it for the actions."""
@@ -417,6 +418,7 @@ class RecordSent(build_body(RecordEntry, GatheringSent, exclude=["guest_names"])
             ballots=tuple(BallotEntry(**read_body(BallotEntry, ballot)) for ballot in self.ballots),
             evidence_ids=tuple(self.evidence),
             decision_duty_ids=tuple(self.duties),
+            update_roll=self.update_roll,
         )
 
 

@@ -103,7 +103,7 @@ MORE_LABELS: Mapping[str, str] = {
     PRECISION: N_("Precision of the first days"),
 }
 VERBS_WITH_CHANGES = ("orgs.describe", "orgs.rename")  # part of the sentence itself
-PEOPLE_FIELDS = ("chair", "absent", "came_uncounted", "guests", "decisions")
+PEOPLE_FIELDS = ("chair", "roll_lines", "absent", "came_uncounted", "guests", "decisions")
 
 
 def describe_entry(entry: AuditEntry, institutions: Mapping[str, str] = NO_NAMES) -> str:

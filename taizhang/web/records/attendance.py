@@ -17,6 +17,7 @@ from taizhang.domain.records.attendance import BIRTHDAYS, DUES, RecordRequiremen
 from taizhang.domain.records.birthdays import find_waiting_members
 from taizhang.domain.records.entry import ABSENCE_REASONS
 from taizhang.domain.records.models import Activity
+from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.records import labels
@@ -87,7 +88,7 @@ class AttendanceRows:
     @property
     def key(self) -> str:
         """Changes when another roll must be shown."""
-        return str(hash(tuple(line.person_id for line in self.roll)) & 0xFFFFFFFF)
+        return str(hash(tuple((line.person_id, line.counts, line.votes) for line in self.roll)) & 0xFFFFFFFF)
 
     @cached_property
     def people(self) -> list[tuple[str, str]]:
@@ -109,15 +110,11 @@ class AttendanceRows:
         return len(expecting), sum(seat.came or (seat.counts and not seat.away) for seat in expecting)
 
 
-def find_guests(activity: Activity | None) -> list[tuple[UUID, str]]:
-    """Find the register's guests in a record being revised: they stay until deselected."""
-    if activity is None:
-        return []
-    known_guests: list[tuple[UUID, str]] | None = getattr(activity, "known_guests", None)
-    if known_guests is not None:
-        return known_guests
-    rows = activity.attendances.filter(guest=True).order_by("person__sort_key", "person_id")
-    return list(rows.values_list("person_id", "person__name"))
+def find_submitted_roll(activity: Activity) -> SubmittedRoll:
+    """Find the stored roll of a record that is revised; the form's values and its rows share one query."""
+    submitted: SubmittedRoll = getattr(activity, "submitted_roll", None) or SubmittedRoll.load(activity)
+    activity.submitted_roll = submitted  # type: ignore[attr-defined]
+    return submitted
 
 
 class NameChoice(NamedTuple):

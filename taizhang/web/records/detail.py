@@ -29,6 +29,7 @@ from taizhang.domain.orgs.names import not_standing, office_name, prepare_places
 from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import PointSource, calculate_awards
+from taizhang.domain.records.actions.records import ROLL_LINES
 from taizhang.domain.records.attendance import GROUND_BY_CODE, RecordRequirements
 from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT
 from taizhang.domain.records.entry import RecordEntry
@@ -50,6 +51,7 @@ from taizhang.web.ui.pages import PageRequest
 RECORD_FIELD_LABELS = {
     "institutions": _("Type of activity"),
     **{key: _(label) for key, label in list_labels(RecordEntry).items()},
+    ROLL_LINES: _("People on the roll"),
     "absent": _("People absent"),
     "came_uncounted": _("People present but not expected"),
     "named": _("People named"),
@@ -117,6 +119,9 @@ class RecordChangeFormatter:
             f"{self._name(key)}（{labels.presence(how)}{gettext(', ') + reason if reason else ''}）"
             for key, (how, reason) in away.items()
         )
+
+    def _roll_lines(self, lines: Mapping[str, list[Any]]) -> str:
+        return self._joined(f"{self._name(key)}（{labels.describe_roll_line(*line)}）" for key, line in lines.items())
 
     def _came_uncounted(self, keys: list[str]) -> str:
         return self._joined(self._name(key) for key in keys)
@@ -339,6 +344,7 @@ class RecordDetail:
         trail = prepare_all(AuditEntry).filter(subject_id=self.activity.pk, verb="records.revise")
         entries = trail.order_by("-number").fetch()
         people = {str(line.person_id): line.name for line in self.roll}
+        people |= _load_removed_names(entries) if self.named else {}
         duties = _load_changed_duties(entries)
         return [
             (entry.at, entry.actor_name, describe_changes(entry.details, people, duties, self.pack))
@@ -361,6 +367,13 @@ class RecordDetail:
             if differences
         ]
         return sorted([*moves, *changes], key=lambda event: event["at"], reverse=True)
+
+
+def _load_removed_names(entries: Sequence[AuditEntry]) -> dict[str, str]:
+    """Load the names of those whom revisions have taken off the roll."""
+    sides = ([entry.details.get(side, {}).get(ROLL_LINES, {}) for side in ("before", "after")] for entry in entries)
+    people = Person.objects.filter(pk__in={key for before, after in sides for key in before.keys() - after.keys()})
+    return {str(key): name for key, name in people.values_list("pk", "name")}
 
 
 def _load_changed_duties(entries: Sequence[AuditEntry]) -> dict[str, Duty]:

@@ -45,13 +45,14 @@ from taizhang.domain.records.attendance import (
 from taizhang.domain.records.claims import met_by_doubted_claim
 from taizhang.domain.records.context import takes_precedence
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, RecordEntry, Shares, find_shares
-from taizhang.domain.records.models import Activity, Ballot, Claim, Decision, Draft, Evidence, Mention, Presence
+from taizhang.domain.records.models import Activity, Ballot, Claim, Decision, Draft, Evidence, Mention
 from taizhang.domain.records.plan import Preview, preview_entry
 from taizhang.domain.records.queries import RECORDED_STATES, find_duplicates, select_usual_chair
+from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
 from taizhang.web.records import labels
-from taizhang.web.records.attendance import AttendanceRows, NameList, find_guests, name_lists
+from taizhang.web.records.attendance import AttendanceRows, NameList, find_submitted_roll, name_lists
 from taizhang.web.records.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records.forms import FormData, parse_identifiers
 from taizhang.web.records.returns import find_part
@@ -167,17 +168,13 @@ def _card(
 
 
 @dataclass
-class FormPage:
-    """The record form of one organisation as filled so far, and what follows from it."""
+class FormChoices:
+    """The kinds of gathering that the record form of one organisation offers, and those that are chosen."""
 
     request: PageRequest
     place: Placement
     id: UUID
     typed: FormData
-    revises: Activity | None = None  # the record being revised
-    fresh: bool = False  # nothing was ever sent of it
-    _preview: Preview | None = field(default=None, init=False)  # None until `preview` has calculated it
-    reason_length = REASON_FOR_ABSENCE.max_length
 
     @cached_property
     def pack(self) -> PackFile | None:
@@ -209,6 +206,16 @@ class FormPage:
         """The default title: the names of its institutions."""
         return _suggest_title(self.pack, self.typed.institutions)
 
+
+@dataclass
+class FormPage(FormChoices):
+    """The record form of one organisation as filled so far, and what follows from it."""
+
+    revises: Activity | None = None  # the record being revised
+    fresh: bool = False  # nothing was ever sent of it
+    _preview: Preview | None = field(default=None, init=False)  # None until `preview` has calculated it
+    reason_length = REASON_FOR_ABSENCE.max_length
+
     @cached_property
     def files(self) -> list[Evidence]:
         """The files saved for it so far."""
@@ -236,7 +243,8 @@ class FormPage:
         """What would follow if it were submitted now. It is costly, so `twins` and `roll` only reuse it."""
         if self._preview is None and self.entry:
             recorded_on = localdate(self.revises.recorded_at) if self.revises else None
-            self._preview = preview_entry(self.entry, self.request.by, recorded_on)
+            submitted = {self.id: self.submitted} if self.submitted else {}
+            self._preview = preview_entry(self.entry, self.request.by, recorded_on, submitted)
         return self._preview
 
     @cached_property
@@ -251,6 +259,18 @@ class FormPage:
         """The people expected; before anything is chosen, all members of the organisation."""
         if self._preview is not None and self._preview.roll.lines:
             return self._preview.roll
+        if self.submitted and self.entry:
+            return self.submitted.choose_roll(self.registered, self.entry, self.pack)
+        return self.submitted.roll if self.submitted else self.registered
+
+    @cached_property
+    def submitted(self) -> SubmittedRoll | None:
+        """The stored roll of the record that is revised."""
+        return find_submitted_roll(self.revises) if self.revises else None
+
+    @cached_property
+    def registered(self) -> Roll:
+        """The people expected by the register as it is now."""
         day = self.day
         if self.pack is None or day < self.pack.valid_from:
             return _roll_of_another_pack(self.place, self.known, day)
@@ -279,7 +299,8 @@ class FormPage:
     def seats(self) -> AttendanceRows:
         """The roll with what was tapped."""
         checked_in = find_checked_in(self.id) if not self.fresh and self.check_in_url else frozenset()
-        return AttendanceRows(self.roll, self.typed, find_guests(self.revises), checked_in)
+        guests = list(self.submitted.guests.items()) if self.submitted else []
+        return AttendanceRows(self.roll, self.typed, guests, checked_in)
 
     @cached_property
     def check_in_url(self) -> str:
@@ -442,19 +463,14 @@ def find_wanted_duty(sheet: FormPage) -> Duty | None:
 
 
 def _roll(activity: Activity) -> dict[str, Sequence[Any]]:
-    """Return who was absent, and who came unexpectedly; guests are stored by name for the form."""
+    """Return who was absent, and who came unexpectedly."""
     values: dict[str, list[Any]] = {"absent": [], "came": []}
-    guests: list[tuple[UUID, str]] = []
-    columns = ("person_id", "person__name", "presence", "reason", "counts", "guest")
-    for person, name, presence, reason, counts, guest in activity.attendances.values_list(*columns):
-        if counts and presence != Presence.PRESENT:
-            values["absent"].append(person)
-            values |= {f"presence-{person}": [presence], f"reason-{person}": [reason]}
-        elif not counts and presence == Presence.PRESENT:
-            values["came"].append(person)
-        if guest:
-            guests.append((person, name))
-    activity.known_guests = guests  # type: ignore[attr-defined]
+    for mark in find_submitted_roll(activity).marks:
+        if mark.counts and not mark.came:
+            values["absent"].append(mark.person_id)
+            values |= {f"presence-{mark.person_id}": [mark.presence], f"reason-{mark.person_id}": [mark.reason]}
+        elif not mark.counts and mark.came:
+            values["came"].append(mark.person_id)
     return {**values}
 
 

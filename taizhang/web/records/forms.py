@@ -32,6 +32,7 @@ ERROR_FIELDS = {
     "records.nobody": "roll",
     "records.talk": "roll",
     "records.not-on-roll": "roll",
+    "records.roll-changed": "roll",
     "records.came-and-absent": "roll",
     "records.absence-reason": "roll",
     "records.chair-absent": "chair",
@@ -248,6 +249,7 @@ class FormData:
             ballots=tuple(row.entry for row in self.ballots if row.filled and row.is_valid()),
             evidence_ids=tuple(files),
             decision_duty_ids=tuple(parse_identifiers(self.many("duties"))),
+            update_roll=bool(self.text("update_roll")),
         )
 
     @property

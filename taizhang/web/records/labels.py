@@ -77,6 +77,12 @@ def presence(code: str) -> str:
     return gettext(PRESENCE_LABELS.get(code, code))
 
 
+def describe_roll_line(code: str, counts: bool, votes: bool) -> str:
+    """Describe a line of a roll by its presence, and by whether the person counts and votes."""
+    words = [presence(code), "" if counts else gettext("not counted"), "" if votes else gettext("no vote")]
+    return gettext(", ").join(filter(None, words))
+
+
 def reasons(chosen: str = "") -> list[tuple[str, str]]:
     """List the codes for people who were absent, each with its label.
 

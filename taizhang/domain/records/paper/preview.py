@@ -20,7 +20,7 @@ from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.attendance import Roll, Rosters, is_committee_meeting
-from taizhang.domain.records.context import PacksByDay
+from taizhang.domain.records.context import PacksByDay, SubmittedRolls
 from taizhang.domain.records.entry import BallotEntry, DecisionEntry, RecordEntry
 from taizhang.domain.records.models import STANDING_STATES, Activity, Evidence, PaperUpload, Presence
 from taizhang.domain.records.paper.blanks import BlankSheet
@@ -38,6 +38,7 @@ from taizhang.domain.records.paper.transcript import (
 )
 from taizhang.domain.records.paper.workbook import FilledSheet, WorkbookSheet
 from taizhang.domain.records.plan import Preview, preview_entries
+from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.tables.values import read_exact_day
@@ -91,7 +92,7 @@ class SheetPreview:
 
 @dataclass
 class RegisterData:
-    """What must be known of some filled sheets, in a fixed number of queries."""
+    """What must be known of some filled sheets, in a fixed number of queries and one for each revision."""
 
     places: Mapping[str, Placement]
     records: Mapping[UUID, Activity]
@@ -100,6 +101,7 @@ class RegisterData:
     packs: PacksByDay
     often: Counter[UUID]
     where: ImportScope
+    submitted: SubmittedRolls
 
     @classmethod
     def load(cls, sheets: Sequence[FilledSheet], where: ImportScope, on: date) -> "RegisterData":
@@ -111,14 +113,17 @@ class RegisterData:
         evidence = Evidence.objects.filter(Q(draft_id__in=keys) | Q(activity_id__in=keys))
         for key, draft, activity in evidence.values_list("pk", "draft_id", "activity_id"):
             files.setdefault(activity or draft or key, []).append(key)
+        records = Activity.objects.filter(pk__in=keys).select_related("submission")
+        revised = [record for record in records if record.submission.state not in STANDING_STATES]
         return cls(
             places={place.organization.code: place for place in places},
-            records={each.pk: each for each in Activity.objects.filter(pk__in=keys).select_related("submission")},
+            records={record.pk: record for record in records},
             duties=_load_duties(sheets),
             files=files,
             packs=PacksByDay.load(),
             often=Counter(keys),
             where=where,
+            submitted={record.pk: SubmittedRoll.load(record) for record in revised},
         )
 
 
@@ -148,7 +153,7 @@ def preview_sheets(sheets: Sequence[FilledSheet], where: ImportScope, by: Actor)
         rosters = Rosters.load(ids, min(days), max(days))
         for sheet_preview, day in dated:
             _read(sheet_preview, day, register, rosters)
-    _preview_effects([preview for preview in previews if preview.entry is not None], by)
+    _preview_effects([preview for preview in previews if preview.entry is not None], register.submitted, by)
     return previews
 
 
@@ -208,6 +213,9 @@ def _transcribe(
     ticked = Transcript(filled, place, day, pack, Roll(()), {}).codes
     committee = bool(ticked) and is_committee_meeting(pack, ticked)
     roll = rosters.roll(place.organization_id, day, committee=committee)
+    submitted = register.submitted.get(filled.identity.key)
+    if submitted and submitted.fits(day, ticked, pack):
+        roll = submitted.extend(roll, roll.by_person)
     return Transcript(filled, place, day, pack, roll, register.duties)
 
 
@@ -252,10 +260,11 @@ def _known_before(preview: SheetPreview, day: date, register: RegisterData) -> b
     return standing
 
 
-def _preview_effects(previews: Sequence[SheetPreview], by: Actor) -> None:
+def _preview_effects(previews: Sequence[SheetPreview], submitted: SubmittedRolls, by: Actor) -> None:
     """Preview the effects, and what the rules would refuse."""
     entries = [sheet_preview.entry for sheet_preview in previews if sheet_preview.entry is not None]
-    for each, preview in zip(previews, preview_entries(entries, by) if entries else (), strict=True):
+    effects = preview_entries(entries, by, submitted=submitted) if entries else []
+    for each, preview in zip(previews, effects, strict=True):
         each.preview = preview
         for key, problem in _locate_problems(preview.problems):
             each.refuse(problem, key)

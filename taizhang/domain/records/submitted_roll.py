@@ -1,0 +1,134 @@
+"""Keep the roll of a record through its revisions, although the register may have been corrected meanwhile."""
+
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import dataclass, replace
+from datetime import date
+from typing import NamedTuple, Self
+from uuid import UUID
+
+from taizhang.core.doubts import Doubt
+from taizhang.domain.duties.packfile.pack import PackFile
+from taizhang.domain.orgs.queries import NAME_COLUMNS, distinguish_names
+from taizhang.domain.records.attendance import (
+    AttendanceMark,
+    RecordRequirements,
+    Roll,
+    RollLine,
+    Turnout,
+    is_committee_meeting,
+)
+from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.models import Activity
+from taizhang.kernel.errors import N_
+
+
+class RollDifference(NamedTuple):
+    """The names of those whom the register adds to a submitted roll, lacks, or counts otherwise."""
+
+    added: list[str]
+    removed: list[str]
+    changed: list[str]
+
+
+@dataclass(frozen=True)
+class SubmittedRoll:
+    """The stored roll of a record, and the day and kinds for which it was made. `roll` has no guests."""
+
+    held_on: date
+    institutions: tuple[str, ...]
+    marks: tuple[AttendanceMark, ...]
+    roll: Roll
+    guests: dict[UUID, str]
+
+    @classmethod
+    def load(cls, activity: Activity) -> Self:
+        """Load it in one query."""
+        stored = activity.attendances.order_by("person__sort_key", "person_id")
+        rows = list(stored.values(*dict.fromkeys((*AttendanceMark._fields, *NAME_COLUMNS))))
+        labels = distinguish_names(rows)
+        marks = tuple(AttendanceMark(*(row[name] for name in AttendanceMark._fields)) for row in rows)
+        names = {row["person_id"]: row["person__name"] for row in rows}
+        lines = tuple(
+            RollLine(key, names[key], labels[key], counts, votes, why_not)
+            for key, _presence, _reason, counts, votes, why_not, is_guest in marks
+            if not is_guest
+        )
+        guests = {mark.person_id: names[mark.person_id] for mark in marks if mark.guest}
+        return cls(activity.held_on, tuple(activity.institutions), marks, Roll(lines), guests)
+
+    def fits(self, held_on: date, institutions: Collection[str], pack: PackFile | None) -> bool:
+        """Check whether a revision is of the same day and the same people."""
+        if pack is None or held_on != self.held_on:
+            return False
+        return _describe_attendees(pack, institutions) == _describe_attendees(pack, self.institutions)
+
+    def choose_roll(self, registered: Roll, entry: RecordEntry, pack: PackFile | None) -> Roll:
+        """Return the roll of a revision: the submitted one, with those of the register whom the entry marks.
+
+        The register's roll applies if the entry asks for it, or if the submitted one does not fit.
+        """
+        if _asks_for_register(entry) or not self.fits(entry.held_on, entry.institutions, pack):
+            return registered
+        if RecordRequirements.of(pack, entry.institutions).roll:
+            return self.extend(registered, entry.absences.keys() | entry.came | entry.guests)
+        return self.extend(registered, registered.by_person)  # These are only the people who can be named.
+
+    def extend(self, registered: Roll, people: Collection[UUID]) -> Roll:
+        """Return the submitted roll with some people of the register's, and in its order. A guest stays a guest."""
+        departed = [line for line in self.roll if line.person_id not in registered]
+        remaining = [
+            replace(self.roll.by_person.get(line.person_id, line), label=line.label, group=line.group)
+            for line in registered
+            if line.person_id in self.roll or (line.person_id in people and line.person_id not in self.guests)
+        ]
+        return Roll((*departed, *remaining))
+
+    def compare(self, registered: Roll) -> RollDifference:
+        """Compare it with the roll that the register gives now."""
+        common = [(line, self.roll.by_person[line.person_id]) for line in registered if line.person_id in self.roll]
+        return RollDifference(
+            added=[line.label for line in registered if line.person_id not in self.roll],
+            removed=[line.label for line in self.roll if line.person_id not in registered],
+            changed=[new.label for new, old in common if (new.counts, new.votes) != (old.counts, old.votes)],
+        )
+
+    def find_doubts(self, entry: RecordEntry, turnout: Turnout, pack: PackFile | None) -> Iterator[Doubt]:
+        """Say that another day or kind changes the roll. A program may lack the right to read names."""
+        if _asks_for_register(entry) or not RecordRequirements.of(pack, entry.institutions).roll:
+            return
+        stated = entry.came | entry.guests | self.roll.by_person.keys()
+        added = {mark.person_id for mark in turnout.marks if mark.came} - stated
+        removed = self.roll.by_person.keys() - {mark.person_id for mark in turnout.marks}
+        if added or removed:
+            yield Doubt(
+                N_("The new date or kind changes the roll. Added as present: {added}. Removed: {removed}."),
+                N_("Check the attendance."),
+                code="records.roll-changed",
+                added=len(added),
+                removed=len(removed),
+                people=sorted(added | removed),
+            )
+
+    def list_changes(self, turnout: Turnout) -> tuple[dict[str, list[object]], dict[str, list[object]]]:
+        """Return the lines that a revision removes, adds or counts otherwise, as they were and as they are."""
+        changed = {key for key, *_rest in _list_standings(self.marks) ^ _list_standings(turnout.marks)}
+        return _serialize(self.marks, changed), _serialize(turnout.marks, changed)
+
+
+def _asks_for_register(entry: RecordEntry) -> bool:
+    """Check whether an entry asks for the roll of the register; an election has called that roll itself."""
+    return entry.update_roll or entry.entitled is not None
+
+
+def _describe_attendees(pack: PackFile, institutions: Collection[str]) -> tuple[bool, bool]:
+    """Return whether a gathering of these kinds has a roll, and whether only the committee meets."""
+    known = [rule.code for rule in pack.institutions if rule.code in institutions]
+    return RecordRequirements.of(pack, known).roll, is_committee_meeting(pack, known)
+
+
+def _list_standings(marks: Iterable[AttendanceMark]) -> set[tuple[UUID, bool, bool, bool]]:
+    return {(mark.person_id, mark.counts, mark.votes, mark.guest) for mark in marks}
+
+
+def _serialize(marks: Iterable[AttendanceMark], people: Collection[UUID]) -> dict[str, list[object]]:
+    return {str(mark.person_id): [mark.presence, mark.counts, mark.votes] for mark in marks if mark.person_id in people}
