@@ -105,11 +105,13 @@ def move_organization(
 
 
 def _change_placement(organization: Organization, on: date, columns: dict[str, Any], audit_note: Note) -> Organization:
-    """Set columns of an organisation's own row from a day on."""
+    """Set columns of an organisation's own row from a day on, unless it has these values."""
     watch(Placement.objects.filter(organization=organization))
     require_near(on, audit_note.by.on)
     lock_tree()
     place = get_changeable_placement(organization, on)
+    if all(getattr(place, name) == value for name, value in columns.items() if name != "because"):
+        return organization
     refuse_locked_change(on, place)
     audit_note.label = place.name
     audit_note.details |= {"on": on, "old": place.name, "because": columns["because"]}
