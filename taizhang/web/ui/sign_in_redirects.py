@@ -49,4 +49,6 @@ def _find_page(request: HttpRequest) -> str:
     is_own = url_has_allowed_host_and_scheme(address, {request.get_host()}, require_https=request.is_secure())
     if not is_own or request.path_info.startswith(CREDENTIAL_PATHS):  # After signing out, another user may come.
         return "/"
-    return escape_leading_slashes(urlsplit(address)._replace(scheme="", netloc="").geturl()) or "/"
+    parts = urlsplit(address)
+    path = escape_leading_slashes(parts.path) or "/"
+    return f"{path}?{parts.query}" if parts.query else path
