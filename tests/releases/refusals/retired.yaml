@@ -35,3 +35,4 @@ measures.weight: Only tests called the function that raised it.
 evidence.handed-in: It belonged to an action that nothing called.
 imports.misfit: Each importer refuses a cell that does not fit with a code of its own.
 points.ledger: Balances are calculated from the standing entries, which the database selects.
+secretary.*: It was never a refusal. It begins the codes of the sources of forms that describe a secretary.
