@@ -1,4 +1,4 @@
-"""Enumerate the catalogue in a district that has lived through transfers, mergers and a lock without an assessment."""
+"""Live a winter with every kind of event, and then check the rules, a backup and the whole catalogue of indicators."""
 
 from collections import Counter
 from dataclasses import replace
@@ -19,21 +19,16 @@ from tests.indicators.laws.rates import check_rates
 from tests.indicators.laws.tables import list_queries
 from tests.indicators.laws.totals import check_totals
 from tests.indicators.rotation import Rotation
-from tests.years.checks import indicators, storage
 from tests.years.checks.indicators import compare_outlets, find_place, list_periods
+from tests.years.checks.storage import BACKUP_ONE_IN, check_backup
 from tests.years.district import LASTING_BRANCH, STREETS, TOP
+from tests.years.events import load_events
 from tests.years.life import ON_THE_LAST_DAY, live
 from tests.years.script import Step, draw_tour
 
 pytestmark = pytest.mark.slow
-# The tour locks its year with an assessment, and the other two events do not succeed on the days that it draws.
-ADDED_STEPS = (
-    Step("2019-01-25 07:30", "lock_year"),
-    Step("2019-03-31 21:10", "admit"),
-    Step("2019-03-31 21:20", "plan_gathering"),
-)
-# The first is a sample of what this file checks, and test_every_event.py restores a backup.
-LEFT_OUT = (indicators.check_indicators, storage.check_backup)
+# These events do not succeed on the days that the tour draws.
+ADDED_STEPS = (Step("2019-03-31 21:10", "admit"), Step("2019-03-31 21:20", "plan_gathering"))
 EARLIER_GROUPINGS = ("children", "month")
 
 
@@ -130,19 +125,23 @@ def list_queries_of_both_years(district):
     return list_queries(place, year, district.today), list_queries(place, earlier, district.today)
 
 
-@pytest.mark.parametrize(
-    "sweeps",
-    [
-        pytest.param((check_outlets_in_turn, check_laws_in_turn), id="in turn"),
-        pytest.param((check_all_outlets, check_all_laws), id="all combinations", marks=pytest.mark.repetition),
-    ],
-)
-def test_every_indicator_equals_its_naive_count_and_its_rows_everywhere(committing, sweeps):
-    script = draw_tour(seed=10)
+def test_the_rules_hold_and_every_indicator_equals_its_naive_count_when_most_kinds_of_event_meet(committing):
+    script = draw_tour(seed=BACKUP_ONE_IN)
+    script = replace(script, steps=sorted([*script.steps, *ADDED_STEPS]))
+    checks = [check_catalogue, check_details_and_rates, check_outlets_in_turn, check_laws_in_turn]
+    outcome = live(script, more_checks=checks)
+    assert not outcome.failures, "\n".join(map(str, outcome.failures))
+    assert all(outcome.happened[event] for event in ("lock_results", *(step.event for step in ADDED_STEPS)))
+    assert len(outcome.happened) > len(load_events()) * 2 / 3  # The others find no subject within four months.
+
+
+@pytest.mark.repetition
+def test_all_combinations_hold_in_a_year_that_is_locked_without_an_assessment(committing):
+    script = draw_tour(seed=BACKUP_ONE_IN)
     steps = [step for step in script.steps if "unlock" not in step.event and not step.event.startswith("assess_year")]
-    script = replace(script, steps=sorted([*steps, *ADDED_STEPS]))
-    checks = [check_catalogue, check_details_and_rates, *sweeps]
-    names = [check.__name__ for check in (*ON_THE_LAST_DAY, *checks) if check not in LEFT_OUT]
+    script = replace(script, steps=sorted([*steps, Step("2019-01-25 07:30", "lock_year"), *ADDED_STEPS]))
+    checks = [check_catalogue, check_details_and_rates, check_all_outlets, check_all_laws]
+    names = [check.__name__ for check in (*ON_THE_LAST_DAY, *checks) if check is not check_backup]
     outcome = live(script, only=names, more_checks=checks)
     assert not outcome.failures, "\n".join(map(str, outcome.failures))
-    assert [step.event for step in ADDED_STEPS if not outcome.happened[step.event]] == []
+    assert outcome.happened["lock_year"]
