@@ -527,8 +527,7 @@ gunicorn's threaded worker:
   code:
     - taizhang/config/web_worker.py
   tests:
-    - test_a_stopping_server_closes_its_port_and_answers_what_it_has_accepted
-    - test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server
+    - test_the_metrics_outlive_the_workers_and_a_stopping_server_answers_what_it_has_accepted
 prometheus_client:
   assumption: >-
     if PROMETHEUS_MULTIPROC_DIR is set when it is imported, each process writes to files named after its id, also after
@@ -538,7 +537,7 @@ prometheus_client:
     - taizhang/config/metrics.py
     - taizhang/config/metrics_folder.py
   tests:
-    - test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server
+    - test_the_metrics_outlive_the_workers_and_a_stopping_server_answers_what_it_has_accepted
 Linux TCP_INFO:
   assumption: has the milliseconds since the last received data at byte 52, and counts them before a connection is accepted
   source: Linux, include/uapi/linux/tcp.h, struct tcp_info

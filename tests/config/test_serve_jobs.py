@@ -149,6 +149,23 @@ def is_listening(host: str, port: int) -> bool:
         return probe.connect_ex((host, port)) == 0
 
 
+def stop_during_request(server: SharedServer) -> bytes:
+    """Stop a server that has accepted half a request, send the rest once its port is closed, and read the answer."""
+    host, port = server.address.split(":")
+    with socket.create_connection((host, int(port)), timeout=ENOUGH) as client:
+        client.sendall(b"GET /healthz HTTP/1.1\r\n")
+        workers = psutil.Process(server.process.pid).children
+        wait_until(lambda: any(has_accepted(worker, client) for worker in workers()))
+        server.process.terminate()
+        wait_until(lambda: not is_listening(host, int(port)))
+        client.sendall(b"Host: localhost\r\n\r\n")
+        return client.recv(1024)
+
+
+def has_accepted(worker: psutil.Process, client: socket.socket) -> bool:
+    return is_running(worker) and any(end.raddr == client.getsockname() for end in worker.net_connections("tcp"))
+
+
 def issued_months() -> list[str]:
     return sorted(set(Duty.objects.filter(institution="L05").values_list("occurrence", flat=True)))
 
@@ -185,20 +202,6 @@ def test_a_demo_gets_no_worker_and_that_of_a_district_ends_when_the_server_is_ki
     wait_until(lambda: not any(map(is_running, children)))
 
 
-def test_a_stopping_server_closes_its_port_and_answers_what_it_has_accepted(serve):
-    process = serve("--no-jobs", "--workers", "1")
-    address = read_address(process)
-    assert ask(address, "/healthz") == 200
-    host, port = address.split(":")
-    with socket.create_connection((host, int(port)), timeout=ENOUGH) as client:
-        client.sendall(b"GET /healthz HTTP/1.1\r\n")
-        process.terminate()
-        wait_until(lambda: not is_listening(host, int(port)))
-        client.sendall(b"Host: localhost\r\n\r\n")
-        assert client.recv(1024).startswith(b"HTTP/1.1 200")
-    assert process.wait(ENOUGH) == 0
-
-
 def test_it_waits_for_a_database_that_is_away(without_jobs):
     assert "TAIZHANG_DATABASE_URL" in without_jobs.first_line
     assert ask(without_jobs.address, "/api/v1/activities") == 401
@@ -213,7 +216,7 @@ def test_without_jobs_it_issues_nothing_and_answers_at_the_address_that_it_print
     assert issued_months() == ["2018-M05"]
 
 
-def test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server(without_jobs):
+def test_the_metrics_outlive_the_workers_and_a_stopping_server_answers_what_it_has_accepted(without_jobs):
     """This test comes last, because it ends the shared server."""
     process = without_jobs.process
     parent = psutil.Process(process.pid)
@@ -228,6 +231,6 @@ def test_the_metrics_of_all_workers_outlive_them_and_end_with_the_server(without
     assert 'taizhang_requests_total{method="GET",route="other",status="200"} 5.0' in metrics
     assert float(re.search(r"wait_seconds_sum (\S+)", metrics)[1]) > 0
     [folder] = without_jobs.home.glob("taizhang-metrics-*")
-    process.terminate()
+    assert stop_during_request(without_jobs).startswith(b"HTTP/1.1 200")
     assert process.wait(ENOUGH) == 0
     assert not folder.exists()
