@@ -30,6 +30,7 @@ FUNCTION = 40
 PARAMETERS = 6
 CLASS = 150
 VIEW = 25
+BLOCKS = ("body", "orelse", "handlers", "finalbody", "cases")
 DRAWERS = {"utils", "util", "helpers", "helper", "common", "services", "service", "manager", "managers", "misc"}
 WEB = ROOT / "taizhang" / "web"
 # The packages of web/ that belong to no app of the domain: pages across subjects, and what all pages share.
@@ -84,11 +85,34 @@ def short(path: Path) -> str:
     return str(path.relative_to(ROOT))
 
 
+@dataclass(frozen=True, slots=True)
+class Outline:
+    """All that the checks need of a module, so that it is parsed only once."""
+
+    definitions: tuple[Definition, ...]
+    late_constants: tuple[str, ...]
+    underscores: frozenset[tuple[str, str]]  # the modules and names that are imported as `_`
+
+
 @cache
+def read_outline(path: Path) -> Outline:
+    module = ast.parse(path.read_text("utf-8"))
+    imports = [(node.module, name) for node in module.body if isinstance(node, ast.ImportFrom) for name in node.names]
+    underscores = {(source, name.name) for source, name in imports if (name.asname or name.name) == "_"}
+    return Outline(tuple(map(_told, find_definitions(module))), tuple(late_constants(module)), frozenset(underscores))
+
+
+def find_definitions(node: ast.AST) -> Iterator[ast.AST]:
+    """Find the classes and functions at whatever depth. Expressions, which are most of a tree, hold none."""
+    for block in BLOCKS:
+        for statement in getattr(node, block, ()):
+            if isinstance(statement, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef):
+                yield statement
+            yield from find_definitions(statement)
+
+
 def definitions(path: Path) -> tuple[Definition, ...]:
-    """All of a file, at whatever depth."""
-    found = ast.walk(ast.parse(path.read_text("utf-8")))
-    return tuple(_told(one) for one in found if isinstance(one, ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef))
+    return read_outline(path).definitions
 
 
 def _told(one: ast.FunctionDef | ast.AsyncFunctionDef | ast.ClassDef) -> Definition:
@@ -223,7 +247,7 @@ def late_constants(module: ast.Module) -> Iterator[str]:
 
 def test_constants_stand_before_the_first_definition():
     sources = [path for path in files(".py") if path.is_relative_to(ROOT / "taizhang")]
-    late = {short(path): list(late_constants(ast.parse(path.read_text("utf-8")))) for path in sources}
+    late = {short(path): read_outline(path).late_constants for path in sources}
     assert {name: constants for name, constants in late.items() if constants} == {}
 
 
@@ -255,13 +279,6 @@ def test_no_modules_import_each_other():
 
 
 def test_the_underscore_always_translates_lazily():
-    imports = {
-        (node.module, alias.name)
-        for path in files(".py")
-        if path.is_relative_to(ROOT / "taizhang")
-        for node in ast.parse(path.read_text("utf-8")).body
-        if isinstance(node, ast.ImportFrom)
-        for alias in node.names
-        if (alias.asname or alias.name) == "_"
-    }
+    sources = [path for path in files(".py") if path.is_relative_to(ROOT / "taizhang")]
+    imports = {imported for path in sources for imported in read_outline(path).underscores}
     assert imports == {("django.utils.translation", "gettext_lazy")}
