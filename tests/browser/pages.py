@@ -1,6 +1,6 @@
 """Every page of the site with somebody who may open it: found by asking each address once, as its row says who may."""
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
 from django.test import Client
@@ -41,10 +41,10 @@ class Unopened(Exception):
     """Nobody could open an address that answers GET."""
 
 
-def every_page(there: World, part: int, parts: int) -> list[Opened]:
+def every_page(there: World, part: int, parts: int, without: Collection[str] = ()) -> list[Opened]:
     """One of so many parts of all addresses that answer GET with a whole page; files and what redirects are none."""
     browsers = {ANONYMOUS: Client()}
-    asked = sorted((one for one in addresses() if _readable(one)), key=lambda one: one.name)
+    asked = sorted((one for one in addresses() if _readable(one) and one.name not in without), key=lambda one: one.name)
     found = {one.name: _opened(there, one, browsers) for one in asked[part::parts]}
     closed = [name for name, opened in found.items() if opened is None]
     if closed:
