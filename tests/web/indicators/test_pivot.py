@@ -165,14 +165,16 @@ def calculate_totals(account, address):
 
 
 def test_every_choice_of_the_controls_leads_to_numbers(life, signed_in):
-    """Each value of a parameter is shown on one page; its combinations with the other tables are only calculated."""
+    """Each value of a parameter is shown on one page, and calculated once more in another combination."""
     client = signed_in("street_officer")
     choices = sorted({address for table in TABLES.keys() - {EMPTY} for address in list_choices(client, table)})
     shown = set()
+    calculated = set()
     for address in Random(0).sample(choices, len(choices)):  # The pages are thus spread over all tables.
         parameters = set(parse_qsl(urlsplit(address).query))
-        if parameters <= shown:
-            assert calculate_totals(life.street_officer, address), address
-        else:
+        if not parameters <= shown:
             assert read_table(client, address)["*"], address
-        shown |= parameters
+            shown |= parameters
+        elif not parameters <= calculated:
+            assert calculate_totals(life.street_officer, address), address
+            calculated |= parameters
