@@ -8,7 +8,6 @@ import pytest
 from django.db import transaction
 
 from taizhang.domain.access import policy
-from taizhang.domain.access.roles import Permission
 from taizhang.web.api.endpoint import PERMISSIONS, Endpoint
 from taizhang.web.api.routes import ENDPOINTS
 from tests.factories.filling import PUBLICATION
@@ -124,9 +123,9 @@ def test_a_whole_key_opens_exactly_what_its_person_opens(cast, program, part):
 
 @pytest.mark.parametrize("permission", PERMISSIONS)
 def test_a_key_without_a_permission_opens_none_of_its_calls(cast, program, permission):
-    part = next(one for one in HOLDERS if policy.may(cast.reloaded(one), permission, on=TODAY))
-    held = [one for one in Permission if one != permission and policy.may(cast.reloaded(part), one, on=TODAY)]
-    narrow = program(part, *held)
+    held = {part: policy.permissions(cast.reloaded(part), TODAY) for part in HOLDERS}
+    part = next(one for one in HOLDERS if permission in held[one])
+    narrow = program(part, *sorted(held[part] - {permission}))
     concerned = [call for call in ENDPOINTS if call.permission is permission]
     assert concerned
     for call in concerned:
