@@ -7,7 +7,7 @@ import pytest
 from taizhang.core.actor import Actor, Channel, system_actor
 from taizhang.domain.access.models import Account
 from taizhang.domain.cases.actions.cases import answer_case, close_case
-from taizhang.domain.cases.actions.support import request_help, update_offers
+from taizhang.domain.cases.actions.support import OfferChanges, request_help, update_offers
 from taizhang.domain.cases.kinds import CaseState
 from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.queries import summarize_cases
@@ -142,3 +142,7 @@ def test_help_brings_no_points_and_no_duty(cast):
 def test_the_public_numbers_count_no_offers(cast):
     sweep()
     assert summarize_cases(date(2018, 5, 1), date(2018, 5, 31), DAY) == []
+
+
+def test_nothing_is_offered_before_a_rule_pack_is_in_force():
+    assert sweep() == OfferChanges(0, 0)

@@ -59,6 +59,12 @@ def test_an_ending_takes_the_posts_and_a_final_one_the_account(cast, ground, is_
 def test_undoing_a_death_brings_back_post_group_role_and_account(cast):
     person = cast.secretary.person
     group = create_group(organization=cast.first, name="第一党小组", starts_on=MARCH, leader=person, by=SEED)
+    successor = cast.member.person
+    appoint_person(person=successor, organization=cast.first, kind=PostKind.DEPUTY_SECRETARY, starts_on=MAY, by=SEED)
+    end(successor, Ending.DIED)  # A post that would have begun later is deleted, and must be created again.
+    assert not Post.objects.filter(person=successor).exists()
+    undo_ending(person=successor, **REASON)
+    assert Post.objects.get(person=successor).starts_on == MAY
     end(person, Ending.DIED)
     assert undo_ending(person=person, **REASON).lost_posts == []
     group.refresh_from_db()

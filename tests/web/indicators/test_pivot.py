@@ -107,6 +107,10 @@ def test_a_chart_is_drawn_when_it_is_chosen(life, signed_in, view, drawn):
     client = signed_in("street_officer")
     assert drawn not in client.get(PIVOT).text
     assert drawn in client.get(f"{PIVOT}&view={view}").text
+    if view == "bars":
+        compared = client.get(f"{ATTENDANCE}&period=2018-M05&compare=previous&view=bars").text
+        crowded = client.get(f"{PIVOT.replace('columns=month', 'columns=institution')}&view=bars").text
+        assert (compared.count(drawn), crowded.count(drawn)) == (2, 1)  # Too many colours leave only the totals.
 
 
 @pytest.mark.parametrize(("grouping", "cause"), [("institution", "institution"), ("units", "单位")])

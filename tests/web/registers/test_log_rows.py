@@ -80,6 +80,8 @@ def test_a_payment_is_entered_by_one_person_and_confirmed_by_another(town, proje
         for reader in (first, second, street)
     ]
     assert offered == [[False, True], [True, False], [False, False]]
+    asked = [f"{page}#log-payments" in said(reader.get("/inbox/")) for reader in (first, second, street)]
+    assert asked == [False, True, False]
     for reader in (first, street):
         reader.post(at("row_confirmation", row.pk))
     assert not LogRow.objects.standing().exists()

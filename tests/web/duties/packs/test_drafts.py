@@ -107,7 +107,7 @@ def test_random_edits_give_a_pack_or_a_clear_message(cast, path):
     outcomes = set()
     drafted = draft({}, shipped=path.stem)
     blank = DraftForm(drafted)
-    for _round in range(10):
+    for _round in range(20):
         data: QueryDict = build_data(blank.initial)
         row = chance.choice(["pack", "points", *(rule.code for rule in drafted.original.institutions)])
         names = [name for name in blank.fields if name.startswith(row)]
