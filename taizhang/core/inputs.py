@@ -86,6 +86,30 @@ class Line(Text):
 
 
 @dataclass(frozen=True)
+class Reason(Line):
+    """Why a user changes something. All reasons are declared in `taizhang.core.reasons`."""
+
+    code: str  # of its refusals
+    length_code: str = ""  # if one that is too long has a code of its own
+    name: str = field(default="because", kw_only=True)
+
+    def normalize(self, value: str) -> str:
+        """Return it without surrounding spaces. A browser counts a line break as one character, but sends two."""
+        return value.replace("\r\n", "\n").strip()
+
+    def clean(self, value: str) -> str:
+        """Return a reason that may be empty as it is stored; refuse one that breaks the limit."""
+        value = self.normalize(value)
+        self.check(value, self.length_code or self.code)
+        return value
+
+    def abridge(self, value: str) -> str:
+        """Shorten visibly the copy of a reason that another row holds in full."""
+        value = self.normalize(value)
+        return value if len(value) <= self.max_length else value[: self.max_length - 1] + "…"
+
+
+@dataclass(frozen=True)
 class Lines(Text):
     """Several lines, each within the limit; too many are refused with a code and a remedy of their own."""
 

@@ -1,26 +1,23 @@
 """Form, API description, action and column keep to the one limit that an input declares."""
 
-import re
 import sys
 from collections.abc import Callable
 from dataclasses import dataclass, is_dataclass
 from datetime import date
 from functools import partial
-from pathlib import Path
 
 import pytest
 from django import forms
 from django.apps import apps
 from django.urls import reverse
 
-from taizhang import web
 from taizhang.core.inputs import Input, Lines, Text, list_inputs
+from taizhang.core.reasons import REGISTER_REASON
 from taizhang.domain.assignments.models import Assignment
 from taizhang.domain.assignments.rules import AssignmentEntry
 from taizhang.domain.inspections.models import ObservationTour, TourStop
 from taizhang.domain.inspections.tours.actions import plan_tour, record_stop
 from taizhang.domain.inspections.tours.entries import StopEntry, TourEntry
-from taizhang.domain.orgs import fields
 from taizhang.domain.orgs.actions.groups import create_group
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry, create_organization, update_description
 from taizhang.domain.orgs.actions.people import PersonEntry, register_person
@@ -39,7 +36,6 @@ from taizhang.domain.orgs.models import Group, Office, Organization, Person, Pla
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, BallotEntry, DecisionEntry, RecordEntry
 from taizhang.domain.records.models import Activity, Attendance, Ballot, Decision, GatheringPlan
 from taizhang.domain.records.planning import PlanEntry
-from taizhang.domain.registers.actions import entries
 from taizhang.domain.registers.actions.steps import NOTE, take_step
 from taizhang.domain.registers.models import LogRow, StepTaken
 from taizhang.kernel.errors import Refused
@@ -59,7 +55,6 @@ pytestmark = pytest.mark.slow
 DAY = date(2018, 5, 16)
 VOTERS = 9  # of the cast's first branch
 RECORD = {"organization": "HJ1", "institutions": ["L05"], "title": "学习", "held_on": DAY.isoformat()}
-TEMPLATES = Path(web.__file__).parent / "templates"
 WIDE_LIMITS = (300, 200_000)  # of the API's types `Word` and `Prose`
 PARSED = {"credit_code"}  # the length follows from the format
 WIDE_ON_PURPOSE = {
@@ -249,27 +244,10 @@ def test_no_other_text_is_described_by_the_wide_limit_of_its_type():
     assert wide == WIDE_ON_PURPOSE
 
 
-@pytest.mark.parametrize(
-    ("template", "limit"),
-    [
-        ("registers/reason.html", entries.LONGEST_REASON),
-        ("reports/report.html", fields.LONGEST_REASON),
-        ("inspections/findings/acts.html", fields.LONGEST_REASON),
-        ("inspections/findings/letter.html", fields.LONGEST_REASON),
-        ("burden/forms/form.html", fields.LONGEST_REASON),
-        ("inspections/visit.html", fields.LONGEST_REASON),
-        ("assessments/review_meetings/meeting.html", fields.LONGEST_REASON),
-    ],
-)
-def test_a_reason_that_is_asked_for_without_a_form_has_the_limit_of_its_action(template, limit):
-    limits = re.findall(r'control\("because".*?"maxlength": (\d+)', (TEMPLATES / template).read_text())
-    assert set(limits) == {str(limit)}
-
-
 def test_notes_and_reasons_of_registers_have_one_limit():
     assert StepForm.base_fields["words"].max_length == NOTE.max_length
-    assert describe("LogRowCorrection", "because")["maxLength"] == entries.LONGEST_REASON
-    assert LogRow._meta.get_field("reason").max_length == entries.LONGEST_REASON
+    assert describe("LogRowCorrection", "because")["maxLength"] == REGISTER_REASON.max_length
+    assert LogRow._meta.get_field("reason").max_length == REGISTER_REASON.max_length
 
 
 def test_too_long_a_note_of_a_step_is_refused_and_not_cut(db):

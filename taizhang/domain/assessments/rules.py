@@ -31,7 +31,6 @@ STAGE_NAMES = {
     Stage.LOCKED: N_("locked"),
 }
 LONGEST_TEXT = 2000
-LONGEST_REASON = 400
 
 
 def lock_assessment(assessment: Assessment | UUID) -> Assessment:

@@ -6,9 +6,10 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import ASSIGNMENT_REASON
 from taizhang.domain.assignments.models import Assignment, AssignmentQuerySet, Recipient
 from taizhang.domain.duties.actions.decisions import Decided, create_duties, drop_duties
-from taizhang.domain.duties.actions.waivers import LONGEST_REASON, lock_duties
+from taizhang.domain.duties.actions.waivers import lock_duties
 
 
 def give(assignment: Assignment, organization_ids: Collection[UUID], by: Actor) -> list[Recipient]:
@@ -37,7 +38,7 @@ def create_recipients(
 
 def withdraw(assignments: AssignmentQuerySet, because: str, by: Actor) -> None:
     """Withdraw those of some assignments that stand. What is done stays done, and the other duties lapse."""
-    because = because.strip()[:LONGEST_REASON]
+    because = ASSIGNMENT_REASON.abridge(because)
     for assignment in assignments.standing().select_for_update(no_key=True).order_by("pk"):
         duties = lock_duties(assignment.recipients.values_list("duty_id", flat=True))
         drop_duties(duties=[duty for duty in duties if not hasattr(duty, "fulfilment")], because=because, by=by)

@@ -11,6 +11,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import require_reason
 from taizhang.domain.access.policy import holders_below
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.burden.copies import Copy, fill_fields, find_question, list_changes
@@ -29,7 +30,7 @@ from taizhang.domain.notices.kinds import About
 from taizhang.domain.notices.kinds import Kind as Told
 from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
-from taizhang.domain.orgs.fields import require_near, require_reason
+from taizhang.domain.orgs.fields import require_near
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, Level
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import placement

@@ -32,7 +32,6 @@ EARLIEST = date(1921, 7, 1)  # The Party was founded in this month.
 EARLIEST_BIRTH = date(1900, 1, 1)
 LONGEST_PLAN = timedelta(days=366)  # how far ahead a change may be planned
 LONGEST_TERM = timedelta(days=10 * 366)  # two terms of a committee
-LONGEST_REASON = 200
 LEAST_AGE = 18  # years, of a member (the Party's constitution, article 1)
 ONE_DAY = timedelta(days=1)
 
@@ -77,19 +76,6 @@ def require_foreseeable(day: date | None, today: date) -> None:
     """Refuse the end of something that lies further ahead than any term; an open end passes."""
     if day is not None and not EARLIEST <= day <= today + LONGEST_TERM:
         raise _impossible_day(day, EARLIEST, today + LONGEST_TERM)
-
-
-def require_reason(because: str) -> str:
-    """Return the reason without surrounding spaces; refuse a missing or too long one."""
-    because = because.strip()
-    if not because or len(because) > LONGEST_REASON:
-        raise Refused(
-            N_("Enter a reason of up to {most} characters."),
-            N_("Explain why in a few words."),
-            code="orgs.reason",
-            most=LONGEST_REASON,
-        )
-    return because
 
 
 def set_fields(row: models.Model, values: Mapping[str, Any], allowed: Iterable[str]) -> list[str]:

@@ -5,7 +5,8 @@ from datetime import date, timedelta
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.fields import ONE_DAY, require_near, require_reason
+from taizhang.core.reasons import require_reason
+from taizhang.domain.orgs.fields import ONE_DAY, require_near
 from taizhang.domain.policies.descriptions import SWITCHES
 from taizhang.domain.policies.models import LegalBasis
 from taizhang.domain.policies.switches import Switch

@@ -3,12 +3,12 @@
 from django.utils import timezone
 
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import REVIEW_REASON, require_reason
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.review_workflow import REVIEW
 from taizhang.kernel.workflow import Move, State
 
-LONGEST_REASON = 1000
 NEEDS_REASON = frozenset({Move.RETURN, Move.REOPEN})
 OF_THE_REVIEWER = frozenset({Move.APPROVE, Move.RETURN, Move.REOPEN, Move.RECALL})
 _DECIDED = {
@@ -36,22 +36,9 @@ def find_next_state(submission: Submission, move: Move, because: str, by: Actor)
     return to
 
 
-def check_reason(move: Move, because: str) -> None:
-    """Refuse a missing reason where one is needed, and one that is too long to keep."""
-    if move in NEEDS_REASON and not because.strip():
-        raise Refused(
-            N_("You must give a reason to return or revoke."),
-            N_("Describe the problem in one sentence."),
-            code="reviews.reason",
-        )
-    if len(because) > LONGEST_REASON:
-        raise Refused(
-            N_("The reason must be no more than {limit} characters. It has {length}."),
-            N_("Shorten it."),
-            code="reviews.reason-length",
-            limit=LONGEST_REASON,
-            length=len(because),
-        )
+def check_reason(move: Move, because: str) -> str:
+    """Return the reason as it is stored; refuse a missing one where one is needed, and one that is too long."""
+    return require_reason(because, REVIEW_REASON) if move in NEEDS_REASON else REVIEW_REASON.clean(because)
 
 
 def _refuse_decided(submission: Submission, state: State, move: Move) -> None:

@@ -8,6 +8,7 @@ from uuid import UUID
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.reasons import MARK_REASON
 from taizhang.modules.appraisal.actions import sheets
 from taizhang.modules.appraisal.lookups import (
     KEEP,
@@ -17,7 +18,7 @@ from taizhang.modules.appraisal.lookups import (
     find_kept_lines,
     find_one,
 )
-from taizhang.modules.appraisal.models import LONGEST_COMMENT, LONGEST_REASON, Grade
+from taizhang.modules.appraisal.models import LONGEST_COMMENT, Grade
 from taizhang.modules.appraisal.queries import find_talk_status
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import run_once
@@ -90,7 +91,7 @@ class GradeCorrectionSent(Sent):
     """Another grade, or none for a member who did not take part."""
 
     grade: GradeCode
-    because: Annotated[Prose, Limit(LONGEST_REASON)]
+    because: Annotated[Prose, Limit(MARK_REASON.max_length)]
 
 
 @get("appraisals", "appraisals", VIEW, Page[AppraisalTotals])

@@ -8,11 +8,12 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.inputs import list_inputs
+from taizhang.core.reasons import MARK_REASON
 from taizhang.modules.appraisal.actions.scores import MOST_MARK
 from taizhang.modules.appraisal.actions.sheets import LineEntry
 from taizhang.modules.appraisal.actions.talks import TalkEntry
-from taizhang.modules.appraisal.models import LONGEST_COMMENT, LONGEST_REASON, LONGEST_TEXT, AppraisalLine, Grade
-from taizhang.web.ui.forms import EntryForm
+from taizhang.modules.appraisal.models import LONGEST_COMMENT, LONGEST_TEXT, AppraisalLine, Grade
+from taizhang.web.ui.forms import EntryForm, build_input_field
 
 GRADES = [("", "—"), *Grade.choices]
 FEW_LINES = forms.Textarea(attrs={"rows": 3})
@@ -75,9 +76,8 @@ class CorrectionForm(forms.Form):
     grade = forms.ChoiceField(
         label=_("Correct grade"), choices=[*Grade.choices, ("none", _("did not take part"))], widget=forms.RadioSelect
     )
-    because = forms.CharField(
-        label=_("Reason"),
-        max_length=LONGEST_REASON,
+    because = build_input_field(
+        MARK_REASON,
         widget=FEW_LINES,
         help_text=_("The member and the branch see the earlier grade, your name and this reason."),
     )
@@ -113,9 +113,7 @@ class MarksForm(forms.Form):
     """A box for each member; one that stays empty changes nothing."""
 
     out_of = forms.IntegerField(label=_("Out of"), min_value=1, max_value=MOST_MARK)
-    because = forms.CharField(
-        label=_("Reason"), max_length=LONGEST_REASON, help_text=_("Each of these members reads it beside the mark.")
-    )
+    because = build_input_field(MARK_REASON, help_text=_("Each of these members reads it beside the mark."))
 
     def __init__(self, data: Any, names: Mapping[UUID, str], given: Mapping[UUID, str], *, has_whole: bool) -> None:
         super().__init__(data)

@@ -9,6 +9,7 @@ from django.utils.translation import pgettext_lazy
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import AppendOnly, BaseModel
+from taizhang.core.reasons import MARK_REASON
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.ballots.models import Ballot
@@ -21,7 +22,6 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import State
 
 LONGEST_COMMENT = 200
-LONGEST_REASON = 400
 LONGEST_TEXT = 2000
 
 
@@ -78,7 +78,7 @@ class DiscardedSheet(BaseModel):
     activity = models.ForeignKey(Activity, models.PROTECT, related_name="discarded_sheets")
     year = models.PositiveSmallIntegerField()
     ballot = models.OneToOneField(Ballot, models.PROTECT, related_name="discarded_sheet")
-    because = models.CharField(max_length=LONGEST_REASON)
+    because = models.CharField(max_length=MARK_REASON.max_length)
     by_name = models.CharField(max_length=120)
     at = models.DateTimeField()
 
@@ -149,7 +149,7 @@ class GradeCorrection(AppendOnly):
     line = models.ForeignKey(AppraisalLine, models.PROTECT, related_name="corrections")
     before = models.CharField(max_length=12, choices=Grade.choices, blank=True)
     after = models.CharField(max_length=12, choices=Grade.choices, blank=True)
-    because = models.CharField(max_length=LONGEST_REASON)
+    because = models.CharField(max_length=MARK_REASON.max_length)
     by_name = models.CharField(max_length=120)
     at = models.DateTimeField()
 
@@ -186,7 +186,7 @@ class MemberMark(AppendOnly):
     measure = models.CharField(max_length=60)
     numerator = models.PositiveIntegerField()
     denominator = models.PositiveIntegerField()
-    because = models.CharField(max_length=LONGEST_REASON)
+    because = models.CharField(max_length=MARK_REASON.max_length)
     by_name = models.CharField(max_length=120)
     at = models.DateTimeField()
 

@@ -9,6 +9,7 @@ from django.utils.translation import override
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import find_input_problems, read_inputs
+from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.assignments.giving import give, withdraw
 from taizhang.domain.assignments.models import Assignment, Origin
@@ -16,7 +17,7 @@ from taizhang.domain.duties.actions.decisions import drop_decisions
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.records.validation import LONGEST_TASK
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, clean_reason
+from taizhang.domain.registers.actions.entries import EntryInput, add_entry
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.kernel.errors import N_, Refused
@@ -118,7 +119,7 @@ def add_resolution(*, meeting: Entry, entry: ResolutionEntry, by: Actor) -> Reso
 @action
 def withdraw_resolution(*, resolution: Resolution, because: str, by: Actor) -> None:
     """Let a decision lapse, with the reason; refused once it was carried out."""
-    because = clean_reason(because)
+    because = require_reason(because, REGISTER_REASON)
     assignments = Assignment.objects.filter(pk=resolution.pk)
     list(assignments.select_for_update(no_key=True))  # before its duty, as when it is answered
     if drop_decisions(decision_ids=[resolution.pk], because=because, by=by):

@@ -9,8 +9,8 @@ from django.db.models import Case, Exists, OuterRef, Q, Value, When
 from django.db.models.functions import Cast, Concat
 
 from taizhang.core.models import BaseModel
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.ballots.models import BallotStage
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.models import Organization, PlacedQuerySet
 from taizhang.domain.records.models import STANDING_STATES, Activity
 from taizhang.kernel.workflow import State
@@ -168,7 +168,7 @@ class DeletedRound(BaseModel):
     contest = models.CharField(max_length=20, choices=Contest.choices)
     entitled = models.PositiveSmallIntegerField()
     ballot = models.OneToOneField("ballots.Ballot", models.PROTECT, related_name="deleted_round")
-    because = models.CharField(max_length=LONGEST_REASON)
+    because = models.CharField(max_length=GENERAL_REASON.max_length)
     by_name = models.CharField(max_length=120)
     at = models.DateTimeField()
 

@@ -7,6 +7,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import CONSULTATION_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.duties.actions.decisions import Decided, drop_decisions, from_decisions
 from taizhang.domain.duties.packs import pack_in_force
@@ -22,7 +23,7 @@ from taizhang.modules.experts.models import Conference, Consultation, Diagnosis,
 
 MAX_TEXT_LENGTH = 1000  # characters of a problem or a diagnosis
 MAX_SHORT_LENGTH = 300  # of a prescription
-MAX_REASON_LENGTH = 120  # of why a person is an expert
+MAX_LINE_LENGTH = 120  # of a place, or the description of an expert
 MAX_PRESCRIPTIONS = 3  # tasks: prescribing more amounts to prescribing nothing
 
 
@@ -184,7 +185,7 @@ def plan_conference(*, entry: ConferenceEntry, by: Actor) -> Conference:
         )
     planned = {"planned_at": by.at, "planned_by_name": by.name}
     conference = Conference.objects.create(
-        held_on=entry.held_on, place=clean_text(entry.place, MAX_REASON_LENGTH), **planned
+        held_on=entry.held_on, place=clean_text(entry.place, MAX_LINE_LENGTH), **planned
     )
     conference.consultations.set(about)
     note(Note("conferences.convene", conference, by, details={"consultations": len(about)}))
@@ -252,7 +253,7 @@ def withdraw_diagnosis(*, diagnosis: Diagnosis, because: str, by: Actor) -> None
     found = Diagnosis.objects.select_for_update(of=("self",)).select_related("consultation").get(pk=diagnosis.pk)
     if found.taken_back_at is not None:
         return
-    because = clean_text(because, MAX_SHORT_LENGTH)
+    because = require_reason(because, CONSULTATION_REASON)
     drop_decisions(decision_ids=found.prescriptions.values_list("pk", flat=True), because=because, by=by)
     found.taken_back_at = by.at
     found.save(update_fields=["taken_back_at"])
@@ -323,7 +324,7 @@ def add_expert(*, entry: ExpertEntry, by: Actor) -> Expert:
     expert = Expert.objects.create(
         person=entry.person,
         institutions=check_fields(entry.institutions, by.on),
-        about=clean_text(entry.about, MAX_REASON_LENGTH),
+        about=clean_text(entry.about, MAX_LINE_LENGTH),
         starts_on=by.on,
         added_at=by.at,
         added_by_name=by.name,

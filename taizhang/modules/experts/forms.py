@@ -8,8 +8,8 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
 from taizhang.modules.experts.actions import (
+    MAX_LINE_LENGTH,
     MAX_PRESCRIPTIONS,
-    MAX_REASON_LENGTH,
     MAX_SHORT_LENGTH,
     MAX_TEXT_LENGTH,
     PrescriptionEntry,
@@ -104,7 +104,7 @@ class ExpertForm(ChoiceForm):
     person = PersonField(label=_("Who joins the panel"))
     about = forms.CharField(
         label=_("Expertise"),
-        max_length=MAX_REASON_LENGTH,
+        max_length=MAX_LINE_LENGTH,
         help_text=_("For example: teacher at the Party school, branch secretary for twelve years."),
     )
     institutions = forms.MultipleChoiceField(
@@ -120,7 +120,7 @@ class ConferenceForm(ChoiceForm):
     """When, where, and about which problems."""
 
     held_on = DayField(label=_("Day"))
-    place = forms.CharField(label=_("Place"), max_length=MAX_REASON_LENGTH)
+    place = forms.CharField(label=_("Place"), max_length=MAX_LINE_LENGTH)
     consultations = forms.MultipleChoiceField(label=_("Problems to discuss"), widget=forms.CheckboxSelectMultiple)
 
 

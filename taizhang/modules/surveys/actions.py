@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import Count, Day, Lines, find_input_problems, read_inputs
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -27,7 +28,6 @@ from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Membership, Organization, Post
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE

@@ -29,9 +29,9 @@ from pydantic import (
 from pydantic_core import CoreSchema, PydanticCustomError, PydanticKnownError, core_schema
 
 from taizhang.core import inputs
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.inputs import CODE, GROUP_NAME, OFFICE_NAME
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.dues import Dues
@@ -233,7 +233,7 @@ class Because(Sent):
 class BrieflyBecause(Sent):
     """A change whose reason is stored with people or organisations."""
 
-    because: Annotated[Reason, Limit(LONGEST_REASON)]
+    because: Annotated[Reason, Limit(GENERAL_REASON.max_length)]
 
 
 def build_body(entry_class: type, base: type[Body], exclude: Collection[str] = ()) -> Any:

@@ -7,14 +7,14 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.inspections.models import Round
 from taizhang.domain.inspections.texts import MAX_LENGTHS
 from taizhang.domain.inspections.visits.actions.visits import NAME_SEPARATOR
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.queries import distinct_names
 from taizhang.web.orgs.forms import OrganizationField, PersonField
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -46,7 +46,7 @@ class WideningForm(forms.Form):
 
     subject = forms.CharField(label=_("What is inspected"), max_length=MAX_LENGTHS["subject"])
     basis = forms.CharField(label=pgettext_lazy("visit", "Ground"), max_length=MAX_LENGTHS["basis"])
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+    because = build_input_field(GENERAL_REASON)
 
 
 class VisitForm(forms.Form):

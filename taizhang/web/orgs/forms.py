@@ -17,8 +17,8 @@ from django_stubs_ext import StrOrPromise
 
 from taizhang.core.doubts import Doubt, collect_doubts
 from taizhang.core.language import join_sentences
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.inputs import CODE, FULL_NAME, GROUP_NAME, OFFICE_NAME, SHORT_NAME, OrganizationDetails
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind
@@ -237,7 +237,7 @@ class DatedForm(forms.Form):
     """From which day, and why."""
 
     on = DayField(label=_("Start date"))
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+    because = build_input_field(GENERAL_REASON)
 
     def __init__(self, data: Any, request: PageRequest, place: Placement, **more: Any) -> None:
         initial = {"on": request.on, **more.pop("initial", {})}
@@ -301,7 +301,7 @@ class FoundingForm(forms.Form):
     kind = forms.ChoiceField(label=_("Kind"))
     category = forms.ChoiceField(label=_("Category"), choices=Category.choices)
     founded_on = DayField(label=_("Founded on"))
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON, required=False)
+    because = build_input_field(GENERAL_REASON, required=False)
 
     def __init__(self, data: Any, *, under: Placement | None, **more: Any) -> None:
         super().__init__(data, **more)

@@ -6,9 +6,10 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import active_language, in_words
+from taizhang.core.reasons import BONUS_REASON
 from taizhang.kernel.points import Rule
 from taizhang.web.ui.formats import format_number
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 
 
 class ManualEntryForm(forms.Form):
@@ -21,9 +22,8 @@ class ManualEntryForm(forms.Form):
         help_text=_("The pack sets the points for each item. Scores are not entered manually."),
     )
     happened_on = DayField(label=_("Happened on"))
-    because = forms.CharField(
-        label=_("Reason"),
-        max_length=400,
+    because = build_input_field(
+        BONUS_REASON,
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text=_(
             "Enter the document or decision it is based on. The organisation or member who gets the points can see it."

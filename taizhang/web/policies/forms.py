@@ -4,9 +4,10 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.kinds import Level
 from taizhang.domain.policies.actions import LegalBasisEntry
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 
 
 class LegalBasisForm(forms.Form):
@@ -21,7 +22,7 @@ class LegalBasisForm(forms.Form):
     issuer = forms.CharField(label=_("Issuing body"), max_length=120)
     starts_on = DayField(label=_("First day"))
     ends_on = DayField(label=_("Last day"), help_text=_("One year at most. It is then reviewed again."))
-    because = forms.CharField(label=_("Reason"), max_length=200, help_text=_("Everyone can read it."))
+    because = build_input_field(GENERAL_REASON, help_text=_("Everyone can read it."))
 
     @property
     def entry(self) -> LegalBasisEntry:

@@ -10,7 +10,7 @@ from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words, join_sentences
-from taizhang.domain.orgs.fields import LONGEST_REASON as LONGEST_REVEAL_REASON
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.registers.actions.steps import NOTE
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import CHOICE_TYPES, NUMBERS, PROTECTED, REFERENCES, FieldDefinition
@@ -326,7 +326,7 @@ class WholeNumbersForm(forms.Form):
 
     because = forms.CharField(
         label=_("Reason for unmasked numbers"),
-        max_length=LONGEST_REVEAL_REASON,
+        max_length=GENERAL_REASON.max_length,
         required=False,
         help_text=_("Without a reason, identity and telephone numbers are masked. Your name and reason are recorded."),
     )

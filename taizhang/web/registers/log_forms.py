@@ -10,14 +10,14 @@ from django.utils.translation import gettext, pgettext
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_words
-from taizhang.domain.registers.actions.entries import LONGEST_REASON
+from taizhang.core.reasons import REGISTER_REASON
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
 from taizhang.domain.registers.rights import Rights, not_yours
 from taizhang.kernel.periods import Period
 from taizhang.web.registers.editing import write_initial
 from taizhang.web.registers.forms import ValuesForm, write_label
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 
 OFFERED = 24  # periods in a list, back from the present one
 
@@ -26,7 +26,7 @@ class CorrectionForm(forms.Form):
     """The day or period of a corrected row, and the reason."""
 
     on = DayField(label=_("Day"))
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+    because = build_input_field(REGISTER_REASON)
 
     def __init__(self, log: LogDefinition, on: date, today: date, data: Any = None) -> None:
         super().__init__(data, initial={"on": on})

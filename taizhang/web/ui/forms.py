@@ -88,6 +88,10 @@ class TextField(forms.CharField):
         super().__init__(max_length=declared.max_length, strip=isinstance(declared, inputs.Line), **options)
         self.declared = declared
 
+    def to_python(self, value: Any) -> str:
+        """Return the text as it is stored, so that its length is that of the stored text."""
+        return str(self.declared.normalize(super().to_python(value)))
+
     def validate(self, value: str) -> None:
         """Refuse a missing text, or one that breaks its limit."""
         super().validate(value)

@@ -11,6 +11,7 @@ from django.utils.translation import get_language
 from jinja2 import Environment, pass_context
 from jinja2.runtime import Context
 
+from taizhang.core import reasons
 from taizhang.core.language import get_space, in_words
 from taizhang.core.statements import Statement, as_statement, bind_text
 from taizhang.domain.orgs.kinds import DistrictWord, by_tier
@@ -164,6 +165,7 @@ def change_query(params: QueryDict, changes: Mapping[str, Any]) -> str:
 
 def _add_globals(env: Environment) -> None:
     env.globals.update(
+        REASONS=reasons,
         arrange_filter=arrange_filter,
         asset=markup.asset,
         debug=settings.DEBUG,

@@ -51,7 +51,7 @@ def test_the_actions_refuse_an_office_below_the_giver(town):
         (return_answer, {"duty": duty_of(given, town.first), "because": "不全"}),
         (extend_assignment, {"assignment": given, "due_on": date(2018, 6, 30)}),
         (add_recipients, {"assignment": given, "organization_ids": [town.joint.pk]}),
-        (withdraw_assignment, {"assignment": given, "because": "取消"}),
+        (withdraw_assignment, {"assignment": given, "because": "取消" * 200}),
     )
     for account, outcome in ((town.street_officer, REFUSED), (town.district_officer, ACCEPTED)):
         assert [attempt(change, **values, by=actor(account, SEED.at)) for change, values in changes] == [outcome] * 5

@@ -7,15 +7,10 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.assessments.models import Mark
-from taizhang.domain.assessments.rules import (
-    LONGEST_REASON,
-    require_marks_open,
-    require_outsider,
-    require_requested_mark,
-    require_text,
-)
+from taizhang.domain.assessments.rules import require_marks_open, require_outsider, require_requested_mark
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -78,7 +73,7 @@ def revoke_mark(*, mark: Mark, because: str, by: Actor) -> Mark:
 @action
 def revoke_marks(*, marks: Sequence[Mark], because: str, by: Actor) -> list[Mark]:
     """Take marks back, with a reason; the rows stay and say so. Twice is once."""
-    because = require_text(because, LONGEST_REASON)
+    because = require_reason(because, MARK_REASON)
     _lock_organizations({mark.organization_id for mark in marks})
     found = list(Mark.objects.filter(pk__in=[mark.pk for mark in marks]).order_by("organization_id", "measure"))
     for mark in found:
@@ -102,7 +97,7 @@ def _build_mark(entry: MarkEntry, by: Actor) -> Mark:
         measure=entry.measure,
         numerator=entry.numerator,
         denominator=entry.denominator,
-        because=require_text(entry.because, LONGEST_REASON),
+        because=require_reason(entry.because, MARK_REASON),
         by_id=by.person_id,
         by_name=by.name,
         at=by.at,

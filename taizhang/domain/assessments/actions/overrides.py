@@ -5,6 +5,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import OVERRIDE_REASON, require_reason
 from taizhang.domain.assessments.actions.assessments import freeze_next_revision, recalculate_organizations
 from taizhang.domain.assessments.calculation import facts_of_result, load_frozen_calculation
 from taizhang.domain.assessments.models import Assessment, Deviation, Override, Result, Stage
@@ -15,7 +16,6 @@ from taizhang.domain.assessments.rules import (
     name_assessment,
     require_outsider,
     require_stage,
-    require_text,
 )
 from taizhang.domain.assessments.schemes import load_scheme_file
 from taizhang.domain.duties.actions.seals import lift_seals
@@ -42,7 +42,7 @@ class OverrideEntry:
 @action
 def propose_override(*, assessment: Assessment, entry: OverrideEntry, by: Actor) -> Override:
     """Propose a decision against the rule; nothing changes until another person confirms it."""
-    because = require_text(entry.because)
+    because = require_reason(entry.because, OVERRIDE_REASON)
     assessment = lock_assessment(assessment)
     require_stage(assessment, [Stage.LOCKED] if entry.kind is Deviation.UNLOCK else OPEN)
     _require_shape(assessment, entry, by)

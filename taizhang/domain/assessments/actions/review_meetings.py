@@ -7,6 +7,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.assessments.duty_results import follow_meeting
 from taizhang.domain.assessments.facts.measures import REVIEW_GRADES
@@ -26,7 +27,7 @@ from taizhang.domain.ballots.models import Ballot, BallotStage
 from taizhang.domain.ballots.queries import count_turnout, read_results
 from taizhang.domain.ballots.rules import require_second_person
 from taizhang.domain.inspections.offices import has_office, office_names
-from taizhang.domain.orgs.fields import require_near, require_reason
+from taizhang.domain.orgs.fields import require_near
 from taizhang.domain.orgs.kinds import DistrictWord, PostKind
 from taizhang.domain.orgs.models import Organization, Placement, Post
 from taizhang.domain.orgs.names import placement, right_under

@@ -10,15 +10,11 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
 from taizhang.domain.assessments.models import Purpose, Result, Stage, Use
-from taizhang.domain.assessments.rules import (
-    LONGEST_REASON,
-    lock_assessment,
-    name_assessment,
-    require_stage,
-    require_text,
-)
+from taizhang.domain.assessments.rules import lock_assessment, name_assessment, require_stage, require_text
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
+
+LONGEST_USE = 400  # characters that say what a result was used for
 
 
 @dataclass(frozen=True, slots=True)
@@ -35,7 +31,7 @@ class UseEntry:
 @action
 def record_use(*, entry: UseEntry, by: Actor) -> Use:
     """Say what a published result was used for."""
-    what = require_text(entry.what, LONGEST_REASON)
+    what = require_text(entry.what, LONGEST_USE)
     assessment = lock_assessment(entry.result.assessment_id)
     existing: Use | None = Use.objects.filter(pk=entry.id).first()
     if existing is not None and existing.result_id == entry.result.pk:

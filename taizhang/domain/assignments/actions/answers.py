@@ -4,6 +4,7 @@ from datetime import date
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import ASSIGNMENT_REASON, require_reason
 from taizhang.domain.assignments.actions.assignments import require_standing
 from taizhang.domain.assignments.models import Assignment, Recipient
 from taizhang.domain.assignments.notifications import notify_recipients, withdraw_unread
@@ -11,7 +12,6 @@ from taizhang.domain.duties.actions.decisions import postpone_duties
 from taizhang.domain.duties.givers import require_giver
 from taizhang.domain.duties.models import Duty, Fulfilment
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.records.actions.decisions import close_decision, reopen_decision
 from taizhang.domain.records.actions.evidence import Upload
 from taizhang.domain.records.models import Closing
@@ -45,7 +45,7 @@ def withdraw_answer(*, duty: Duty, by: Actor) -> None:
 @action
 def return_answer(*, duty: Duty, because: str, by: Actor) -> None:
     """Send an answer back, with a reason. One that came in time leaves time to correct it; a late one stays late."""
-    because = require_reason(because)
+    because = require_reason(because, ASSIGNMENT_REASON)
     assignment = _lock_assignment(duty)
     require_giver(assignment.organization_id, by)
     duty.refresh_from_db(fields=["due_on"])

@@ -8,6 +8,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import read_inputs
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import ASSIGNMENT_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.assignments.giving import create_recipients, give, withdraw
 from taizhang.domain.assignments.models import Assignment, Origin
@@ -20,7 +21,6 @@ from taizhang.domain.duties.givers import require_giver
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import leave_out_locked
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.actions.evidence import Upload
 from taizhang.domain.records.evidence import hash_upload, keep
@@ -102,7 +102,7 @@ def extend_assignment(*, assignment: Assignment, due_on: date, by: Actor) -> Non
 @action
 def withdraw_assignment(*, assignment: Assignment, because: str, by: Actor) -> None:
     """Withdraw an assignment, with a reason; what is done stays done. Twice is harmless."""
-    because = require_reason(because)
+    because = require_reason(because, ASSIGNMENT_REASON)
     require_giver(assignment.organization_id, by)
     duties = [recipient.duty for recipient in assignment.recipients.owing(by.on).select_related("duty")]
     withdraw(Assignment.objects.filter(pk=assignment.pk), because, by)

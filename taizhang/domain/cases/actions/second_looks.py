@@ -8,6 +8,7 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import SECOND_LOOK_REASON
 from taizhang.domain.cases.models import SecondLook, Verdict
 from taizhang.domain.cases.second_looks import find_approving_office, is_own
 from taizhang.domain.cases.texts import clean_text
@@ -21,8 +22,6 @@ from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import Move, State
-
-MAX_REASON_LENGTH = 400
 
 
 @dataclass(frozen=True, slots=True)
@@ -117,12 +116,12 @@ def _refuse_settled(activity: Activity, seen_round: int) -> None:
 
 
 def _read_reason(activity: Activity, entry: VerdictEntry) -> str:
-    reason = clean_text(entry.reason, N_("Reason"), MAX_REASON_LENGTH, needed=False)
+    reason = clean_text(entry.reason, N_("Reason"), SECOND_LOOK_REASON.max_length, needed=False)
     if not reason and (entry.verdict == Verdict.OVERTURNED or activity.doubts or _has_doubted_claims(activity)):
         raise Refused(
             N_("You must give a reason to overturn an approval, or to uphold that of a doubtful record."),
             N_("Say in one sentence what you checked and found."),
-            code="second-looks.reason",
+            code=SECOND_LOOK_REASON.code,
         )
     return reason
 

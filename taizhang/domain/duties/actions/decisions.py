@@ -11,8 +11,8 @@ from django.db.models import F
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, update_many
+from taizhang.core.reasons import WAIVER_REASON
 from taizhang.domain.duties.actions.fulfil import hold
-from taizhang.domain.duties.actions.waivers import LONGEST_REASON
 from taizhang.domain.duties.explanations import DutySubmission
 from taizhang.domain.duties.models import REMINDER, Duty, Fulfilment, Waiver
 from taizhang.domain.duties.seals import leave_out_locked
@@ -125,7 +125,7 @@ def drop_duties(*, duties: Sequence[Duty], because: str, by: Actor) -> int:
     """Let locked duties that are not met lapse; return how many were still owed."""
     waived = set(Waiver.objects.filter(duty__in=duties).values_list("duty_id", flat=True))
     owed = [duty for duty in duties if duty.pk not in waived]
-    because = because.strip()[:LONGEST_REASON]
+    because = WAIVER_REASON.abridge(because)
     values = {"because": because, "at": by.at, "by_person_id": by.person_id, "by_name": by.name}
     Waiver.objects.bulk_create(Waiver(duty=duty, lapsed=True, **values) for duty in owed)
     for duty in owed:

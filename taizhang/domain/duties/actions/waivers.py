@@ -10,6 +10,7 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.reasons import WAIVER_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.duties.explanations import Explanation
 from taizhang.domain.duties.givers import list_assigned_by_others, not_giver_error
@@ -28,14 +29,13 @@ from taizhang.domain.orgs.names import reviewer_of
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
-LONGEST_REASON = 400
 MAX_EXPLANATION_LENGTH = 400
 
 
 @action
 def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
     """Let an organisation off a duty, with a reason; it leaves the denominator. Sending it twice is harmless."""
-    because = clean_reason(because)
+    because = require_reason(because, WAIVER_REASON)
     _lock_waivable(duty, by)
     if Fulfilment.objects.filter(duty=duty).exists():
         raise already_met_error()
@@ -53,7 +53,7 @@ def waive_duty(*, duty: Duty, because: str, by: Actor) -> Waiver:
 @action
 def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     """Withdraw a waiver, with a reason; the duty is owed again. The row is kept for the days on which it applied."""
-    because = clean_reason(because)
+    because = require_reason(because, WAIVER_REASON)
     _lock_waivable(duty, by)
     waiver = Waiver.objects.filter(duty=duty).first()
     if waiver is None:
@@ -79,24 +79,6 @@ def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
     note(waiver_note("duties.unwaive", duty, because, by, waiver=waiver.because))
     waivers_withdrawn.send(sender=Duty, duties=[duty], by=by)
     return duty
-
-
-def clean_reason(because: str) -> str:
-    """Return the reason without surrounding spaces; refuse if it is missing or too long."""
-    because = because.strip()
-    if not because:
-        raise Refused(
-            N_("Enter a reason for the waiver."), N_("Give the reason in one sentence."), code="duties.reason"
-        )
-    if len(because) > LONGEST_REASON:
-        raise Refused(
-            N_("The reason must be no more than {limit} characters. It has {length}."),
-            N_("Shorten it."),
-            code="duties.reason-length",
-            limit=LONGEST_REASON,
-            length=len(because),
-        )
-    return because
 
 
 def lock_open_duty(duty: Duty, by: Actor) -> None:
@@ -182,7 +164,7 @@ def waive_duties(*, duty_ids: Collection[UUID], because: str, by: Actor) -> Waiv
 
     Refused as a whole if locked results are based on one of them.
     """
-    because = clean_reason(because)
+    because = require_reason(because, WAIVER_REASON)
     duties = find_waivable(lock_duties(duty_ids), by)
     require_unsealed(duties.possible)
     rows = [
@@ -200,7 +182,7 @@ def waive_duties(*, duty_ids: Collection[UUID], because: str, by: Actor) -> Waiv
 @action
 def withdraw_waivers(*, at: datetime, duty_ids: Collection[UUID], because: str, by: Actor) -> WaivableDuties:
     """Withdraw this person's waivers of these duties given at one time; those whose books have closed stay."""
-    because = clean_reason(because)
+    because = require_reason(because, WAIVER_REASON)
     rows = Waiver.objects.filter(at=at, by_person_id=by.person_id, duty__in=duty_ids, lapsed=False)
     waivers = {waiver.about_id: waiver for waiver in rows}
     duties = [duty for duty in lock_duties(list(waivers)) if duty.pk in waivers]

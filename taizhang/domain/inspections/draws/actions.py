@@ -11,6 +11,7 @@ from django.utils import timezone
 
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.inspections.draws.sampling import (
     DrawRequest,
@@ -35,7 +36,6 @@ from taizhang.domain.inspections.visits.rules import (
     find_known_visits,
     minimum_gap_months,
 )
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.names import placement

@@ -7,13 +7,13 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import read_inputs
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import require_reason
 from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.inspections.findings.actions.findings import FindingSource, raise_reported_finding
 from taizhang.domain.inspections.models import CameToLight, Finding, ObservationTour, TourStop
 from taizhang.domain.inspections.offices import require_below
 from taizhang.domain.inspections.tours import rules
 from taizhang.domain.inspections.tours.entries import OVERALL_COMMENTS, Problem, StopEntry, TourEntry
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.errors import N_, Refused

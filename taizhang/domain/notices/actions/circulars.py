@@ -9,6 +9,7 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
+from taizhang.core.reasons import CIRCULAR_REASON, require_reason
 from taizhang.core.repetition import read_fields, require_same
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.circulars import (
@@ -28,7 +29,6 @@ from taizhang.kernel.errors import N_, Refused
 
 UNDO_PERIOD = timedelta(minutes=10)
 CIRCULAR_KIND = "circular"
-MAX_REASON_LENGTH = 400
 
 
 @action
@@ -81,13 +81,7 @@ def undo_circular(*, circular: Circular, by: Actor) -> None:
 @action
 def recall_circular(*, circular: Circular, because: str, by: Actor) -> Recall:
     """Recall a circular with a reason; those who have opened it are notified, for the others it is gone."""
-    because = because.strip()[:MAX_REASON_LENGTH]
-    if not because:
-        raise Refused(
-            N_("Enter a reason for the recall."),
-            N_("Explain in one sentence what was wrong."),
-            code="notices.recall-reason",
-        )
+    because = require_reason(because, CIRCULAR_REASON)
     circular = Circular.objects.select_for_update(of=("self",)).get(pk=circular.pk)
     existing = Recall.objects.filter(circular=circular).first()
     if existing is not None:

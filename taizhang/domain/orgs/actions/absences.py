@@ -4,7 +4,8 @@ from datetime import date
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.orgs.fields import ONE_DAY, require_past, require_reason
+from taizhang.core.reasons import require_reason
+from taizhang.domain.orgs.fields import ONE_DAY, require_past
 from taizhang.domain.orgs.models import PastAbsence
 
 

@@ -7,6 +7,7 @@ import chinese_calendar
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.calendar import (
     AHEAD,
@@ -19,7 +20,6 @@ from taizhang.domain.orgs.calendar import (
     DayEntry,
     DayState,
 )
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import CalendarChange, CalendarDay
 from taizhang.kernel.errors import N_, Refused
 

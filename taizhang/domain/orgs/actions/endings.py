@@ -7,6 +7,7 @@ from typing import Any
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs.actions.memberships import (
     announce_ending,
     end_dated_rows,
@@ -24,7 +25,7 @@ from taizhang.domain.orgs.endings import (
     read_departure,
     refuse_return,
 )
-from taizhang.domain.orgs.fields import ONE_DAY, require_past, require_reason
+from taizhang.domain.orgs.fields import ONE_DAY, require_past
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Ending, Registration

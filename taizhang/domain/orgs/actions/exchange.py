@@ -8,12 +8,12 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs.actions.people import MOST_REVEALED
 from taizhang.domain.orgs.details import PLAIN_DETAILS
 from taizhang.domain.orgs.disclosure import require_daily_allowance, reveal_field
 from taizhang.domain.orgs.endings import find_last_memberships, read_departure
 from taizhang.domain.orgs.exchange import EXPORT_COLUMNS, ORGANIZATION_ITEMS
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.imports.cells import first_labels
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Membership, Placement, Post

@@ -60,7 +60,7 @@ PREVIEW_LIFETIME = timedelta(days=7)  # a file that is neither applied nor cance
 PRIVATE_LIFETIME = timedelta(days=1)
 BLANK_FORM = "blank-form"  # the kind of a file that waits to be filled, and is never imported
 PREVIEW_FIELDS = ("answers", "layout", "rows", *COUNTED, "refused", "questions")
-LONGEST_REASON = 400  # characters of `ImportRun.because`
+LONGEST_SUMMARY = 400  # characters of `ImportRun.because`
 log = logging.getLogger(__name__)
 
 
@@ -427,7 +427,7 @@ def _write_import(
         raise _overtaken_error(findings) if tried is None else TakenBack
     answers = {**run.answers, **list_lasting_corrections(findings.views, run.answers)}
     columns = {"state": ImportState.APPLIED, "done": run.rows, "ended_at": by.at, "answers": answers, **written.counts}
-    because = shorten_omissions(findings.omissions, LONGEST_REASON)  # It outlasts the notes.
+    because = shorten_omissions(findings.omissions, LONGEST_SUMMARY)  # It outlasts the notes.
     if not ImportRun.objects.filter(pk=run.pk, state=ImportState.APPLYING).update(because=because, **columns):
         raise ImportCancelled
     changes = log.list_changes() if log else written.summary.details

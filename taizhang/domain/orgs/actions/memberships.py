@@ -11,11 +11,12 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.doubts import report_doubts
+from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs.actions.people import check_accepts_members
 from taizhang.domain.orgs.consequences import ENDING_COLUMNS, NO_ENDING, write_ending
 from taizhang.domain.orgs.doubts import find_exemption_doubts, find_person_doubts
 from taizhang.domain.orgs.endings import FINAL_ENDINGS, Departure, deceased_error, ended_error, read_departure
-from taizhang.domain.orgs.fields import ONE_DAY, require_foreseeable, require_near, require_past, require_reason
+from taizhang.domain.orgs.fields import ONE_DAY, require_foreseeable, require_near, require_past
 from taizhang.domain.orgs.models import Exemption, Group, Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Ending, Ground, Standing
 from taizhang.domain.orgs.signals import ending_changed, tenures_ended

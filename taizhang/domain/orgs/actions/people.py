@@ -16,6 +16,7 @@ from taizhang.core.bulk import insert_many, uuid_array
 from taizhang.core.doubts import Doubt, collect_doubts, report_doubts
 from taizhang.core.inputs import Choice, Day, Text, list_inputs
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs import known_entries
 from taizhang.domain.orgs.absences import keep_ended_absences
 from taizhang.domain.orgs.details import MONTH_FLAGS
@@ -26,7 +27,6 @@ from taizhang.domain.orgs.fields import (
     label_detail,
     require_of_age,
     require_past,
-    require_reason,
     set_address,
     set_fields,
     set_id_number,

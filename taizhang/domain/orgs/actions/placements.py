@@ -11,6 +11,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.doubts import report_doubts
 from taizhang.core.models import AuditEntry
+from taizhang.core.reasons import require_reason
 from taizhang.core.row_log import watch
 from taizhang.domain.orgs.actions.memberships import (
     end_dated_rows,
@@ -30,7 +31,7 @@ from taizhang.domain.orgs.actions.people import (
     check_accepts_members,
 )
 from taizhang.domain.orgs.doubts import find_person_doubts, refuse_days_before_birth
-from taizhang.domain.orgs.fields import ONE_DAY, require_near, require_past, require_reason
+from taizhang.domain.orgs.fields import ONE_DAY, require_near, require_past
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.merges.rules import load_rules

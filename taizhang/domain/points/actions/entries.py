@@ -13,6 +13,7 @@ from django.utils import timezone
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
+from taizhang.core.reasons import BONUS_REASON, REVERSAL_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.policy import holders
 from taizhang.domain.access.roles import Permission
@@ -32,7 +33,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.points import Rule
 
-LONGEST_REASON = 400
 BATCH = 5000
 BOOKS_CLOSE = (3, 31)  # of the following year, with its annual assessment, as for every duty
 DUTY_SOURCE = "duty"
@@ -42,7 +42,7 @@ MET = N_("The duty was completed later.")
 @action
 def reverse_entry(*, entry: PointEntry, because: str, by: Actor) -> Reversal:
     """Cancel one entry by an opposite one, with a reason; refused twice, and for what is itself a reversal."""
-    because = _reason(because)
+    because = require_reason(because, REVERSAL_REASON)
     if entry.reverses_id is not None:
         raise Refused(
             N_("You cannot reverse a reversal."),
@@ -71,7 +71,7 @@ def reverse_sources(*, source_ids: Iterable[UUID], because: str, kind: str | Non
         standing = standing.filter(source_kind=kind)
     try:
         with transaction.atomic():
-            return len(_write(list(standing.order_by("id")), _reason(because), by))
+            return len(_write(list(standing.order_by("id")), REVERSAL_REASON.abridge(because), by))
     except IntegrityError:  # one of them was reversed at this very moment
         raise Refused(
             N_("Someone else has just reversed some of these points."),
@@ -127,16 +127,6 @@ def _recorders(organization_id: UUID, by: Actor) -> list[UUID]:
     return holders(Permission.RECORDS_WRITE, organization_id=organization_id, on=by.on)
 
 
-def _reason(because: str) -> str:
-    """Return the reason without surrounding spaces; refuse a missing one."""
-    because = because.strip()
-    if not because:
-        raise Refused(
-            N_("A reversal needs a reason."), N_("Explain in one sentence what was wrong."), code="points.reason"
-        )
-    return because[:LONGEST_REASON]
-
-
 def _already(reversal: Reversal) -> Refused:
     return Refused(
         N_("This entry was already reversed by {name} at {at}."),
@@ -180,9 +170,12 @@ def enter_points(*, entry: ManualEntry, by: Actor) -> PointEntry:
     existing = PointEntry.objects.filter(source_id=entry.id, reverses__isnull=True).first()
     if existing is not None:
         return require_same(
-            existing, replace(entry, because=_clean_note(entry.because)), code="points.used", id=entry.id
+            existing,
+            replace(entry, because=require_reason(entry.because, BONUS_REASON)),
+            code="points.used",
+            id=entry.id,
         )
-    because = _clean_note(entry.because)
+    because = require_reason(entry.because, BONUS_REASON)
     check_entry_day(entry.happened_on, by.on)
     _refuse_holder(entry, by)
     created = _row(entry, _clause(entry), because, by)
@@ -229,18 +222,6 @@ def _clause(entry: ManualEntry) -> Rule:
             known=[rule.name_zh or rule.code for rule in rules.values()] or ["—"],
         )
     return rules[entry.rule]
-
-
-def _clean_note(because: str) -> str:
-    because = because.strip()
-    if not because or len(because) > LONGEST_REASON:
-        raise Refused(
-            N_("A bonus or a veto needs a reason of 1 to {most} characters."),
-            N_("Enter the document or decision it is based on."),
-            code="points.hand-reason",
-            most=LONGEST_REASON,
-        )
-    return because
 
 
 def check_entry_day(day: date, today: date) -> None:

@@ -15,6 +15,7 @@ from django.db.models.lookups import In
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, lock_series, next_serial, update_many
+from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.core.row_log import watch
 from taizhang.domain.orgs.models import Organization, Placement
@@ -36,8 +37,6 @@ from taizhang.domain.registers.written import apply_changes, give_out, is_given,
 from taizhang.domain.registers.year_end import is_past_matter, refuse_ended
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
-
-LONGEST_REASON = 300
 
 
 @dataclass(frozen=True, slots=True)
@@ -351,7 +350,7 @@ def remove_entry(*, entry: Entry, because: str, by: Actor) -> None:
 def remove_entries(*, keys: Iterable[UUID], because: str, by: Actor) -> None:
     """Take entries out of their register, likewise."""
     entries = lock_entries(keys)
-    because = clean_reason(because)
+    because = require_reason(because, REGISTER_REASON)
     protect_entries(entries, by)
     withdraw_waiting_steps(entries, because, by)
     counted = Participation.objects.filter(row__entry__in=entries)
@@ -400,16 +399,3 @@ def _removed(name: str) -> Refused:
     return Refused(
         N_("“{name}” was removed from the register."), N_("Restore it first."), code="registers.removed", name=name
     )
-
-
-def clean_reason(because: str) -> str:
-    """Return a reason without surrounding blanks; refuse an empty or too long one."""
-    because = because.strip()
-    if not 1 <= len(because) <= LONGEST_REASON:
-        raise Refused(
-            N_("Give a reason of 1 to {most} characters."),
-            N_("One sentence is enough."),
-            code="registers.reason",
-            most=LONGEST_REASON,
-        )
-    return because

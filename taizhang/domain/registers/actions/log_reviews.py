@@ -3,9 +3,9 @@
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
+from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.registers.actions.entries import clean_reason
 from taizhang.domain.registers.actions.log_writing import (
     describe_row,
     link_row,
@@ -73,7 +73,7 @@ def _lock_for_second_person(row: LogRow, by: Actor) -> LogRow:
 
 def _end_waiting(row: LogRow, verb: str, because: str, by: Actor) -> None:
     row.removed_at = by.at
-    row.removed_because = clean_reason(because)
+    row.removed_because = require_reason(because, REGISTER_REASON)
     update_many(LogRow, [row], ("removed_at", "removed_because"))
     withdraw_notices(kind=Kind.TO_CONFIRM, about_ids=[row.pk])
     note_row(verb, row, row.removed_because, by)

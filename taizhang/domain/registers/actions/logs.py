@@ -5,7 +5,8 @@ from uuid import UUID
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
-from taizhang.domain.registers.actions.entries import clean_reason, lock_entries, lock_entry
+from taizhang.core.reasons import REGISTER_REASON, require_reason
+from taizhang.domain.registers.actions.entries import lock_entries, lock_entry
 from taizhang.domain.registers.actions.log_writing import write_log_rows
 from taizhang.domain.registers.log_changes import LogInput, RowChange
 from taizhang.domain.registers.models import Entry, LogRow, LogRowQuerySet
@@ -37,7 +38,7 @@ def correct_log_row(*, row: LogRow, given: LogInput, because: str, by: Actor) ->
     """Correct the day or some values of a row, with the reason; past days keep the row as it was."""
     locked = lock_row(row, LogRow.objects.standing())
     written = _write_for_entry(
-        [RowChange(locked.entry, row.log, given, locked, clean_reason(because), amends=True)], by
+        [RowChange(locked.entry, row.log, given, locked, require_reason(because, REGISTER_REASON), amends=True)], by
     )
     if not written:
         rule = N_("This would change nothing.")
@@ -50,7 +51,9 @@ def correct_log_row(*, row: LogRow, given: LogInput, because: str, by: Actor) ->
 def remove_log_row(*, row: LogRow, because: str, by: Actor) -> LogRow | None:
     """Take a row out of a log, with the reason; return the request if it is new and waits for a second person."""
     locked = lock_row(row, LogRow.objects.standing())
-    written = _write_for_entry([RowChange(locked.entry, row.log, None, locked, clean_reason(because))], by)
+    written = _write_for_entry(
+        [RowChange(locked.entry, row.log, None, locked, require_reason(because, REGISTER_REASON))], by
+    )
     return next((request for request in written if not request.confirmed), None)
 
 

@@ -6,10 +6,10 @@ from typing import Any
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.domain.orgs import secrets
 from taizhang.domain.orgs.actions.people import MOST_REVEALED
 from taizhang.domain.orgs.disclosure import require_daily_allowance
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.models import Entry

@@ -9,12 +9,13 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
 from taizhang.core.inputs import Prose
+from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.records.evidence import Upload, keep
 from taizhang.domain.registers.actions.checks import require_checks
 from taizhang.domain.registers.actions.confirmed import copy_step
 from taizhang.domain.registers.actions.deadlines import follow_deadlines
-from taizhang.domain.registers.actions.entries import clean_reason, lock_entry, refuse_entries, take_back_corrections
+from taizhang.domain.registers.actions.entries import lock_entry, refuse_entries, take_back_corrections
 from taizhang.domain.registers.actions.events import StepState, report_step
 from taizhang.domain.registers.actions.floating import follow_floating
 from taizhang.domain.registers.actions.membership import change_membership, require_membership, undo_membership
@@ -140,7 +141,7 @@ def return_step(*, step: StepTaken, because: str, by: Actor) -> None:
     submission = get_submission(taken)
     require_office(state, definition, submission.reviewer_id, by)
     decide(taken, Move.RETURN, by, because)
-    _remove(state.entry, taken, clean_reason(because), by)
+    _remove(state.entry, taken, require_reason(because, REGISTER_REASON), by)
     notify_returned(state, taken, by, submission.submitted_by_id)
     if taken.reopens is not None:
         _reinstate(state, taken, by)
@@ -163,7 +164,7 @@ def undo_step(*, step: StepTaken, because: str, by: Actor) -> None:
     """Take the last step back, with the reason; the duties that followed from it lapse."""
     state, taken = _lock_step(step, by)
     require_undoable(state, taken, by)
-    _undo(state, taken, clean_reason(because), by)
+    _undo(state, taken, require_reason(because, REGISTER_REASON), by)
     require_checks(state.entry.register, [state.entry], by, {taken.step})
     follow_steps(state.entry, by)
 

@@ -4,12 +4,12 @@ from django.utils.translation import gettext
 
 from taizhang.core.actions import Note, action, lock_audit_trail, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import REGISTER_REASON, require_reason
 from taizhang.domain.duties.actions.decisions import drop_decisions
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
-from taizhang.domain.registers.actions.entries import clean_reason
 from taizhang.domain.registers.actions.publishing import follow_rollovers, is_correction, refuse_losses
 from taizhang.domain.registers.actions.succession import bring_entries
 from taizhang.domain.registers.models import Deadline, Entry, Layout, Register, Rollover, StepTaken
@@ -30,7 +30,7 @@ def withdraw_register(*, code: str, because: str, by: Actor) -> Register | None:
     without entries disappears, and its code is free; one with entries ends today and can still be read.
     """
     lock_audit_trail()  # neither another version nor an entry comes between
-    because = clean_reason(because)
+    because = require_reason(because, REGISTER_REASON)
     versions: list[Register] = list(Register.objects.select_for_update().filter(code=code).order_by("-version")[:2])
     if not versions or versions[0].withdrawn_at is not None:
         raise Refused(

@@ -11,11 +11,11 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, lock_series
 from taizhang.core.cache import request_cache
+from taizhang.core.reasons import require_reason
 from taizhang.domain.assignments.actions.requirements import withdraw_requirements
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular
 from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models.notice import Weight
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.reports.documents import (

@@ -53,7 +53,7 @@ def apply_move(*, submission_id: UUID, move: Move, because: str = "", by: Actor)
 @action
 def apply_moves(*, submission_ids: Iterable[UUID], move: Move, because: str = "", by: Actor) -> MoveResult:
     """Make the same move with many submissions in five statements; those it is refused for stay as they are."""
-    check_reason(move, because)
+    because = check_reason(move, because)
     ids = sorted(set(submission_ids))
     submissions = {submission.pk: submission for submission in Submission.objects.raw(_LOCKED, [uuid_array(ids)])}
     skipped = [Skipped(pk, _unknown()) for pk in ids if pk not in submissions]
@@ -105,7 +105,7 @@ def _step(submission: Submission, move: Move, to: State, because: str, by: Actor
         by_person_id=by.person_id,
         by_name=by.name,
         at=by.at,
-        because=because.strip(),
+        because=because,
     )
 
 

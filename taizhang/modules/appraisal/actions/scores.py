@@ -7,6 +7,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.assessments import CALENDAR_AHEAD
@@ -22,7 +23,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import ByCount, ByRate, ByVotes, Scheme, evaluate, walk
 from taizhang.kernel.scoring.grading import Judged, grade, vetoed
 from taizhang.modules.appraisal.facts import MemberFacts, find_group, find_members, load_facts
-from taizhang.modules.appraisal.models import LONGEST_REASON, MemberMark, MemberScore, ScoreRound
+from taizhang.modules.appraisal.models import MemberMark, MemberScore, ScoreRound
 
 MOST_MARK = 1000
 OWN_PAGE = "/me/points/?period={period}"
@@ -86,7 +87,7 @@ def give_marks(*, organization: Organization, period: Period, entry: MarksEntry,
         )
     out_of = _check_numbers(entry, is_share(scheme_file.scheme, entry.measure))
     common = {"period": str(entry.period), "measure": entry.measure, "denominator": out_of, "by_name": by.name}
-    because = require_text(entry.because, LONGEST_REASON)
+    because = require_reason(entry.because, MARK_REASON)
     for person_id, number in entry.numbers.items():
         MemberMark.add(person_id=person_id, numerator=number, because=because, at=by.at, **common)
     note(Note("member-scores.mark", organization, by, organization.pk, details={"count": len(entry.numbers)}))

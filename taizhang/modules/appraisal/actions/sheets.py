@@ -8,7 +8,7 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.inputs import Flag, Input, Line, find_input_problems, read_inputs
-from taizhang.domain.assessments.rules import require_text
+from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.domain.ballots.actions.holding import cancel_ballot
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.notices.actions.notifications import notify
@@ -21,7 +21,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.appraisal.duty_results import follow_sheet
 from taizhang.modules.appraisal.models import (
     LONGEST_COMMENT,
-    LONGEST_REASON,
     Appraisal,
     AppraisalLine,
     DiscardedSheet,
@@ -128,7 +127,7 @@ def correct_grade(*, line: AppraisalLine, grade: str, because: str, by: Actor) -
     if quota.excellent - quota.most > earlier.excellent - earlier.most:  # it may have been announced under another base
         quota.require()
     line.save(update_fields=["grade", "takes_part"])
-    because = require_text(because, LONGEST_REASON)
+    because = require_reason(because, MARK_REASON)
     GradeCorrection.add(line=line, before=before, after=grade, because=because, by_name=by.name, at=by.at)
     _tell(appraisal, [line.person_id], Kind.GRADE_CORRECTED, by)
     note(Note("appraisals.correct", appraisal, by))  # offices read the trail, so it names neither member nor grade
@@ -147,7 +146,7 @@ def discard_appraisal(*, appraisal: Appraisal, because: str = "", by: Actor) -> 
             activity=appraisal.activity,
             year=appraisal.year,
             ballot=appraisal.ballot,
-            because=require_text(because, LONGEST_REASON),
+            because=require_reason(because, MARK_REASON),
             by_name=by.name,
             at=by.at,
         )

@@ -8,6 +8,7 @@ from django.utils.translation import override
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.domain.ballots.actions.holding import (
     cancel_ballot,
     close_ballot,
@@ -19,7 +20,6 @@ from taizhang.domain.ballots.actions.holding import (
 from taizhang.domain.ballots.models import Ballot, BallotStage
 from taizhang.domain.ballots.queries import count_turnout, read_results
 from taizhang.domain.ballots.rules import require_second_person
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.kind_rules import COMMITTEE_POSTS
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE

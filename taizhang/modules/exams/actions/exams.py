@@ -11,6 +11,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import update_many
 from taizhang.core.doubts import report_doubts
 from taizhang.core.inputs import Count, Day, Flag, Hour, Line, find_input_problems, read_inputs, serialize_inputs
+from taizhang.core.reasons import EXAM_KEY_REASON
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.models import Account
 from taizhang.domain.notices.actions.notifications import notify
@@ -32,7 +33,6 @@ from taizhang.modules.exams.rolls import find_audience
 
 MAX_MINUTES = 240
 USUAL_PASS_PERCENT = 60
-REASON = Line(N_("Reason"), 200, name="because")
 OWN_EXAMS = "/exams/mine/"
 
 
@@ -134,13 +134,12 @@ def restore_exam(*, exam: Exam, by: Actor) -> None:
 def correct_key(*, exam: Exam, number: int, key: Key, because: str, by: Actor) -> KeyCorrection:
     """Say what is right in a question instead; all sittings are marked by that from now on, and show why."""
     question = find_question(exam, number).question
-    because = because.strip()
-    REASON.check(because, "exams.input")
+    because = EXAM_KEY_REASON.clean(because)
     if not because or not all(_is_possible(question, answers) for answers in key.accepted):
         raise Refused(
             N_("A correction needs a reason, and an answer that the question can have."),
             N_("Enter both, or give everybody the marks of this question."),
-            code="exams.correction",
+            code=EXAM_KEY_REASON.code,
         )
     correction = exam.corrections.create(number=number, accepted=key.accepted, because=because, corrected_at=by.at)
     sat = exam.sittings.filter(is_answered=True, numbers__contains=[number]).values("person")

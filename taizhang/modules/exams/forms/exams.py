@@ -8,13 +8,14 @@ from django import forms
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.reasons import EXAM_KEY_REASON
 from taizhang.domain.orgs.kinds import Category
 from taizhang.kernel.exams.answer_sheets import Sheet, read_sheet
 from taizhang.kernel.exams.grading import Key
 from taizhang.kernel.questions.drawing import Asked
 from taizhang.kernel.questions.marks import LETTERS
 from taizhang.kernel.questions.question import Kind, Question
-from taizhang.modules.exams.actions.exams import REASON, Terms
+from taizhang.modules.exams.actions.exams import Terms
 from taizhang.modules.exams.actions.papers import MAX_QUESTIONS
 from taizhang.modules.exams.models import Paper, Purpose
 from taizhang.web.ui.forms import DayField, EntryForm, build_input_field
@@ -107,7 +108,9 @@ class CorrectionForm(forms.Form):
         initial="replace",
         widget=forms.RadioSelect,
     )
-    because = build_input_field(REASON, help_text=_("Everybody who had this question reads it beside the result."))
+    because = build_input_field(
+        EXAM_KEY_REASON, help_text=_("Everybody who had this question reads it beside the result.")
+    )
 
     def __init__(self, *args: Any, question: Question, **options: Any) -> None:
         super().__init__(*args, **options)

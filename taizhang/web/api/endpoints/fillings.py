@@ -8,13 +8,13 @@ from uuid import UUID
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.actions import answer_form, preview_form, upload_form, write_form
 from taizhang.domain.filling.filling import Filling
 from taizhang.domain.filling.results import find_media_type, name_result
 from taizhang.domain.filling.rules import LONGEST_ANSWER, LONGEST_KEY
 from taizhang.domain.filling.summary import summarize
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.kernel.tables.limits import MOST_BYTES
 from taizhang.web.api.endpoint import TEXT, post
@@ -106,7 +106,7 @@ class FillingAnswersSent(Sent):
 class FillingFileSent(Sent):
     """A request for the filled file."""
 
-    because: Annotated[Word, Limit(LONGEST_REASON)] = Field(
+    because: Annotated[Word, Limit(GENERAL_REASON.max_length)] = Field(
         "", description="With a reason and `people.reveal`, protected values are whole"
     )
 

@@ -9,7 +9,7 @@ from django.db.models import Q
 from ninja import Schema
 from pydantic import Field
 
-from taizhang.domain.registers.actions.entries import LONGEST_REASON
+from taizhang.core.reasons import REGISTER_REASON
 from taizhang.domain.registers.actions.log_reviews import confirm_log_row, return_log_row, withdraw_log_row
 from taizhang.domain.registers.actions.logs import LogInput, correct_log_row, remove_log_row
 from taizhang.domain.registers.models import LogRow
@@ -54,7 +54,7 @@ class LogRowAnswer(LogRowLine):
 class LogRowCorrection(Sent):
     """Another day or other values for a row; what is not sent stays, and null empties a field."""
 
-    because: Annotated[Reason, Limit(LONGEST_REASON)]
+    because: Annotated[Reason, Limit(REGISTER_REASON.max_length)]
     on: Day | None = None
     values: Values = Field(default_factory=dict)
 

@@ -11,6 +11,7 @@ from django.db.models import Exists, OuterRef, QuerySet
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.reasons import require_reason
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
@@ -28,7 +29,6 @@ from taizhang.domain.orgs.actions.placements import (
     rename_organization,
     split_organization,
 )
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.indicators.offices import WITH_OFFICE
 from taizhang.domain.orgs.inputs import FULL_NAME, SHORT_NAME
 from taizhang.domain.orgs.kinds import Category, Kind, PostKind

@@ -7,8 +7,9 @@ from uuid import UUID
 from ninja import Schema
 from pydantic import Field
 
+from taizhang.core.reasons import SECOND_LOOK_REASON
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.cases.actions.second_looks import MAX_REASON_LENGTH, VerdictEntry, give_verdict, withdraw_verdict
+from taizhang.domain.cases.actions.second_looks import VerdictEntry, give_verdict, withdraw_verdict
 from taizhang.domain.cases.models import SecondLook, Verdict
 from taizhang.domain.cases.second_looks import Cause
 from taizhang.web.api.endpoint import get, post, read_filter
@@ -58,7 +59,7 @@ class VerdictSent(Sent):
 
     round: int = Field(ge=1, le=32767, description="The round of the record's submission, as it was read")
     verdict: Literal["upheld", "overturned"]
-    because: str = Field("", max_length=MAX_REASON_LENGTH)
+    because: str = Field("", max_length=SECOND_LOOK_REASON.max_length)
 
 
 @get("second-looks/waiting", "second_looks_waiting", JUDGE, Page[WaitingApproval], asks=WaitingFilter)

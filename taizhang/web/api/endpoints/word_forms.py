@@ -7,7 +7,7 @@ from uuid import UUID
 from ninja import Schema
 from pydantic import Field
 
-from taizhang.domain.orgs.fields import LONGEST_REASON
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.registers.actions.word_forms import publish_word_form
 from taizhang.domain.registers.word_forms.catalogue import LARGEST_FORM, OfferedForm, choose_form, load_form, read_form
@@ -49,7 +49,7 @@ class WordFillingSent(Sent):
     form: Key = Field(description="Its key")
     entries: list[Key] = Field([], max_length=MOST_ENTRIES, description="Identifiers or numbers; by default all")
     on: Day | None = Field(None, description="The day as of which the entries are read; by default today")
-    because: Annotated[Word, Limit(LONGEST_REASON)] = Field(
+    because: Annotated[Word, Limit(GENERAL_REASON.max_length)] = Field(
         "", description="With a reason and `people.reveal`, identity and telephone numbers are whole"
     )
 

@@ -6,9 +6,11 @@ from django import forms
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.reasons import MARK_REASON
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.forms import OrganizationField
 from taizhang.web.ui.formats import format_period as written
+from taizhang.web.ui.forms import build_input_field
 
 LARGEST_NUMBER = 10_000
 
@@ -21,9 +23,8 @@ class MarkForm(forms.Form):
     period = forms.ChoiceField(label=_("Period"))
     numerator = forms.IntegerField(label=pgettext_lazy("score", "Mark"), min_value=0, max_value=LARGEST_NUMBER)
     denominator = forms.IntegerField(label=pgettext_lazy("score", "Out of"), min_value=1, max_value=LARGEST_NUMBER)
-    because = forms.CharField(
-        label=_("Reason"),
-        max_length=400,
+    because = build_input_field(
+        MARK_REASON,
         widget=forms.Textarea(attrs={"rows": 3}),
         help_text=_("Enter what was seen and on which day. The organisation will see this next to the mark."),
     )

@@ -7,13 +7,13 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.cases.texts import LONGEST_TEXT
 from taizhang.domain.inspections.findings.responsible_office import find_responsible_people, find_secretary_id
 from taizhang.domain.inspections.models import CameToLight, Finding, Severity, Shortfall
 from taizhang.domain.inspections.texts import MAX_HELPER_LENGTH, MAX_TEXT_LENGTH, MAX_WITNESS_LENGTH
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.web.orgs.forms import OrganizationField, PersonChoice
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 
 TextArea = forms.Textarea
 
@@ -21,7 +21,7 @@ TextArea = forms.Textarea
 class ReasonForm(forms.Form):
     """Why."""
 
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+    because = build_input_field(GENERAL_REASON)
 
 
 class WordsForm(forms.Form):

@@ -3,7 +3,8 @@
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.domain.inspections.visits.actions.recounts import MAX_PEOPLE, MAX_REASON_LENGTH
+from taizhang.core.reasons import RECOUNT_REASON
+from taizhang.domain.inspections.visits.actions.recounts import MAX_PEOPLE
 
 
 class RecountForm(forms.Form):
@@ -16,7 +17,7 @@ class RecountForm(forms.Form):
     not_held = forms.BooleanField(label=_("This gathering did not take place"), required=False)
     words = forms.CharField(
         label=_("Possible reasons for the difference"),
-        max_length=MAX_REASON_LENGTH,
+        max_length=RECOUNT_REASON.max_length,
         required=False,
         help_text=_(
             "Required if the numbers differ. For example: two people arrived late and are not on the sign-in sheet."

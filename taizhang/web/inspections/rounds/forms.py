@@ -7,14 +7,14 @@ from django.core.validators import MaxValueValidator, MinValueValidator
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.inspections.draws.actions import DrawEntry
 from taizhang.domain.inspections.draws.sampling import DrawRequest
 from taizhang.domain.inspections.models import RoundKind
 from taizhang.domain.inspections.texts import MAX_LENGTHS
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.kinds import Category, Level
 from taizhang.web.orgs.forms import OrganizationField
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 
 MOST_DRAWN = 1000
 MOST_SENT = 6
@@ -41,9 +41,7 @@ class OmissionForm(forms.Form):
     """Who stays out of the draws of a round, and why."""
 
     organization = OrganizationField(label=_("Organisation"), help_text=_("Enter the code, name or pinyin initials."))
-    because = forms.CharField(
-        label=_("Reason"), max_length=LONGEST_REASON, help_text=_("This reason will be published with the draw.")
-    )
+    because = build_input_field(GENERAL_REASON, help_text=_("This reason will be published with the draw."))
 
 
 class DrawForm(forms.Form):
@@ -93,7 +91,7 @@ class DrawForm(forms.Form):
         widget=forms.DateTimeInput(format="%Y-%m-%dT%H:%M"),
         help_text=_("The dice are thrown or the value is announced at this time or later."),
     )
-    because = forms.CharField(label=_("Reason for drawing again"), max_length=LONGEST_REASON, required=False)
+    because = forms.CharField(label=_("Reason for drawing again"), max_length=GENERAL_REASON.max_length, required=False)
 
     def __init__(self, data: Any, initial: dict[str, Any], again: bool) -> None:
         super().__init__(data, initial=initial)

@@ -3,14 +3,16 @@
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.web.orgs.forms import OrganizationField
+from taizhang.web.ui.forms import build_input_field
 
 
 class ExportForm(forms.Form):
     """A part of the tree and the reason, which everyone concerned will read."""
 
     organization = OrganizationField(label=_("Organisation"), help_text=_("Includes all organisations below it."))
-    because = forms.CharField(label=_("Reason"), max_length=200)
+    because = build_input_field(GENERAL_REASON)
 
 
 class CompareForm(forms.Form):

@@ -6,9 +6,10 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from taizhang.domain.orgs.fields import LONGEST_REASON
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.merges.merge import Option
 from taizhang.web.orgs.forms import PersonField
+from taizhang.web.ui.forms import build_input_field
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -25,7 +26,7 @@ class OtherRecordForm(forms.Form):
 class ConfirmationForm(forms.Form):
     """A box for each option of a preview, and the reason."""
 
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+    because = build_input_field(GENERAL_REASON)
 
     def __init__(self, data: Any, options: Mapping[str, Option], reason: str) -> None:
         super().__init__(data, initial={"because": reason})

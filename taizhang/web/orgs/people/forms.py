@@ -6,12 +6,12 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.inputs import list_inputs
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.people import TEXT_FIELDS
 from taizhang.domain.orgs.code_lists import CodeList, load_code_list
 from taizhang.domain.orgs.details import PLAIN_DETAILS
 from taizhang.domain.orgs.endings import calculate_registration, find_departure
-from taizhang.domain.orgs.fields import LONGEST_REASON
 from taizhang.domain.orgs.inputs import PersonDetails
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.orgs.models.person import Ending
@@ -24,7 +24,7 @@ from taizhang.web.orgs.people.labels import (
     SEX_CHOICES,
     STANDING_CHOICES,
 )
-from taizhang.web.ui.forms import DayField, EntryForm
+from taizhang.web.ui.forms import DayField, EntryForm, build_input_field
 from taizhang.web.ui.pages import PageRequest
 
 PROTECTED_CHOICES = [("id_number", _("Identity number")), ("phone", _("Telephone")), ("address", _("Address"))]
@@ -37,11 +37,6 @@ GROUPS = (
     (_("Time in the Party"), PARTY_DAYS),
     (_("Fill in if applicable"), ("lost_contact_on", "floating_since", "floating_to")),
 )
-
-
-def reason_field() -> forms.CharField:
-    """Create the reason field."""
-    return forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
 
 
 def list_schooling_choices() -> list[tuple[str, Any]]:
@@ -105,7 +100,7 @@ class RegistrationForm(ItemsForm):
 class AmendmentForm(ItemsForm):
     """Corrections; a protected item that is left empty stays as it is."""
 
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
     def __init__(self, data: Any, person: Person, **more: Any) -> None:
         plain = {name: getattr(person, name) for name in list_inputs(PersonDetails)}
@@ -129,7 +124,7 @@ class TransferForm(forms.Form):
 
     to = OrganizationField(label=_("New branch"), help_text=_("Enter the code, name or pinyin initials."))
     on = DayField(label=_("Start date"))
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
     def __init__(self, data: Any, request: PageRequest, **more: Any) -> None:
         super().__init__(data, **more)
@@ -150,7 +145,7 @@ class JoiningDayForm(forms.Form):
     """From which day a person belongs to the branch, and why that is corrected."""
 
     on = DayField(label=_("Start date"))
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
 
 class EndingForm(forms.Form):
@@ -164,7 +159,7 @@ class EndingForm(forms.Form):
         help_text=_("Leaving the Party includes expulsion, removal from the list and withdrawal."),
     )
     on = DayField(label=_("Day of the end"), help_text=_("The day of the death, of the transfer or of the decision."))
-    because = forms.CharField(label=_("Remark on the end"), max_length=LONGEST_REASON, required=False)
+    because = forms.CharField(label=_("Remark on the end"), max_length=GENERAL_REASON.max_length, required=False)
 
 
 class ChosenEndingForm(EndingForm):
@@ -181,7 +176,7 @@ class ChosenEndingForm(EndingForm):
 class EndingCorrectionForm(EndingForm):
     """The right ground and day of an ending, and why it is corrected."""
 
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
 
 class ReturnForm(TransferForm):
@@ -221,13 +216,13 @@ class RevealForm(forms.Form):
     """Which protected item, and why it must be seen."""
 
     what = forms.ChoiceField(label=_("Which item"), choices=PROTECTED_CHOICES, widget=forms.RadioSelect)
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
 
 class DisclosureForm(forms.Form):
     """Why the numbers of a whole list are needed."""
 
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
 
 def _organization(form: Any, field: str) -> Organization:

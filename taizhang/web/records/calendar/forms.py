@@ -4,10 +4,11 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.orgs.calendar import (
     LONGEST_SOURCE,
 )
-from taizhang.domain.orgs.fields import LONGEST_REASON
+from taizhang.web.ui.forms import build_input_field
 
 LONGEST = 20_000  # characters of lines
 
@@ -38,4 +39,4 @@ class ChangeForm(forms.Form):
         max_length=LONGEST_SOURCE,
         help_text=_("The number of the notice, such as 国办发明电〔2017〕12号."),
     )
-    because = forms.CharField(label=_("Reason"), max_length=LONGEST_REASON)
+    because = build_input_field(GENERAL_REASON)

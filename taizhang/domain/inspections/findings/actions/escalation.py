@@ -9,6 +9,7 @@ from django.utils import formats, translation
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series, next_serial
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.packfile.sections import format_letter
@@ -29,7 +30,6 @@ from taizhang.domain.inspections.models import Finding, FindingState, Letter
 from taizhang.domain.inspections.texts import MAX_TEXT_LENGTH
 from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Person, Post
 from taizhang.domain.orgs.names import placement
 from taizhang.domain.points.actions.entries import check_entry_day

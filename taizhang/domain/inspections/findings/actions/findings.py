@@ -8,6 +8,7 @@ from uuid import UUID
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series, next_serial
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.texts import clean_text
@@ -40,7 +41,7 @@ from taizhang.domain.inspections.visits.observations import find_unmet_observati
 from taizhang.domain.inspections.visits.rules import require_made
 from taizhang.domain.notices.actions.notifications import withdraw_notices
 from taizhang.domain.notices.kinds import Kind
-from taizhang.domain.orgs.fields import require_past, require_reason
+from taizhang.domain.orgs.fields import require_past
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.kernel.errors import N_, Refused

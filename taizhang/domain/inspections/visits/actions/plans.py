@@ -6,12 +6,12 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.inspections.models import Plan, Round, RoundKind, Widening
 from taizhang.domain.inspections.offices import require_office
 from taizhang.domain.inspections.texts import require_text
 from taizhang.domain.inspections.visits.rules import build_round_note
-from taizhang.domain.orgs.fields import require_reason
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import N_, Refused

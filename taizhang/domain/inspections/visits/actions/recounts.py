@@ -5,6 +5,7 @@ from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import RECOUNT_REASON
 from taizhang.core.repetition import require_same
 from taizhang.domain.inspections.models import Recount, Visit, standing
 from taizhang.domain.inspections.visits.recounts import draw_records, find_recountable_records
@@ -14,7 +15,6 @@ from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 
 MAX_PEOPLE = 9_999  # people at one gathering
-MAX_REASON_LENGTH = 300
 
 
 @dataclass(frozen=True, slots=True)
@@ -146,13 +146,13 @@ def _count(entry: RecountEntry) -> int | None:
 
 def _require_explanation(entry: RecountEntry, reported: int) -> str:
     """Return the reason; require one when the two differ, since a number alone accuses."""
-    explanation = entry.words.strip()
+    explanation = RECOUNT_REASON.clean(entry.words)
     differs = entry.found is not None and (not entry.held or entry.found != reported)
-    if len(explanation) > MAX_REASON_LENGTH or (differs and not explanation):
+    if differs and not explanation:
         raise Refused(
             N_("Explain in 1 to {most} characters why the reported number and the number found may differ."),
             N_("For example: two people arrived late and are not on the sign-in sheet."),
-            code="recounts.words",
-            most=MAX_REASON_LENGTH,
+            code=RECOUNT_REASON.code,
+            most=RECOUNT_REASON.max_length,
         )
     return explanation

@@ -10,6 +10,7 @@ from django.utils import timezone
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.inspections.models import Assignment, Cancellation, Inspector, Plan, Round, RoundKind, Visit
 from taizhang.domain.inspections.offices import require_below, require_office
@@ -24,7 +25,7 @@ from taizhang.domain.inspections.visits.rules import (
     require_upcoming,
 )
 from taizhang.domain.orgs.endings import refuse_former_member
-from taizhang.domain.orgs.fields import ONE_DAY, require_reason
+from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models import Organization, Person
 from taizhang.domain.orgs.names import placement
 from taizhang.kernel.errors import N_, Refused

@@ -9,16 +9,16 @@ from django.urls import reverse
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.reasons import GENERAL_REASON
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.actions.absences import correct_absence
 from taizhang.domain.orgs.fields import ONE_DAY
 from taizhang.domain.orgs.models.absence import AbsenceKind
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.orgs.forms import FormPage, handle_form
-from taizhang.web.orgs.people.forms import reason_field
 from taizhang.web.orgs.people.lookups import find_person
 from taizhang.web.ui.formats import format_day
-from taizhang.web.ui.forms import DayField
+from taizhang.web.ui.forms import DayField, build_input_field
 from taizhang.web.ui.page_names import build_crumb
 from taizhang.web.ui.pages import PageRequest, page
 from taizhang.web.ui.shortcuts import first_or_refuse
@@ -30,7 +30,7 @@ class AbsenceForm(forms.Form):
     """When the member was back, and why that is corrected."""
 
     back_on = DayField(label=_("Back on"), required=False, help_text=_("Leave empty if the member was never away."))
-    because = reason_field()
+    because = build_input_field(GENERAL_REASON)
 
 
 @page(Permission.PEOPLE_EDIT, methods=("GET", "POST"))

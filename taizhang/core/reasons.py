@@ -1,0 +1,36 @@
+"""The reasons that users give for a change, with their limits and the codes of their refusals.
+
+An action, its form, the API and the macros of kit/reason.html all take the limit from here. The kinds differ because
+their columns do, and because programs rely on the codes. A new feature uses `GENERAL_REASON`.
+"""
+
+from taizhang.core.inputs import Reason
+from taizhang.kernel.errors import N_, Refused
+
+GENERAL_REASON = Reason(N_("Reason"), 200, code="orgs.reason")
+ASSIGNMENT_REASON = Reason(N_("Reason"), 400, code="orgs.reason")
+BONUS_REASON = Reason(N_("Reason"), 400, code="points.hand-reason")
+CIRCULAR_REASON = Reason(N_("Reason"), 400, code="notices.recall-reason")
+CONSULTATION_REASON = Reason(N_("Reason"), 300, code="experts.words")
+EXAM_KEY_REASON = Reason(N_("Reason"), 200, code="exams.correction", length_code="exams.input")
+MARK_REASON = Reason(N_("Reason"), 400, code="assessments.text")
+OVERRIDE_REASON = Reason(N_("Reason"), 2000, code="assessments.text")
+RECOUNT_REASON = Reason(N_("Reason"), 300, code="recounts.words")
+REGISTER_REASON = Reason(N_("Reason"), 300, code="registers.reason")
+REVERSAL_REASON = Reason(N_("Reason"), 400, code="points.reason")
+REVIEW_REASON = Reason(N_("Reason"), 1000, code="reviews.reason", length_code="reviews.reason-length")
+SECOND_LOOK_REASON = Reason(N_("Reason"), 400, code="second-looks.reason")
+WAIVER_REASON = Reason(N_("Reason"), 400, code="duties.reason", length_code="duties.reason-length")
+
+
+def require_reason(because: str, declared: Reason = GENERAL_REASON) -> str:
+    """Return a reason as it is stored; refuse one that is missing or too long."""
+    because = declared.clean(because)
+    if not because:
+        raise Refused(
+            N_("Enter a reason of up to {most} characters."),
+            N_("Explain why in a few words."),
+            code=declared.code,
+            most=declared.max_length,
+        )
+    return because
