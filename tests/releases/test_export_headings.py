@@ -1,9 +1,8 @@
-"""The names of the sheets and the headings of every export stay as export_headings.yaml lists them."""
+"""The names of the sheets and the headings of every export stay as each release wrote them."""
 
-import difflib
 import math
+from collections.abc import Iterator
 from datetime import date
-from pathlib import Path
 
 import pytest
 import yaml
@@ -13,14 +12,15 @@ from tests.authorization.routes import enter
 from tests.authorization.world import world
 from tests.harness.page_cache import real_cache
 from tests.releases.export_headings import Collector, find_writing_functions
+from tests.releases.frozen import FROZEN, HEADINGS
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
 enter()
-PROMISED = Path(__file__).with_name("export_headings.yaml")
 PROMISE = """Sheet names and headings are a promise: programs find the data of an export by them.
-If one has changed, restore it. A list keeps its headings through taizhang/web/ui/lists/export_names.toml.
-Only a new export, or a new column after the last, is added to {promised}. Copy it from {written}.
-{differences}"""
+Restore them, and put new ones last. A list keeps its headings through taizhang/web/ui/lists/export_names.toml."""
+# A new column adds to each of the yearly return's three rows of headings, whose positions answers.json has.
+# The corrections of a roster always end with their two own columns.
+ONLY_IN_ORDER = ("statistics:workbook", "imports_corrections")
 UNREACHED = """Sheet names and headings are a promise, but those that these functions write are not listed.
 Add a request that reaches each to tests/releases/export_headings.py."""
 # Functions that call a writer, but have no headings of their own, or whose headings another test lists.
@@ -42,14 +42,24 @@ def test_every_export_has_the_promised_sheets_and_headings(settings, caplog, mon
     with real_cache(settings):
         collector.collect_all()
 
-    promised = format_list(yaml.safe_load(PROMISED.read_text("utf-8")))
-    current = format_list(collector.headings)
-    written = tmp_path / PROMISED.name
-    written.write_text(current, "utf-8")
-    differences = "".join(difflib.unified_diff(*(text.splitlines(keepends=True) for text in (promised, current))))
-    if differences:
-        pytest.fail(PROMISE.format(promised=PROMISED.name, written=written, differences=differences), pytrace=False)
+    (tmp_path / HEADINGS).write_text(format_list(collector.headings), "utf-8")  # the record of the next release
+    for release in FROZEN:
+        promised = yaml.safe_load((release.folder / HEADINGS).read_text("utf-8"))
+        assert list(list_changes(promised, collector.headings)) == [], PROMISE
     assert find_writing_functions() - collector.functions == EXEMPT, UNREACHED
+
+
+def list_changes(promised: dict, current: dict) -> Iterator[str]:
+    """Describe the sheets and headings that are gone or have moved."""
+    for name, languages in promised.items():
+        for language, sheets in languages.items():
+            written = current.get(name, {}).get(language, {})
+            if list(written)[: len(sheets)] != list(sheets):
+                yield f"{name} in {language}: the sheets {list(sheets)} became {list(written)}"
+            for sheet, headings in sheets.items():
+                now = [text for text in written.get(sheet, ()) if text in headings or name not in ONLY_IN_ORDER]
+                if now[: len(headings)] != headings:
+                    yield f"{name} in {language}: {headings} became {now}"
 
 
 def format_list(headings: dict) -> str:

@@ -26,6 +26,7 @@ from taizhang.domain.access.models import Account
 from tests import databases
 from tests.harness.page_cache import clear_caches
 from tests.releases import reading
+from tests.releases.frozen import FROZEN
 from tests.releases.servers import create_empty_database
 from tests.settings import REAL_CACHES
 
@@ -47,8 +48,8 @@ RELEASES = (
     "bb9c09c7",
     "13ba70f9",
 )
-# The oldest passes through every migration, and 338decfd has the format of the last release.
-ALWAYS_OPENED = (RELEASES[0], "338decfd", RELEASES[-1])
+# The oldest passes through every migration, and 338decfd has the format of version 0.12.
+ALWAYS_OPENED = (RELEASES[0], "338decfd", RELEASES[-1], *(release.district for release in FROZEN))
 CASES = [name if name in ALWAYS_OPENED else pytest.param(name, marks=pytest.mark.repetition) for name in RELEASES]
 MOVED_ROWS = {"assessments_votecount": "ballots_count"}  # tables whose rows a migration took to another
 HERE = Path(__file__).parent
@@ -60,6 +61,7 @@ pytestmark = pytest.mark.slow
 class District:
     """What the released version said of its district, and how many rows there are after the migration."""
 
+    name: str
     expected: dict[str, Any]
     rows: dict[str, int]
 
@@ -88,7 +90,7 @@ def district(request, django_db_setup, django_db_blocker, tmp_path_factory) -> I
     ):
         clear_caches()
         databases.use(name)
-        yield District(corrected(kept), reading.rows())
+        yield District(request.param, corrected(kept), reading.rows())
         databases.use(before)
     databases.drop(name)
 
@@ -117,9 +119,10 @@ def test_its_schema_and_rights_equal_those_of_a_new_installation(district):
     assert databases.dump_schema(settings.DATABASES["default"]["NAME"]) == databases.dump_schema(databases.TEMPLATE)
 
 
-def test_figures_scores_lights_points_and_the_audit_trail_are_as_they_were(district):
+def test_answers_figures_scores_lights_points_and_the_audit_trail_are_as_they_were(district):
+    wrong = [line for release in FROZEN if release.district == district.name for line in release.list_breaks()]
     found = reading.said(DAY)
-    wrong = [line for subject in found for line in differences([subject], district.expected[subject], found[subject])]
+    wrong += [line for subject in found for line in differences([subject], district.expected[subject], found[subject])]
     assert not wrong, "Where the old answer was wrong, add to corrections.yaml, each with its reason:\n" + "\n".join(
         wrong
     )

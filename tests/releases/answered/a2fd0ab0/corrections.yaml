@@ -1,0 +1,1 @@
+# The answers in which this release was wrong, each with the right value and the reason.

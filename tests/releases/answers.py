@@ -1,0 +1,115 @@
+"""Describe what a read request answers, and compare that with the answer of a release.
+
+A request is a user name and an address, with a space between them.
+"""
+
+from collections import Counter
+from collections.abc import Iterator
+from io import BytesIO
+from typing import Any
+
+from django.db import transaction
+from django.test import Client, override_settings
+from python_calamine import CalamineWorkbook
+
+from taizhang.domain.access.models import Account
+from tests.web.signed import browser_of
+
+Answer = dict[str, Any]
+
+# These answers describe the product, not the district, so their lists may grow.
+CATALOGUES = ("/api/v1/indicators", "/api/v1/me", "/api/v1/openapi.json", "/api/v1/templates")
+SUMMED = ("/api/v1/indicators/table", "/api/v1/measures")
+
+
+class Reader:
+    """Sends requests as their users. Each is rolled back, because some downloads are audited."""
+
+    def __init__(self) -> None:
+        self.clients: dict[str, Client] = {}
+
+    def ask(self, request: str) -> Answer:
+        """Describe the answer to a request."""
+        username, address = request.split(" ", 1)
+        if username not in self.clients:
+            self.clients[username] = browser_of(Account.objects.get(username=username))
+        with override_settings(API_PER_MINUTE=10**6), transaction.atomic():
+            answer = _describe(self.clients[username], address)
+            transaction.set_rollback(True)
+        return answer
+
+
+def list_breaks(request: str, released: Answer, current: Answer) -> Iterator[str]:
+    """Yield the keys of a released answer whose values have changed otherwise than by an addition at the end."""
+    is_catalogue = request.split(" ")[1].partition("?")[0] in CATALOGUES
+    for key, before in released.items():
+        now = current.get(key)
+        if now is None or before is None:
+            is_kept = now == before
+        elif key == "fields":
+            is_kept = set(before) <= set(now)
+        elif isinstance(before, list):
+            is_kept = now[: len(before)] == before
+        else:
+            is_kept = now >= before if is_catalogue and key.startswith("rows") else now == before
+        if not is_kept:
+            yield key
+
+
+def _describe(client: Client, address: str) -> Answer:
+    response = client.get(address, follow=True)
+    answer = {"status": response.status_code}
+    content_type = response.headers.get("Content-Type", "")
+    if "problem+json" in content_type:
+        return answer | {"code": response.json()["code"]}
+    if "spreadsheet" in content_type:
+        return answer | _describe_workbook(response.getvalue(), address)
+    if "json" not in content_type or address.endswith("openapi.json"):
+        return answer
+    parts = [response.json()]
+    while "items" in parts[-1] and parts[-1].get("next"):
+        parts.append(client.get(parts[-1]["next"]).json())
+    return answer | _describe_json(parts, is_summed=address.startswith(SUMMED))
+
+
+def _describe_json(parts: list[Any], *, is_summed: bool) -> Answer:
+    """List the fields with their types, and count the rows of the outermost lists over all parts of an answer."""
+    fields = set()
+    numbers = Counter()
+    for path, value in (item for part in parts for item in _flatten(part, "")):
+        is_number = type(value) in (int, float)
+        fields.add(path)
+        if isinstance(value, list) and "[]" not in path:
+            numbers[f"rows of {path}"] += len(value)
+        elif is_number and is_summed:
+            numbers[f"sum of {path}"] += value
+        if isinstance(value, str | int | float):
+            fields.add(f"{path}:{'number' if is_number else type(value).__name__}")
+    return {**{key: round(number, 4) for key, number in numbers.items()}, "fields": sorted(fields - {""})}
+
+
+def _flatten(value: Any, path: str) -> Iterator[tuple[str, Any]]:
+    yield path, value
+    if isinstance(value, dict):
+        for name, part in value.items():
+            yield from _flatten(part, f"{path}.{name}".removeprefix("."))
+    elif isinstance(value, list):
+        for part in value:
+            yield from _flatten(part, f"{path}[]")
+
+
+def _describe_workbook(content: bytes, address: str) -> Answer:
+    """List the sheets, and of each its headings by position and its number of rows."""
+    book = CalamineWorkbook.from_filelike(BytesIO(content))
+    answer: Answer = {"sheets": book.sheet_names}
+    for name in book.sheet_names:
+        rows = [list(map(str, row)) for row in book.get_sheet_by_name(name).to_python(skip_empty_area=False)]
+        # A title or a note fills one cell. Only the yearly return has several rows of headings.
+        wide = [number for number, row in enumerate(rows[:5], 1) if sum(map(bool, row)) > 1]
+        for number in wide[: 3 if "return.xlsx" in address else 1]:
+            answer[f"row {number} of {name}"] = rows[number - 1]
+        if address.startswith("/summary/"):  # Its rows are what other workbooks have as columns.
+            answer[f"lines of {name}"] = [row[1] for row in rows]
+        else:
+            answer[f"rows of {name}"] = len(rows)
+    return answer
