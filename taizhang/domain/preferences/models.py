@@ -12,6 +12,9 @@ from taizhang.domain.access.models import Account
 from taizhang.domain.orgs.models import Organization
 
 IN_USE = Q(removed_at__isnull=True)
+# The ledger was a list of the running year, which no stored condition can express, so its page translates these
+# filters. It does so only for conditions that its grid cannot show, such as this one, which always held in that list.
+FORMER_LISTS = {"/ledger/": "/ledger/?also=decided"}
 
 
 class ReadingLanguage(models.Model):
@@ -80,7 +83,7 @@ class SavedFilter(BaseModel):
     @property
     def url(self) -> str:
         """The address of the list with these conditions."""
-        return build_list_url(self.address, self.query)
+        return build_list_url(FORMER_LISTS.get(self.address, self.address), self.query)
 
 
 class Tour(models.Model):

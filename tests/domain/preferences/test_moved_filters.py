@@ -19,10 +19,15 @@ def test_each_view_opens_with_the_default_of_its_former_list(db):
         )
     migration.move_filters(apps, None)
     browser = browser_of(office)
-    assert browser.get("/ledger/?view=duties").url == "/ledger/?view=duties&state=done"
+    assert browser.get("/ledger/?view=duties").url == "/ledger/?view=duties&counted=day&state=done"
     assert browser.get("/ledger/?view=records").url == "/ledger/?view=records&state=approved"
     assert browser.get("/ledger/").status_code == 200
     assert SavedFilter.objects.get(address__startswith="/settings/").url == "/settings/?view=packs&part=versions"
+
+
+def test_a_filter_of_duties_that_were_not_yet_due_still_lists_them():
+    for query in ("state=waived", "also=later&period=2018", "also=month"):
+        assert migration.translate_duty_conditions(query) == query
 
 
 def test_every_address_moves_where_its_redirect_leads(client):
@@ -36,8 +41,14 @@ def test_the_list_of_duties_offers_the_filters_that_were_saved_on_the_ledger(db)
         account=office, address="/ledger/", name="今年逾期", query="state=overdue", is_default=True, saved_at=SEED.at
     )
     browser = browser_of(office)
-    link = '<li><a href="/ledger/?state=overdue">今年逾期</a></li>'
-    assert link in browser.get("/ledger/?view=duties").text
+    link = '<li><a href="/ledger/?also=decided&amp;state=overdue">今年逾期</a></li>'
+    opened = browser.get("/ledger/?view=duties", follow=True)
+    assert (opened.wsgi_request.GET["state"], opened.wsgi_request.GET["counted"]) == ("overdue", "month")
+    assert link in browser.get("/ledger/?view=duties&show=all").text
+    for query in ("institution=L05", "organization=HJ1"):  # The grid takes these conditions too.
+        assert {"/ledger/?view=duties", query} <= set(
+            browser.get(SavedFilter(address="/ledger/", query=query).url).url.split("&")
+        )
     # The same condition means this month here, and the year so far on the ledger.
     assert link in browser.get("/ledger/?view=duties&state=overdue").text
     assert link not in browser.get("/ledger/?view=records").text

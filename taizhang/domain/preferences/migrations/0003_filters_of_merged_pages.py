@@ -1,9 +1,12 @@
 """Move the saved filters of lists to the addresses that they have as parts of merged pages."""
 
+from urllib.parse import parse_qsl, urlencode
+
 from django.db import migrations
 from django.db.models import Value
 from django.db.models.functions import Replace
 
+LONGEST_QUERY = 2000
 ADDRESSES = {
     "/birthdays/": "/people/birthdays/",
     "/burden/": "/filling/?view=burden",
@@ -30,9 +33,21 @@ ADDRESSES = {
 }
 
 
+def translate_duty_conditions(query):
+    """The former list had only the duties that were due so far, unless it showed waived or later ones."""
+    conditions = dict(parse_qsl(query))
+    if not query or conditions.get("state") == "waived" or conditions.get("also") in ("later", "month"):
+        return query
+    return urlencode(sorted([*parse_qsl(query), ("counted", "day")], key=lambda condition: condition[0]))
+
+
 def move_filters(apps, schema_editor):
     filters = apps.get_model("preferences", "SavedFilter").objects
     filters.filter(address="/packs/").update(query=Replace("query", Value("view="), Value("part=")))
+    for saved in filters.filter(address="/duties/"):
+        query = translate_duty_conditions(saved.query)
+        if len(query) <= LONGEST_QUERY:
+            filters.filter(pk=saved.pk).update(query=query)
     for former, address in ADDRESSES.items():
         filters.filter(address=former).update(address=address)
 

@@ -71,7 +71,8 @@ class SavedFilters:
 def find_saved_filters(request: PageRequest, address: str = "", former_address: str = "") -> SavedFilters:
     """Return the saved filters of a list's page; one query, and one more where colleagues share some.
 
-    Those of `former_address` are offered too. Their conditions have another meaning, so none is current or default.
+    Those of `former_address` are offered too. Their conditions have another meaning, so none is current, and their
+    default applies only if the list has none of its own.
     """
     view = get_view_query(request)
     address = address or request.path + view
@@ -87,8 +88,8 @@ def find_saved_filters(request: PageRequest, address: str = "", former_address: 
     own = [saved_filter for saved_filter in offered if saved_filter.account_id == account.pk]
     shared = [saved_filter for saved_filter in offered if saved_filter.account_id != account.pk]
     prefetch_related_objects(shared, Prefetch("account", Account.objects.all()))  # with its person
-    defaults = (saved_filter for saved_filter in own if saved_filter.is_default and saved_filter.address == address)
-    default = next((saved_filter for saved_filter in defaults if saved_filter.query), None)
+    defaults = {saved.address: saved for saved in own if saved.is_default and saved.query}
+    default = defaults.get(address) or defaults.get(former_address)
     is_opened = request.META.get("QUERY_STRING", "") == view.removeprefix("?")
     return SavedFilters(address, query, own, shared, default.url if default and is_opened else None)
 
