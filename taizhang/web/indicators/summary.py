@@ -28,6 +28,7 @@ from taizhang.web.indicators.lookups import Inquiry
 from taizhang.web.orgs.context import has_permission_over
 from taizhang.web.orgs.figures import OrganizationFigures
 from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.former_layouts import asks_for_former_layout
 from taizhang.web.ui.lists.exports import print_response, workbook_response
 from taizhang.web.ui.lists.tables import Column, Table
 from taizhang.web.ui.locked_periods import get_lock_note, show_as_locked
@@ -61,6 +62,7 @@ TOTALS = (
     (DUTIES, _("Overdue"), "duties.overdue", "duties.owed"),
     (DUTIES, _("Waived"), "duties.waived", ""),
 )
+NOT_IN_FORMER_LAYOUT = ("duties.made_up", "duties.entered_late")
 OF_EACH_REQUIREMENT = ("gatherings.held", "duties.rate", "duties.later", "duties.waived")
 LIGHTS = {
     Light.GREEN: pgettext_lazy("light", "Green"),
@@ -104,6 +106,8 @@ def _list_indicators(inquiry: Inquiry) -> Iterator[SummaryLine]:
     pack = find_pack(tree_day(inquiry.request))
     rules = (*list_requirements(inquiry.catalogue), *(pack.institutions if pack else ()))
     names = {rule.code: in_words(rule.name) for rule in rules}
+    omitted = NOT_IN_FORMER_LAYOUT if asks_for_former_layout(inquiry.request) else ()
+    totals = [line for line in TOTALS if line[2] not in omitted]
     codes = ["duties.rate", *(code for line in TOTALS for code in line[2:] if code)]
     codes += [f"{indicator}+{code}" for code in names for indicator in OF_EACH_REQUIREMENT]
     terms = {code: inquiry.catalogue.parse(code) for code in codes}
@@ -111,7 +115,7 @@ def _list_indicators(inquiry: Inquiry) -> Iterator[SummaryLine]:
     calculation.load((term, inquiry.days) for term in terms.values())
     numbers = {code: calculation.read(term, inquiry.days) for code, term in terms.items()}
     counts = {code: number.part for code, number in numbers.items()}
-    for part, what, code, whole in TOTALS:
+    for part, what, code, whole in totals:
         yield SummaryLine(
             part, what, counts[code], counts.get(whole), part is GATHERINGS or numbers["duties.rate"].gap is None
         )
