@@ -5,6 +5,8 @@ from datetime import date
 from uuid import UUID
 
 from taizhang.core.actor import Actor
+from taizhang.domain.access.authority import Authority, own_matter_error
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.facts.measures import VISIT_MARK
 from taizhang.domain.assessments.models import (
     Assessment,
@@ -157,10 +159,20 @@ def _is_requested(measure: str, period: Period) -> bool:
     return any(mark is not None and mark.period == period.kind for mark in marks)
 
 
+def require_revocable(marks: Collection[Mark], by: Actor) -> None:
+    """Refuse an actor who could not have given some marks, or whose office is below the one that gave them."""
+    require_outsider({mark.organization_id for mark in marks}, by)
+    authority = Authority(by, Permission.SCORES_MARK)
+    for mark in marks:
+        authority.require(mark.organization_id, mark.by_id, mark.at)
+
+
 def require_outsider(organizations: Collection[UUID], by: Actor) -> None:
-    """Refuse to let people mark an organisation in which they are a member or hold a post."""
+    """Refuse to let people mark an organisation for which they act, or in which they are a member or hold a post."""
     if by.person_id is None:
         return
+    if any(map(Authority(by, Permission.SCORES_MARK).is_own, organizations)):
+        raise own_matter_error("assessments.mark-own")
     filters = {"person_id": by.person_id, "organization__in": organizations}
     for rows in (Membership.objects.on(by.on).filter(**filters), Post.objects.on(by.on).filter(**filters)):
         organization_id = rows.values_list("organization_id", flat=True).first()

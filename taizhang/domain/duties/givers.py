@@ -1,11 +1,12 @@
-"""Decide who may change an assignment or release an organisation from it: the office that gave it, or one above."""
+"""Decide who may change an assignment, and who may release an organisation from a duty."""
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection
 from datetime import date
 from uuid import UUID
 
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority, own_matter_error
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.models import Duty
@@ -18,13 +19,19 @@ def require_giver(office_id: UUID, by: Actor) -> None:
         raise not_giver_error()
 
 
-def list_assigned_by_others(duties: Iterable[Duty], by: Actor) -> set[UUID]:
-    """List those of some duties that are assignments of an office for which the actor cannot act."""
+def find_waiver_obstacles(duties: Collection[Duty], by: Actor) -> dict[UUID, Refused]:
+    """Say, by duty, why an actor is not the one to waive it.
+
+    An assignment is waived by the office that gave it, and any other duty by an office above its organisation.
+    """
     keys = [duty.pk for duty in duties if duty.source_id]
     rows = Duty.objects.filter(pk__in=keys, recipient__isnull=False)
     offices = dict(rows.values_list("pk", "recipient__assignment__organization"))
     foreign = _list_foreign_offices(set(offices.values()), by)
-    return {key for key, office_id in offices.items() if office_id in foreign}
+    obstacles = {key: not_giver_error() for key, office_id in offices.items() if office_id in foreign}
+    authority = Authority(by, Permission.DUTIES_WAIVE)
+    own = (duty for duty in duties if duty.pk not in offices and authority.is_own(duty.organization_id))
+    return obstacles | {duty.pk: own_matter_error() for duty in own}
 
 
 def is_giver(account: Account, office_id: UUID, on: date) -> bool:

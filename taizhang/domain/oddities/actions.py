@@ -5,6 +5,8 @@ from datetime import datetime, timedelta
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packfile.sections import AnomalyRule
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.oddities.detection import (
@@ -40,13 +42,24 @@ def explain_anomaly(*, anomaly: Anomaly, words: str, by: Actor) -> Clarification
 @action
 def judge_anomaly(*, anomaly: Anomaly, says: Says, words: str = "", by: Actor) -> Clarification:
     """Store a reviewer's decision that an anomaly is all right or unclear, and why; or open it again."""
+    if obstacle := find_judging_obstacle(anomaly, Authority(by, Permission.RECORDS_REVIEW)):
+        raise obstacle
+    return _add_clarification(anomaly, says, words.strip() if says is Says.OPEN else _clean_words(words), by)
+
+
+def find_judging_obstacle(anomaly: Anomaly, authority: Authority) -> Refused | None:
+    """Return why an actor cannot judge an anomaly, or replace its last judgement."""
+    by = authority.by
     if Membership.objects.on(by.on).filter(person=by.person_id, organization=anomaly.organization_id).exists():
-        raise Refused(
+        return Refused(
             N_("You cannot decide on items listed for your own organisation."),
             N_("You can write an explanation instead. Someone from the office above will look at it."),
             code="oddities.own",
         )
-    return _add_clarification(anomaly, says, words.strip() if says is Says.OPEN else _clean_words(words), by)
+    last = anomaly.clarifications.exclude(says=Says.EXPLAINED).last()
+    if last is None or last.says == Says.OPEN:
+        return authority.find_obstacle(anomaly.organization_id)
+    return authority.find_obstacle(anomaly.organization_id, last.person_id, last.at)
 
 
 def _add_clarification(anomaly: Anomaly, says: Says, words: str, by: Actor) -> Clarification:

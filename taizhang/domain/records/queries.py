@@ -13,6 +13,8 @@ from django.db.models.functions import Coalesce
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import uuid_array
 from taizhang.core.statements import Statement, as_statement, bind_keys, prepare, prepare_all
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.decisions import Decided
 from taizhang.domain.duties.actions.fulfil import Claimed
 from taizhang.domain.duties.models import Duty
@@ -301,9 +303,10 @@ def _split_approvable(submission_ids: Iterable[UUID], by: Actor) -> tuple[list[U
     """Split off those that may not be approved, with reasons."""
     possible = []
     skipped = []
+    authority = Authority(by, Permission.RECORDS_REVIEW)
     for submission in Submission.objects.filter(pk__in=list(submission_ids)):
         try:
-            find_next_state(submission, Move.APPROVE, "", by)
+            find_next_state(submission, Move.APPROVE, "", authority)
             possible.append(submission.pk)
         except Refused as refused:
             skipped.append(Skipped(submission.pk, refused))

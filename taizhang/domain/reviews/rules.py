@@ -2,8 +2,8 @@
 
 from django.utils import timezone
 
-from taizhang.core.actor import Actor
 from taizhang.core.reasons import REVIEW_REASON, require_reason
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.review_workflow import REVIEW
@@ -17,23 +17,28 @@ _DECIDED = {
 }
 
 
-def find_next_state(submission: Submission, move: Move, because: str, by: Actor) -> State:
+def find_next_state(submission: Submission, move: Move, because: str, authority: Authority) -> State:
     """Return the state to which a move leads; refuse one that is not allowed, or not for this person."""
     state = State(submission.state)
     _refuse_decided(submission, state, move)
     to = REVIEW.after(state, move)
-    if (
-        move in OF_THE_REVIEWER
-        and submission.submitted_by_id is not None
-        and submission.submitted_by_id == by.person_id
-    ):
-        raise Refused(
+    if move in OF_THE_REVIEWER and (obstacle := find_review_obstacle(submission, authority)):
+        raise obstacle
+    check_reason(move, because)
+    return to
+
+
+def find_review_obstacle(submission: Submission, authority: Authority) -> Refused | None:
+    """Return why an actor is not the one to decide on a submission, or to undo the decision that it has."""
+    if submission.submitted_by_id is not None and submission.submitted_by_id == authority.by.person_id:
+        return Refused(
             N_("You cannot review a record that you submitted."),
             N_("Another reviewer in the office must do this."),
             code="reviews.own",
         )
-    check_reason(move, because)
-    return to
+    if submission.reviewer_id == submission.organization_id:  # A register may name the keeper's own level.
+        return None
+    return authority.find_obstacle(submission.organization_id, submission.decided_by_id, submission.decided_at)
 
 
 def check_reason(move: Move, because: str) -> str:

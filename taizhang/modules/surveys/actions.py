@@ -15,6 +15,7 @@ from taizhang.core.inputs import Count, Day, Lines, find_input_problems, read_in
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark
 from taizhang.domain.ballots.actions import holding
@@ -225,7 +226,9 @@ def file_wish(*, survey: Survey, text: str, receipt: str, by: Actor) -> Case:
 
 
 def belongs_to(organization_id: UUID, by: Actor) -> bool:
-    """Check whether somebody is a member of an organisation, or holds a post in it."""
+    """Check whether somebody is a member of an organisation, holds a post in it, or acts only for it."""
+    if Authority(by, Permission.SURVEYS_HOLD).is_own(organization_id):
+        return True
     own = {"person_id": by.person_id, "organization": organization_id}
     members, posts = (model.objects.on(by.on).filter(**own).order_by().values("pk") for model in (Membership, Post))
     return by.person_id is not None and members.union(posts).exists()

@@ -9,8 +9,9 @@ from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.oddities.actions import explain_anomaly, judge_anomaly
+from taizhang.domain.oddities.actions import explain_anomaly, find_judging_obstacle, judge_anomaly
 from taizhang.domain.oddities.models import Anomaly, Says
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.oddities.forms import ExplanationForm, JudgementForm
@@ -103,6 +104,9 @@ def _render_anomaly(request: PageRequest, found: Anomaly, submitted_form: forms.
         may = within(request, Anomaly.objects.filter(pk=found.pk), permission).exists()
         form = submitted_form if isinstance(submitted_form, kind) else kind(auto_id=f"{kind.__name__}_%s")
         action_forms[kind.__name__.removesuffix("Form").lower()] = form if may else None
+    authority = Authority(request.by, REVIEW, request.account)
+    if action_forms["judgement"] and not submitted_form and find_judging_obstacle(found, authority):
+        action_forms["judgement"] = None
     context = {"shown": AnomalyDetail(request, found), "anomaly": found, "typed": submitted_form, **action_forms}
     return render_page(request, "oddities/oddity.html", context, status=422 if submitted_form else 200)
 

@@ -12,6 +12,7 @@ from django.utils.translation import gettext, ngettext
 from taizhang.core.cache import watch_tables
 from taizhang.core.language import in_site_language, join_sentences
 from taizhang.core.statements import prepare
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.orgs.kinds import TREE_TABLES
 from taizhang.domain.records.actions.doubts import DoubtAnswer
@@ -26,6 +27,7 @@ from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.records.plan import find_stored_remarks
 from taizhang.domain.records.queries import find_duplicates, preview_approvals
 from taizhang.domain.reviews.models import Submission
+from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.workflow import Move, State
 from taizhang.web.records import labels
@@ -89,6 +91,7 @@ def review(request: PageRequest, key: UUID) -> HttpResponse:
     waits = state == State.SUBMITTED  # settled records are opened outside the queue
     context |= {"next": find_following(request, queue, activity) if waits else None, "state": state}
     context |= {"own": activity.submission.submitted_by_id == request.account.person_id, "on": request.on}
+    context["obstacle"] = find_review_obstacle(activity.submission, Authority(request.by, REVIEW, request.account))
     context["twins"] = find_duplicates([activity])[activity.pk] if waits else ()
     context["remarks"] = list(find_stored_remarks(activity, detail.asked)) if waits and detail.named else ()
     return render_page(request, "reviews/review.html", context)

@@ -15,6 +15,7 @@ from taizhang.kernel.ids import uuid7
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from tests.domain.assessments.quarter import AFTER, CLOSING, Q1, SMALL, by, closed, scheme
+from tests.domain.refusals import refused
 from tests.factories import assessments, orgs
 
 pytestmark = pytest.mark.slow
@@ -157,3 +158,16 @@ def test_the_database_too_keeps_one_mark_with_a_reason(db):
         assessments.mark(mark.organization)
     with pytest.raises(IntegrityError), transaction.atomic():
         assessments.mark(because="")
+
+
+def test_a_street_neither_marks_itself_nor_revokes_a_mark_of_the_district(cast):
+    scheme()
+    street = by(cast.street_officer)
+    with refused("assessments.mark-own"):
+        give_mark(entry=entry(cast, organization=cast.street), by=street)
+    for organization, code in ((cast.street, "assessments.mark-own"), (cast.first, "access.decided-above")):
+        mark = give_mark(entry=entry(cast, organization=organization), by=by(cast.district_officer))
+        with refused(code):
+            revoke_mark(mark=mark, because="不认可", by=street)
+    mark = give_mark(entry=entry(cast, organization=cast.second), by=street)
+    assert revoke_mark(mark=mark, because="有误", by=by(cast.district_officer)).taken_back_at

@@ -5,6 +5,8 @@ from uuid import uuid4
 
 import pytest
 
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.reviews.actions.submit import Entry, submit, submit_many
 from taizhang.domain.reviews.actions.transitions import apply_move, apply_moves
 from taizhang.domain.reviews.models import Submission
@@ -35,13 +37,20 @@ def subject(db) -> dict:
 def test_the_submitter_makes_no_move_of_the_reviewer(state, move):
     recorder = person()
     with refused("reviews.own"):
-        find_next_state(Submission(state=state, submitted_by_id=recorder.person_id), move, "缺名单", recorder)
+        find_next_state(
+            Submission(state=state, submitted_by_id=recorder.person_id),
+            move,
+            "缺名单",
+            Authority(recorder, Permission.RECORDS_REVIEW),
+        )
 
 
 def test_the_submitter_can_withdraw():
     recorder = person()
     waiting = Submission(state=State.SUBMITTED, submitted_by_id=recorder.person_id)
-    assert find_next_state(waiting, Move.WITHDRAW, "", recorder) == State.WITHDRAWN
+    assert (
+        find_next_state(waiting, Move.WITHDRAW, "", Authority(recorder, Permission.RECORDS_REVIEW)) == State.WITHDRAWN
+    )
 
 
 def test_a_reason_has_at_most_1000_characters():

@@ -149,7 +149,7 @@ def test_a_batch_takes_as_many_queries_as_one(branch, street, django_assert_num_
     small = [submission(branch, street).pk for _ in range(3)]
     large = [submission(branch, street).pk for _ in range(30)]
     for ids in (small, large):
-        with django_assert_num_queries(7):
+        with django_assert_num_queries(8):
             apply_moves(submission_ids=ids, move=Move.APPROVE, by=person("李审核"))
 
 

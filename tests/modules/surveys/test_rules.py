@@ -112,6 +112,7 @@ def test_members_and_post_holders_belong_to_an_organisation_while_they_are_there
     accounts = (town.member, town.leader, town.recorder, town.other_secretary, town.street_officer)
     belonging = [actions.belongs_to(town.first.pk, actor(account)) for account in accounts]
     assert belonging == [True, True, False, False, False]
+    assert actions.belongs_to(town.street.pk, actor(town.street_officer))
 
 
 def test_an_organisation_can_neither_revise_nor_close_an_external_survey_nor_replace_its_link(town):

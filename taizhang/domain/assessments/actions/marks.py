@@ -10,7 +10,12 @@ from taizhang.core.bulk import insert_many
 from taizhang.core.reasons import MARK_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.assessments.models import Mark
-from taizhang.domain.assessments.rules import require_marks_open, require_outsider, require_requested_mark
+from taizhang.domain.assessments.rules import (
+    require_marks_open,
+    require_outsider,
+    require_requested_mark,
+    require_revocable,
+)
 from taizhang.domain.orgs.models import Organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
@@ -76,6 +81,7 @@ def revoke_marks(*, marks: Sequence[Mark], because: str, by: Actor) -> list[Mark
     because = require_reason(because, MARK_REASON)
     _lock_organizations({mark.organization_id for mark in marks})
     found = list(Mark.objects.filter(pk__in=[mark.pk for mark in marks]).order_by("organization_id", "measure"))
+    require_revocable(found, by)
     for mark in found:
         if mark.taken_back_at is None:
             require_marks_open([mark.organization_id], Period.parse(mark.period), mark.measure)

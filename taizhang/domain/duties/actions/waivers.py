@@ -12,8 +12,10 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many
 from taizhang.core.reasons import WAIVER_REASON, require_reason
 from taizhang.core.repetition import require_same
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import Explanation
-from taizhang.domain.duties.givers import list_assigned_by_others, not_giver_error
+from taizhang.domain.duties.givers import find_waiver_obstacles
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.notifications import (
     notify_answered,
@@ -74,6 +76,8 @@ def withdraw_waiver(*, duty: Duty, because: str, by: Actor) -> Duty:
             N_("When that record is approved again, the duty is restored automatically."),
             code="duties.lapsed",
         )
+    if not hasattr(duty, "recipient"):  # The office that gave an assignment can always ask for it again.
+        Authority(by, Permission.DUTIES_WAIVE).require(duty.organization_id, waiver.by_person_id, waiver.at)
     Waiver.objects.filter(pk=waiver.pk).take_back(by)
     notify_waiver_withdrawn([duty], because, by)
     note(waiver_note("duties.unwaive", duty, because, by, waiver=waiver.because))
@@ -92,8 +96,8 @@ def lock_open_duty(duty: Duty, by: Actor) -> None:
 def _lock_waivable(duty: Duty, by: Actor) -> None:
     lock_open_duty(duty, by)
     require_unsealed([duty])
-    if list_assigned_by_others([duty], by):
-        raise not_giver_error()
+    if obstacle := find_waiver_obstacles([duty], by).get(duty.pk):
+        raise obstacle
 
 
 def books_closed_error(duty: Duty) -> Refused:
@@ -146,11 +150,11 @@ class WaivableDuties:
 
 def find_waivable(duties: Sequence[Duty], by: Actor) -> WaivableDuties:
     """Check which duties an actor can waive; they are loaded with their fulfilment and waiver."""
-    foreign = list_assigned_by_others(duties, by)
+    obstacles = find_waiver_obstacles(duties, by)
     possible: list[Duty] = []
     refused: list[tuple[Duty, Refused]] = []
     for duty in duties:
-        why = not_giver_error() if duty.pk in foreign else _why_not(duty, by.on)
+        why = obstacles.get(duty.pk) or _why_not(duty, by.on)
         if why is None:
             possible.append(duty)
         else:
@@ -245,6 +249,9 @@ def answer_explanations(*, duties: Collection[UUID], words: str, noted: bool = F
     """
     words = _sentence(words)
     waiting = _lock_waiting(duties)
+    authority = Authority(by, Permission.DUTIES_WAIVE)
+    for duty in waiting:
+        authority.require(duty.organization_id)
     Explanation.objects.filter(duty__in=waiting).answer(words, by, noted=noted)
     notify_answered(waiting, words, by)
     _note("duties.answer", waiting, words, by, noted=noted)

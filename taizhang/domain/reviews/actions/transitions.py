@@ -10,6 +10,8 @@ from django.db import connection
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, uuid_array
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.waiting import find_current_offices, readdress
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.domain.reviews.rules import check_reason, find_next_state
@@ -59,9 +61,10 @@ def apply_moves(*, submission_ids: Iterable[UUID], move: Move, because: str = ""
     skipped = [Skipped(pk, _unknown()) for pk in ids if pk not in submissions]
     steps: list[Step] = []
     moved: list[Submission] = []
+    authority = Authority(by, Permission.RECORDS_REVIEW)
     for submission in submissions.values():
         try:
-            to = find_next_state(submission, move, because, by)
+            to = find_next_state(submission, move, because, authority)
         except Refused as refused:
             skipped.append(Skipped(submission.pk, refused))
             continue

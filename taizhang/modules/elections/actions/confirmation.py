@@ -11,6 +11,7 @@ from taizhang.core.actions import action
 from taizhang.core.actor import Actor
 from taizhang.domain.access import policy
 from taizhang.domain.access.actions.staffing import appoint_with_access
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.late_changes import report_late_entries
 from taizhang.domain.duties.models import Duty
@@ -133,6 +134,7 @@ def revoke_confirmation(*, election: Election, because: str, by: Actor) -> None:
     proceedings = lock_election(election, [ElectionStage.CONFIRMED])
     election = proceedings.election
     submission = _get_record(proceedings).submission
+    Authority(by, Permission.RECORDS_REVIEW).require(organization.pk)
     check_reason(Move.REOPEN, because)
     confirmed_on = election.confirmed_on or by.on
     _require_unchanged(proceedings, organization, confirmed_on)
@@ -271,6 +273,7 @@ def _require_confirmable(proceedings: Proceedings, seen: str, by: Actor) -> None
             N_("Another reviewer in the office must do this."),
             code="elections.own",
         )
+    Authority(by, Permission.RECORDS_REVIEW).require(proceedings.election.organization_id)
     if seen and seen != proceedings.digest:
         raise Refused(
             N_("The result was changed after you opened this page."),

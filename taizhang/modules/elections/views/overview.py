@@ -8,7 +8,9 @@ from uuid import UUID
 from django.db.models import Count, OuterRef, Q, Subquery
 from django.http import HttpResponse, HttpResponseBase
 
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.elections import wording
 from taizhang.modules.elections.actions.locks import EDITABLE
@@ -86,10 +88,14 @@ def _describe_rights(request: PageRequest, proceedings: Proceedings) -> dict[str
     election: Any = proceedings.election
     may_write = may_act(request, WRITE, election)
     may_review = may_act(request, REVIEW, election)
+    authority = Authority(request.by, REVIEW, request.account)
+    submission = election.activity.submission if may_review and election.activity else None
     return {
         "may_write": may_write,
         "may_edit": may_write and election.stage in EDITABLE,
         "may_review": may_review,
+        "may_confirm": may_review and not authority.is_own(election.organization_id),
+        "may_undo": submission is not None and find_review_obstacle(submission, authority) is None,
         "grounds": list_grounds() if may_write or may_review else {},
         "awaits_access": may_review and awaits_access(proceedings, clock.now()),
     }

@@ -6,9 +6,10 @@ from django.db.models import Exists, F, OuterRef
 from django.http import HttpResponse
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.givers import is_giver
-from taizhang.domain.duties.models import Duty, Fulfilment
+from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.obligations import find_not_applicable
 from taizhang.domain.duties.packs import find_pack, find_rules_of
 from taizhang.domain.duties.queries import find_standing_rows
@@ -56,7 +57,7 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "waiver": standing.waiver,
         "explaining": build_explanation_panel(request, found, rules, asks=may_record and detail.state == "overdue"),
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
-        "may_waive": _is_permitted(request, Permission.DUTIES_WAIVE, found),
+        "may_waive": _may_waive(request, found, standing.waiver),
         "is_of_other_office": False,
         "may_record": may_record,
         "deadline": deadline,
@@ -126,6 +127,15 @@ def _describe_fulfilment(found: Duty, fulfilment: Fulfilment | None) -> dict[str
         "met_by": find_source(fulfilment.source_kind) if fulfilment else None,
         "sources": list_sources_of(found),
     }
+
+
+def _may_waive(request: PageRequest, duty: Duty, waiver: Waiver | None) -> bool:
+    """Check whether the user may waive a duty and answer its explanation, or withdraw its waiver."""
+    if not _is_permitted(request, Permission.DUTIES_WAIVE, duty):
+        return False
+    authority = Authority(request.by, Permission.DUTIES_WAIVE, request.account)
+    decided = (waiver.by_person_id, waiver.at) if waiver else (None, None)
+    return authority.find_obstacle(duty.organization_id, *decided) is None
 
 
 def _is_permitted(request: PageRequest, permission: Permission, found: Duty) -> bool:

@@ -12,6 +12,7 @@ from django.utils.translation import gettext
 from taizhang.core.cache import request_cache
 from taizhang.core.statements import prepare_all
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.actions.records import REVISABLE, revise_record, submit_record, withdraw_record
@@ -243,6 +244,8 @@ def _open_to(request: PageRequest, activity: Activity, detail: RecordDetail) -> 
     def may(permission: Permission) -> bool:  # asked only where the answer matters
         return policy.may(request.account, permission, activity.organization_id, on=request.today)
 
+    is_own_office = Authority(request.by, Permission.RECORDS_REVIEW, request.account).is_own(activity.organization_id)
+    is_reviewable = state in (State.SUBMITTED, State.APPROVED) and not is_own_office
     is_editable = state in REVISABLE and may(Permission.RECORDS_WRITE)
     lacks_result = any(labels.find_lacking_result(duty, activity) for duty in detail.duties)
     return {
@@ -250,6 +253,6 @@ def _open_to(request: PageRequest, activity: Activity, detail: RecordDetail) -> 
         "may_revise": is_editable and (is_own or state != State.SUBMITTED),
         "may_replace": bool(activity.doubts) and may(Permission.RECORDS_WRITE),
         "may_withdraw": is_editable and state in (State.SUBMITTED, State.RETURNED),
-        "may_raise": state in (State.SUBMITTED, State.APPROVED) and may(Permission.FINDINGS_RAISE),
-        "may_review": state in (State.SUBMITTED, State.APPROVED) and not is_own and may(Permission.RECORDS_REVIEW),
+        "may_raise": is_reviewable and may(Permission.FINDINGS_RAISE),
+        "may_review": is_reviewable and not is_own and may(Permission.RECORDS_REVIEW),
     }

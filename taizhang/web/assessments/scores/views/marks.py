@@ -10,13 +10,15 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.core.language import in_site_language
 from taizhang.domain.access import policy
+from taizhang.domain.assessments.models import Mark
+from taizhang.domain.assessments.rules import require_revocable
 from taizhang.domain.assessments.scores import (
     find_judging_schemes,
     find_measure_name,
     list_marked_measures,
     load_scheme,
 )
-from taizhang.kernel.errors import N_
+from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.assessments.scores import form_actions
 from taizhang.web.assessments.scores.forms import MarkForm
@@ -71,9 +73,7 @@ def mark_list(request: PageRequest) -> HttpResponseBase:
 def mark_detail(request: PageRequest, key: UUID) -> HttpResponse:
     """Show one mark: by whom, why, and the form that withdraws it."""
     found = find_mark(request, key)
-    may = found.taken_back_at is None and policy.may(
-        request.account, MARK_PERMISSION, found.organization_id, on=request.today
-    )
+    may = _may_revoke(request, found)
     name = find_measure_name(found.measure, request.on)
     period = Period.parse(found.period)
     reads = (version for version in find_judging_schemes(period) if found.measure in load_scheme(version).measures)
@@ -111,3 +111,13 @@ def mark_create(request: PageRequest) -> HttpResponse:
             )
             return see_other(reverse("scores:mark", args=[mark.pk]))
     return render_form(request, "assessments/scores/marking.html", form, {"measures": measures})
+
+
+def _may_revoke(request: PageRequest, mark: Mark) -> bool:
+    if mark.taken_back_at or not policy.may(request.account, MARK_PERMISSION, mark.organization_id, on=request.today):
+        return False
+    try:
+        require_revocable([mark], request.by)
+    except Refused:
+        return False
+    return True

@@ -1,0 +1,105 @@
+"""Limit what an office decides within its scope: nothing about itself, and nothing against a higher office."""
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+from datetime import date, datetime
+from functools import cached_property
+from typing import Any
+from uuid import UUID
+
+from django.db.models import QuerySet
+from django.utils.timezone import localdate
+
+from taizhang.core.actor import Actor
+from taizhang.core.statements import prepare
+from taizhang.domain.access import policy
+from taizhang.domain.access.models import Account, Grant
+from taizhang.domain.access.rights import ROLES
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.orgs.names import find_last_places
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+
+@dataclass(frozen=True)
+class Authority:
+    """The offices in whose name an actor uses a permission. Whether a row is in scope is left to its lookup."""
+
+    by: Actor
+    permission: Permission
+    account: Account | None = None  # Pages pass it, because its grants are already loaded.
+
+    @cached_property
+    def grants(self) -> list[policy.Held]:
+        """The actor's grants of the permission. Commands and jobs have none, and are not limited."""
+        if self.by.person_id is None or self.by.channel in policy.OPERATOR_CHANNELS:
+            return []
+        on = self.by.on
+        return self._filter(policy.held(self.account, on) if self.account else _load_grants(self.by.person_id, on))
+
+    def is_own(self, organization_id: UUID) -> bool:
+        """Check whether the actor acts for an organisation and for none above it, unless it is the top of the tree."""
+        path = next((grant.part.path for grant in self.grants if grant.organization_id == organization_id), None)
+        if path is None or trees.depth(path) == 1:
+            return False
+        return not any(grant.part.path != path and grant.part.covers(path) for grant in self.grants)
+
+    def find_obstacle(
+        self, organization_id: UUID, decider_id: UUID | None = None, decided_at: datetime | None = None
+    ) -> Refused | None:
+        """Return why the actor cannot decide about an organisation, or undo what a person decided about it."""
+        if self.is_own(organization_id):
+            return own_matter_error()
+        if decider_id is None or decided_at is None or decider_id == self.by.person_id:
+            return None
+        office = self._find_higher_office(organization_id, decider_id, localdate(decided_at))
+        if office is None:
+            return None
+        return Refused(
+            N_("{office} decided this, so an office below it cannot undo it."),
+            N_("Contact that office if it needs to be changed."),
+            code="access.decided-above",
+            office=office.organization_name,
+        )
+
+    def require(
+        self, organization_id: UUID, decider_id: UUID | None = None, decided_at: datetime | None = None
+    ) -> None:
+        """Raise the refusal that `find_obstacle` returns, if any."""
+        if obstacle := self.find_obstacle(organization_id, decider_id, decided_at):
+            raise obstacle
+
+    def _find_higher_office(self, organization_id: UUID, decider_id: UUID, day: date) -> policy.Held | None:
+        """Find the decider's office if it is above all of the actor's; of several, the lowest one decided."""
+        own = self._list_covering(self.grants, organization_id, self.by.on)
+        if not own or trees.depth(own[0].part.path) == 1:
+            return None
+        theirs = self._list_covering(self._filter(_load_grants(decider_id, day)), organization_id, day)
+        return theirs[-1] if theirs and trees.under(own[0].part.path, theirs[-1].part.path, strict=True) else None
+
+    def _list_covering(self, grants: list[policy.Held], organization_id: UUID, on: date) -> list[policy.Held]:
+        """List the grants that include an organisation on a day, the highest first."""
+        place = find_last_places([organization_id], on).get(organization_id) if grants else None
+        covering = (grant for grant in grants if place and grant.part.covers(place.path))
+        return sorted(covering, key=lambda grant: grant.part.path)
+
+    def _filter(self, grants: Iterable[policy.Held]) -> list[policy.Held]:
+        return [grant for grant in grants if self.permission in ROLES[grant.role].permissions]
+
+
+def own_matter_error(code: str = "access.own-matter") -> Refused:
+    """Return the error for an office that decides about its own organisation."""
+    return Refused(
+        N_("This concerns your own organisation, so the office above decides it."),
+        N_("Ask the office above to do this."),
+        code=code,
+    )
+
+
+def _load_grants(person_id: UUID, on: date) -> list[policy.Held]:
+    return [policy.Held.of(*row) for row in prepare(_select_grants, person_id, on).fetch_tuples()]
+
+
+def _select_grants(person_id: UUID, on: date) -> QuerySet[Grant, Any]:
+    grants = Grant.objects.on(on).placed(on).filter(person=person_id, org_path__isnull=False)
+    return grants.values_list(*policy.GRANT)
