@@ -86,6 +86,8 @@ def test_sent_twice_it_is_once_and_a_second_to_the_same_part_waits(cast):
 
 def test_it_is_withdrawn_before_it_is_answered_and_not_after(cast):
     objection = objected(cast, closed(cast))
+    street = by(cast.street_officer)
+    assert refused(lambda: withdraw_objection(objection=objection, by=street)) == "assessments.others-objection"
     withdraw_objection(objection=objection, by=by(cast.secretary))
     assert withdraw_objection(objection=objection, by=by(cast.secretary)).withdrawn_at is not None
     assert refused(lambda: answered(cast, objection)) == "assessments.answered"

@@ -6,6 +6,8 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.models import Assessment, Objection, Result, Stage
 from taizhang.domain.assessments.notifications import notify_answer, notify_objection
 from taizhang.domain.assessments.rules import (
@@ -69,10 +71,22 @@ def withdraw_objection(*, objection: Objection, by: Actor) -> Objection:
     if objection.withdrawn_at is not None:
         return objection
     _require_open(objection)
+    if not may_withdraw_objection(objection, Authority(by, Permission.SCORES_OBJECT)):
+        raise Refused(
+            N_("Only the person who raised this objection, or the organisation itself, can withdraw it."),
+            N_("It stays open until it is answered."),
+            code="assessments.others-objection",
+        )
     objection.withdrawn_at = by.at
     objection.save(update_fields=["withdrawn_at"])
     note(_note("assessments.withdraw", objection, by))
     return objection
+
+
+def may_withdraw_objection(objection: Objection, authority: Authority) -> bool:
+    """Check whether an actor raised an objection or acts for its organisation; an office above may be its opponent."""
+    offices = {grant.organization_id for grant in authority.grants}
+    return authority.by.person_id in (None, objection.by_id) or objection.organization_id in offices
 
 
 @action

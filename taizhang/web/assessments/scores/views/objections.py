@@ -7,7 +7,9 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assessments.actions.objections import may_withdraw_objection
 from taizhang.domain.assessments.models import Objection
 from taizhang.domain.assessments.scores import find_part_name, find_result_of_revision, list_part_names
 from taizhang.web.assessments.scores import form_actions, labels
@@ -71,7 +73,7 @@ def objection_detail(request: PageRequest, key: UUID) -> HttpResponse:
         "result": find_result_of_revision(found.assessment, found.organization_id),
         "back": score_url(found.organization.code, found.assessment.period, found.assessment.scheme),
         "may_answer": open_ and _may_act(request, Permission.SCORES_ANSWER, found) and not _is_own(request, found),
-        "mine": open_ and _is_own(request, found),
+        "mine": open_ and may_withdraw_objection(found, Authority(request.by, OBJECT, request.account)),
     }
     return render_page(request, "assessments/scores/objection.html", context)
 
