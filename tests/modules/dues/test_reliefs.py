@@ -86,3 +86,5 @@ def test_a_declined_request_is_not_reopened_over_a_newer_one(member):
 def test_nobody_approves_their_own_relief(town):
     relief = dues.relief(town.street_officer.person, BY)
     assert find_refusal(reliefs.decide_relief, relief=relief, accept=True, by=actor(town.street_officer)) == "own"
+    declined = decide(relief, accept=False)
+    assert find_refusal(reliefs.reopen_relief, relief=declined, by=actor(town.street_officer)) == "own"

@@ -93,10 +93,7 @@ def withdraw_relief(*, relief: Relief, by: Actor) -> None:
 @action
 def decide_relief(*, relief: Relief, accept: bool, answer: str = "", by: Actor) -> None:
     """Approve a request, or decline it with a reason."""
-    if relief.person_id == by.person_id:
-        raise Refused(
-            N_("You cannot decide on your own relief."), N_("Ask a colleague on the receiving side."), code="dues.own"
-        )
+    _refuse_own(relief, by)
     if Relief.objects.standing().filter(has_lapsed(), pk=relief.pk).exists():
         raise Refused(
             N_("This request has lapsed, because the membership ended before its first month."),
@@ -115,6 +112,7 @@ def decide_relief(*, relief: Relief, accept: bool, answer: str = "", by: Actor) 
 @action
 def reopen_relief(*, relief: Relief, by: Actor) -> None:
     """Undo a decision: the request waits again, and the full dues are owed."""
+    _refuse_own(relief, by)
     lock_account(relief.organization_id)
     keep_locked_relief(relief, by)
     clear_decision(relief)
@@ -140,6 +138,13 @@ def pass_on_reliefs(*, people: People, by: Actor) -> None:
     offices = find_current_offices((branch_id for _relief, branch_id in parts), by.on)
     for relief, branch_id in parts:
         _move(relief, branch_id, offices.get(branch_id, relief.office_id), by)
+
+
+def _refuse_own(relief: Relief, by: Actor) -> None:
+    if relief.person_id == by.person_id:
+        raise Refused(
+            N_("You cannot decide on your own relief."), N_("Ask a colleague on the receiving side."), code="dues.own"
+        )
 
 
 def _divide(relief: Relief, member: Member, by: Actor) -> list[tuple[Relief, UUID]]:
