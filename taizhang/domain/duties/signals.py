@@ -3,3 +3,4 @@
 from django.dispatch import Signal
 
 waivers_withdrawn = Signal()  # duties: those that are owed again; by: who acts
+duty_closing = Signal()  # duty: about to be closed by hand; a receiver refuses if only its own rows can meet the duty

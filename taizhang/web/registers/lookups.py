@@ -11,6 +11,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.registers.actions.deadlines import SUBJECT
+from taizhang.domain.registers.actions.entries import refuse_withdrawn
 from taizhang.domain.registers.actions.looks import log_access
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, EntryQuerySet, Register, StepTaken, is_left_behind
@@ -132,15 +133,8 @@ def get_entry(request: PageRequest, key: UUID, permission: Permission = VIEW) ->
     register = find_register(entry.register_code, request.on, ended=True)
     if is_sealed(entry.register_id):
         require_reveal(request, register, entry.organization_id)
-    if permission is WRITE and register.withdrawn_at is not None:
-        raise Refused(
-            N_("“{register}” was withdrawn on {day}: {because}"),
-            N_("Its entries can only be read."),
-            code="registers.withdrawn",
-            register=register.title,
-            day=register.withdrawn_at.date(),
-            because=register.withdrawn_because,
-        )
+    if permission is WRITE:
+        refuse_withdrawn(register)
     if request.method in READING_METHODS:
         note_look(request, [entry])
     return entry

@@ -6,6 +6,8 @@ import pytest
 
 from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.records.actions.decisions import close_decision
+from taizhang.domain.registers.actions.entries import change_entry, restore_entry
 from taizhang.domain.registers.actions.publishing import publish_register
 from taizhang.domain.registers.actions.succession import StoredValuesRefused
 from taizhang.domain.registers.actions.withdrawal import withdraw_register
@@ -16,6 +18,7 @@ from taizhang.domain.registers.reader.files import parse_definition
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import State
+from tests.domain.refusals import refused
 from tests.domain.registers.test_definitions import UMBRELLAS
 from tests.domain.registers.test_publishing import COUNTED, GOODS, second, values_of
 from tests.factories.orgs import DAY, SEED
@@ -44,10 +47,16 @@ def test_with_entries_it_ends_that_day_with_its_deadlines_and_stays_readable():
     made = entry(register(text=UMBRELLAS), name="黑伞")
     step_taken(made, "found")
     assert Duty.objects.filter(waiver=None).count() == 1
+    with refused("duties.register"):
+        close_decision(duty=Duty.objects.get(), done_on=DAY, words="已办", by=SEED)
     assert withdraw("lost-umbrellas") == made.register
     assert (Duty.objects.filter(waiver=None).count(), Entry.objects.standing().count()) == (0, 1)
     with pytest.raises(Refused, match="no register “lost-umbrellas” on this day"):
         find_register("lost-umbrellas", DAY)
+    with refused("registers.withdrawn"):
+        change_entry(entry=made, values={"name": "红伞"}, by=SEED)
+    with refused("registers.withdrawn"):
+        restore_entry(entry=made, by=SEED)
     assert find_register("lost-umbrellas", DAY, ended=True).withdrawn_because == "重复发布"
     assert find_register("lost-umbrellas", DAY - timedelta(days=1)) == made.register
     with pytest.raises(Refused, match="could be withdrawn"):

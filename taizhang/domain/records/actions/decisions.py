@@ -11,6 +11,7 @@ from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
+from taizhang.domain.duties.signals import duty_closing
 from taizhang.domain.records.evidence import Upload, hash_upload, keep
 from taizhang.domain.records.models import Closing
 from taizhang.kernel.errors import N_, Refused
@@ -72,6 +73,7 @@ def _check_closing(duty: Duty, done_on: date, words: str, needs_words: bool, by:
             N_("Open them from its page. No reply is needed."),
             code="duties.reminder",
         )
+    duty_closing.send(sender=Duty, duty=duty)
     if (needs_words and not words) or len(words) > MAX_CLOSING_LENGTH:
         raise Refused(
             N_("Describe what was done in one sentence of up to {limit} characters."),

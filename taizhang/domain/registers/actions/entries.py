@@ -11,6 +11,7 @@ from django.db.models import Q, TextField
 from django.db.models.fields.json import KeyTextTransform
 from django.db.models.functions import Cast
 from django.db.models.lookups import In
+from django.utils.timezone import localdate
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
@@ -127,13 +128,7 @@ def _build_entry(register: Register, given: EntryInput, by: Actor, number: tuple
 
 def _require_open(register: Register, on: date) -> None:
     """Refuse new entries in a register that was withdrawn, and outside its days: every list ends."""
-    if register.withdrawn_at is not None:
-        raise Refused(
-            N_("“{register}” was withdrawn."),
-            N_("The list of registers shows which are in force."),
-            code="registers.withdrawn",
-            register=register.definition.title,
-        )
+    refuse_withdrawn(register)
     if on > register.ends_on:
         raise refuse_ended(register)
     if on < register.starts_on:
@@ -369,6 +364,7 @@ def remove_entries(*, keys: Iterable[UUID], because: str, by: Actor) -> None:
 def restore_entry(*, entry: Entry, by: Actor) -> None:
     """Put an entry back that was taken out by mistake."""
     found = Entry.objects.select_for_update(of=("self",)).get(pk=entry.pk)
+    _require_writable([found])
     protect_entries([found], by)
     refuse_doubles(found.register, [found], by.on)
     removed_at = found.removed_at
@@ -388,11 +384,31 @@ def lock_entry(entry: Entry) -> Entry:
 
 
 def lock_entries(keys: Iterable[UUID]) -> list[Entry]:
-    """Lock entries until the end of the transaction, always in the same order; refuse those that were taken out."""
+    """Lock entries until the end of the transaction, always in the same order; refuse those that are read-only."""
     rows = Entry.objects.select_for_update().prefetch_related("register", "organization")  # each definition once
     entries: list[Entry] = list(rows.filter(pk__in=list(keys)).order_by("pk"))
+    _require_writable(entries)
     refuse_entries({row.pk: _removed(row.name) for row in entries if row.removed_at is not None})
     return entries
+
+
+def refuse_withdrawn(register: Register) -> None:
+    """Refuse to write to a register that was withdrawn."""
+    if register.withdrawn_at is not None:
+        raise Refused(
+            N_("“{register}” was withdrawn on {day}: {because}"),
+            N_("Its entries can only be read."),
+            code="registers.withdrawn",
+            register=register.title,
+            day=localdate(register.withdrawn_at),
+            because=register.withdrawn_because,
+        )
+
+
+def _require_writable(entries: Iterable[Entry]) -> None:
+    """Refuse entries of a withdrawn register, unless it was published again."""
+    for code in {entry.register_code for entry in entries if entry.register.withdrawn_at}:
+        refuse_withdrawn(Register.objects.filter(code=code).latest("version"))
 
 
 def _removed(name: str) -> Refused:

@@ -17,7 +17,7 @@ from taizhang.domain.records.models import Closing
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.forms import ClosingForm
 from taizhang.web.duties.labels import describe_duty
-from taizhang.web.duties.lookups import find_deadline, find_duty
+from taizhang.web.duties.lookups import find_duty
 from taizhang.web.ui.http import file_response, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page
 from taizhang.web.ui.shortcuts import catch_refusal, first_or_refuse, render_form
@@ -29,12 +29,6 @@ WRITE = Permission.RECORDS_WRITE
 def closing(request: PageRequest, key: UUID) -> HttpResponse:
     """Close a decision."""
     duty = find_duty(request, key)
-    if find_deadline(duty) is not None:
-        raise Refused(
-            N_("This duty is met by a step in a register."),
-            N_("Take the step there."),
-            code="duties.register",
-        )
     close_duty(request, duty, undo=reverse("duties:reopening", args=[key]))
     return see_other(f"/duties/{key}/")
 

@@ -11,7 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry
+from taizhang.domain.registers.actions.entries import EntryInput, add_entry, change_entry, refuse_withdrawn
 from taizhang.domain.registers.definitions.field_type import FieldType
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.models import Entry, Register
@@ -67,6 +67,8 @@ def grid(request: PageRequest, code: str) -> HttpResponse:
     """Show a page of the entries of a filter with blank rows below; everything is saved, or nothing."""
     register = get_register(request, code)
     keepers = require_keepers(request, register.definition)
+    if request.method == "GET":  # A posted grid is refused by the actions, and keeps its input.
+        refuse_withdrawn(register)
     part = _find_entries(request, register)
     rows = _build_rows(request, register, keepers, part.rows)
     lost = _find_lost_input(request, register, rows)
