@@ -1,4 +1,4 @@
-"""Receive signals: open and close accounts as posts and memberships change, and renew outdated password hashes."""
+"""Receive signals: let accounts follow posts and memberships, check changes of the tree, and renew password hashes."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -8,10 +8,14 @@ from django.dispatch import receiver
 from taizhang.core.actor import Actor
 from taizhang.domain.access.actions.accounts import open_accounts_for_posts, renew_password_hash
 from taizhang.domain.access.actions.endings import follow_ending
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.models import Account
+from taizhang.domain.access.policy import Scope
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.signals import password_outdated
-from taizhang.domain.orgs.models import Person, Post
-from taizhang.domain.orgs.signals import ending_changed, posts_listed
+from taizhang.domain.orgs.keepers import keeps_from_above, own_change_error
+from taizhang.domain.orgs.models import Person, Placement, Post
+from taizhang.domain.orgs.signals import ending_changed, placement_changing, posts_listed
 
 
 @receiver(posts_listed, dispatch_uid="taizhang.accounts-of-posts")
@@ -30,3 +34,11 @@ def follow_up_on_account(person: Person, by: Actor, **more: Any) -> None:
 def renew_outdated_hash(account: Account, password: str, **more: Any) -> None:
     """Hash a password again, with an audit note."""
     renew_password_hash(account=account, password=password)
+
+
+@receiver(placement_changing, dispatch_uid="taizhang.changed-from-above")
+def refuse_own_change(place: Placement, by: Actor, **more: Any) -> None:
+    """Refuse an actor who maintains an organisation, but not the level above it."""
+    scope = Scope(tuple(grant.part for grant in Authority(by, Permission.ORGS_EDIT).grants))
+    if scope.covers(place.path) and not keeps_from_above(scope, place.path):
+        raise own_change_error(place)

@@ -19,6 +19,7 @@ from taizhang.domain.orgs import advisory_locks
 from taizhang.domain.orgs.doubts import find_term_doubts
 from taizhang.domain.orgs.fields import ONE_DAY, require_past, set_fields
 from taizhang.domain.orgs.inputs import CODE, OrganizationDetails
+from taizhang.domain.orgs.keepers import require_keeper
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import Category, DistrictWord, Kind
 from taizhang.domain.orgs.models import Organization, Placement
@@ -143,6 +144,7 @@ def update_description(*, organization: Organization, facts: Mapping[str, Any], 
             )
         )
         if "term_years" in changed:
+            require_keeper(organization.placements.latest("starts_on"), by)
             term_changed.send(sender=Organization, organization=organization, by=by)
         if "elected_on" in changed:
             election_day_changed.send(

@@ -7,6 +7,7 @@ from graphlib import CycleError, TopologicalSorter
 
 from taizhang.domain.orgs.imports.cells import ImportScope
 from taizhang.domain.orgs.imports.divisions import Division, DivisionList, DivisionRow
+from taizhang.domain.orgs.keepers import keeps_from_above, own_change_error
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import DistrictWord, Kind
 from taizhang.domain.orgs.models import Placement
@@ -208,6 +209,8 @@ class _DivisionPlanner:
             self.planned.other_foundings.append(row)
         if (place.name, place.short_name) == (to.name, to.short_name):
             self.planned.unchanged.append(row)
+        elif not keeps_from_above(self.where, place.path):
+            raise MisplacedDivision("name", own_change_error(place))
         else:
             self.planned.changed.append(PlannedRenaming(row, place, to))
 

@@ -21,12 +21,11 @@ from taizhang.domain.orgs.actions.organizations import (
 from taizhang.domain.orgs.actions.placements import (
     split_organization,
 )
+from taizhang.domain.orgs.keepers import keeps_from_above, own_change_error
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Person, Placement
 from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.orgs.queries import distinct_member_names
-from taizhang.kernel import trees
-from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.identity import CreditCode
 from taizhang.kernel.ids import uuid7
 from taizhang.web.orgs.changes import (
@@ -163,20 +162,14 @@ def _carry_out(request: PageRequest, noun: str, place: Placement, said: FormData
 
 
 def refuse_own_placement(request: PageRequest, place: Placement) -> None:
-    """Refuse users who only maintain what is below an organisation when they change its own place."""
+    """Refuse as the actions do, but before a form is shown, and also an API key that is limited to the organisation."""
     if not can_change(request, place):
-        raise Refused(
-            N_("{name} cannot rename, move or dissolve itself. The level above must do this."),
-            N_("Ask the office above to do this."),
-            code="orgs.own-change",
-            name=place.name,
-        )
+        raise own_change_error(place)
 
 
 def can_change(request: PageRequest, place: Placement) -> bool:
     """Check whether the user maintains the tree above an organisation; the top has nothing above it."""
-    above = trees.parent(place.path) if place.parent_id else place.path
-    return policy.scope(request.account, Permission.ORGS_EDIT, on=request.today).covers(above)
+    return keeps_from_above(policy.scope(request.account, Permission.ORGS_EDIT, on=request.today), place.path)
 
 
 def build_breadcrumbs(place: Placement, *last: str) -> list[tuple[str, str | None]]:
@@ -254,8 +247,6 @@ def description(request: PageRequest, code: str) -> HttpResponse:
 
 def _save_description(request: PageRequest, place: Placement, facts: FormData) -> str:
     """Save the changed items, and return the message for the user."""
-    if "term_years" in facts:  # the office above sets a term
-        refuse_own_placement(request, place)
     organization = update_description(organization=place.organization, facts=facts, by=request.by)
     warning = CreditCode(organization.credit_code).warning if organization.credit_code else None
     return gettext("Saved.") + (refusal_sentence(warning) if warning else "")

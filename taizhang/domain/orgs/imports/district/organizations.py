@@ -37,6 +37,7 @@ from taizhang.domain.orgs.imports.naming import (
 )
 from taizhang.domain.orgs.imports.places import prove_places
 from taizhang.domain.orgs.imports.row_checks import says_day
+from taizhang.domain.orgs.keepers import keeps_from_above
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.kinds import Category, Kind
 from taizhang.domain.orgs.models import Organization, Placement
@@ -44,6 +45,7 @@ from taizhang.domain.orgs.models.placement import UnitSituation
 from taizhang.kernel.errors import N_, Refused
 
 UNIT_ITEMS = ("unit_kind", "unit_situation", "unit_name", "unit_founding")
+SET_FROM_ABOVE = ("founded_on", "name", "category")
 
 
 @dataclass(eq=False, slots=True)
@@ -148,6 +150,8 @@ class _OrganizationCreator:
         category = _compare_unit(listed, stored)
         if organization not in self.directory.find(values["name"]):  # the row names it by its code
             listed.before["name"] = organization.name
+        if not keeps_from_above(self.directory.scope, organization.path):
+            _keep_own_place(listed)
         listed.elected_on = stored[ELECTED_ON] if ELECTED_ON in values else None
         if says_later_election(listed.row, listed.elected_on):
             listed.before[ELECTED_ON] = str(listed.elected_on or "")
@@ -239,6 +243,13 @@ def _build_entry(
         parent=above.code,
         described=described,
     )
+
+
+def _keep_own_place(listed: ListedOrganization) -> None:
+    """Leave out what only the level above can change of the importing office's own organisation."""
+    for key in SET_FROM_ABOVE:
+        if listed.before.pop(key, None) is not None and key in listed.row.said:
+            listed.row.unstored.append(key)
 
 
 def _drop_contradictions(listed: ListedOrganization, stated: dict[tuple[str, str], Any]) -> None:

@@ -1,0 +1,28 @@
+"""Decide who may change the name, kind, place or term of an organisation: users who maintain the level above it."""
+
+from taizhang.core.actor import Actor
+from taizhang.domain.orgs.imports.cells import ImportScope
+from taizhang.domain.orgs.models import Placement
+from taizhang.domain.orgs.signals import placement_changing
+from taizhang.kernel import trees
+from taizhang.kernel.errors import N_, Refused
+
+
+def keeps_from_above(scope: ImportScope, path: str) -> bool:
+    """Check whether a scope includes the level above an organisation; the top has nothing above it."""
+    return scope.covers(trees.parent(path) if trees.depth(path) > 1 else path)
+
+
+def require_keeper(place: Placement, by: Actor) -> None:
+    """Refuse an actor who maintains the tree only from an organisation down; the app `access` knows the scopes."""
+    placement_changing.send(sender=Placement, place=place, by=by)
+
+
+def own_change_error(place: Placement) -> Refused:
+    """Return the error for such an actor."""
+    return Refused(
+        N_("{name} cannot rename, move or dissolve itself. The level above must do this."),
+        N_("Ask the office above to do this."),
+        code="orgs.own-change",
+        name=place.name,
+    )
