@@ -63,6 +63,12 @@ class Visibility:
         return {key for key, path in find_home_paths(people, self.today).items() if self.reaches(path)}
 
 
+def may_see_named(account: Account, row: Any, today: date) -> bool:
+    """Check whether a user may see whom a placed row names: by its place of then, or its organisation's of today."""
+    was_in_scope = covered(policy.scope(account, Permission.PEOPLE_VIEW, on=today), row.org_path or "")
+    return was_in_scope or policy.may(account, Permission.PEOPLE_VIEW, row.organization_id, on=today)
+
+
 def read_present_detail(column: str, membership: Any) -> str:
     """Read a column of the person of a row with `is_reached`; it is empty if the person has moved out of reach."""
     return str(getattr(membership.person, column)) if membership.is_reached else ""

@@ -31,6 +31,7 @@ def birthdays(request: PageRequest) -> Page[BirthdayLine]:
     """List the political birthdays held in the year up to the day, each member once."""
     rows = within(request, find_birthdays_held(request.on)).select_related("person")
     rows = rows.annotate(held_on=F("activity__held_on"), code=F("activity__organization__code"))
+    rows = rows.annotate(organization_id=F("activity__organization"))
     return paginate(request, rows, ("id",), partial(_lines, request))
 
 

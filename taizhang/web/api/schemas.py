@@ -30,8 +30,7 @@ from pydantic_core import CoreSchema, PydanticCustomError, PydanticKnownError, c
 
 from taizhang.core import inputs
 from taizhang.core.reasons import GENERAL_REASON
-from taizhang.domain.access import policy
-from taizhang.domain.access.roles import Permission
+from taizhang.domain.access.visibility import may_see_named
 from taizhang.domain.orgs.inputs import CODE, GROUP_NAME, OFFICE_NAME
 from taizhang.domain.orgs.models import Person
 from taizhang.domain.records.dues import Dues
@@ -336,7 +335,7 @@ def person_of(request: PageRequest, person: Person | None, row: Any) -> PersonRe
     """Return a person named in a placed row; by name only if the reader may see people there."""
     if person is None:
         return None
-    is_visible = policy.scope(request.account, Permission.PEOPLE_VIEW, on=request.today).covers(row.org_path or "")
+    is_visible = may_see_named(request.account, row, request.today)
     return person_ref(person.pk, person.name if is_visible else "")
 
 

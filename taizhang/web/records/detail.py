@@ -16,9 +16,8 @@ from taizhang.core.inputs import list_labels
 from taizhang.core.language import active_language
 from taizhang.core.models import AuditEntry
 from taizhang.core.statements import prepare, prepare_all
-from taizhang.domain.access import policy
-from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import has_reviewer
+from taizhang.domain.access.visibility import may_see_named
 from taizhang.domain.assessments.member_points import counts_activity_points
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty
 from taizhang.domain.duties.packfile.pack import PackFile
@@ -243,10 +242,7 @@ class RecordDetail:
     @cached_property
     def named(self) -> bool:
         """Whether this person may see who was there."""
-        account = self.request.account
-        today = self.request.today
-        is_in_scope = policy.scope(account, Permission.PEOPLE_VIEW, on=today).covers(self.activity.org_path or "")  # type: ignore[attr-defined]
-        return is_in_scope or policy.may(account, Permission.PEOPLE_VIEW, self.activity.organization_id, on=today)
+        return may_see_named(self.request.account, self.activity, self.request.today)
 
     @cached_property
     def roll(self) -> list[RollRow]:
