@@ -8,10 +8,12 @@ from typing import Any
 from django.utils.translation import gettext
 
 from taizhang.core.cache import per_request
+from taizhang.domain.indicators.terms import Term
 from taizhang.domain.registers.definitions.register import MeasureDefinition
 from taizhang.domain.registers.indicators.subjects import NOUN
 from taizhang.domain.registers.measures import find_counted_entries, measure_register
 from taizhang.domain.registers.models import Register
+from taizhang.domain.registers.sealing import find_sealed_versions
 from taizhang.domain.reports.fields.scope import (
     NO_VALUE,
     CountedNumber,
@@ -93,4 +95,10 @@ def write_number(value: Any) -> str:
 @cache
 def build_register_fields() -> FieldGroup:
     """Build the group of fields that documents name as `register`."""
-    return FieldGroup("专项台账", "registers", RegisterParts(), RegisterNumbers)
+    return FieldGroup("专项台账", "registers", RegisterParts(), RegisterNumbers, find_guard=_find_guard)
+
+
+def _find_guard(scope: Scope, part: str) -> Term | None:
+    """Find an indicator of a sensitive register, whose measures are only for the users who may count its entries."""
+    code = part.partition(".")[0]
+    return scope.catalogue.find(f"{NAME}.{code}") if code in find_sealed_versions().values() else None

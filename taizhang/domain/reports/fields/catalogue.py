@@ -10,7 +10,7 @@ from taizhang.domain.indicators.access import Access
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.listings import ListingCalculation
 from taizhang.domain.indicators.tables import build_table
-from taizhang.domain.indicators.terms import AND
+from taizhang.domain.indicators.terms import AND, Term
 from taizhang.domain.reports.fields.counts import WITHHELD, CountedGroup, cite
 from taizhang.domain.reports.fields.headings import read_office, read_period
 from taizhang.domain.reports.fields.office_groups import (
@@ -131,6 +131,8 @@ class FieldReader:
                 terms.append(field)
             elif group.terms:
                 parts[name].add(part)
+            elif group.find_guard and (guard := group.find_guard(self.scope, part)):
+                self._check_guard(field, guard)
         self._count_groups(parts)
         self._count_terms(terms)
 
@@ -160,6 +162,13 @@ class FieldReader:
             raise
         # The cutoff of a circular is a publication, which the note of a table would call a lock.
         return PrintedTable(table, name_table(parameters), mentions_lock=self.scope.published_at is None)
+
+    def _check_guard(self, field: str, guard: Term) -> None:
+        access = Access(self.scope.viewer, self.scope.place)
+        if not self._withholds:
+            access.require(guard)
+        elif not access.may_see(guard):
+            self._terms[field] = CountedNumber(WITHHELD, guard.label, "", ())
 
     def _count_groups(self, parts: Mapping[str, Collection[str]]) -> None:
         groups = {name: CountedGroup(FIELD_GROUPS[name], named, self.scope) for name, named in parts.items()}

@@ -137,6 +137,7 @@ class FieldGroup:
     split: Callable[[Scope], Iterable[Portion]] | None = None  # lists the lines in which its terms repeat
     shown_if: tuple[str, ...] = ()  # the parts of which one must count something for a line to be printed
     is_kept: Callable[[Scope], bool] | None = None  # whether its rates mean enough for a conditional paragraph
+    find_guard: Callable[[Scope, str], Term | None] | None = None  # the term that a user must see to get a part
 
 
 def build_counted_group(
