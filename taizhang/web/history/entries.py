@@ -103,7 +103,7 @@ MORE_LABELS: Mapping[str, str] = {
     PRECISION: N_("Precision of the first days"),
 }
 VERBS_WITH_CHANGES = ("orgs.describe", "orgs.rename")  # part of the sentence itself
-PEOPLE_FIELDS = ("chair", "roll_lines", "absent", "came_uncounted", "guests", "decisions")
+PEOPLE_FIELDS = ("chair", "roll_lines", "absent", "came_uncounted", "guests", "decisions", "named")
 
 
 def describe_entry(entry: AuditEntry, institutions: Mapping[str, str] = NO_NAMES) -> str:
@@ -280,7 +280,8 @@ class ChangeFormatter:
         named_values = [(change.name, value) for change in values for value in (change.before, change.after)]
         pack = find_pack(request.on)
         self.institutions = short_names(pack)
-        people = _people_names(request, entries, named_values)
+        self._sees_people = _may_see_people(request, entries, named_values)
+        people = _people_names(named_values) if self._sees_people else {}
         self.speaker = RecordChangeFormatter(people, _duty_names(named_values), pack)
 
     def describe(self, entry: AuditEntry) -> str:
@@ -318,7 +319,7 @@ class ChangeFormatter:
         if isinstance(value, bool):
             return gettext("yes") if value else gettext("no")
         if name in RECORD_FIELD_LABELS:
-            return self.speaker.said(name, _as_day(value))
+            return self.speaker.said(name, _as_day(value if self._sees_people else _withhold_people(name, value)))
         if name == "registration":
             return str({str(key): words for key, words in REGISTRATION_LABELS.items()}.get(value, value))
         return str(
@@ -347,14 +348,26 @@ def _as_day(value: Any) -> Any:
         return value
 
 
-def _people_names(
+def _may_see_people(
     request: PageRequest, entries: Sequence[AuditEntry], named_values: Iterable[tuple[str, Any]]
-) -> dict[str, str]:
-    """Return the names that the values need, if the reader may see the people of that organisation."""
-    keys = {key for name, value in named_values if name in PEOPLE_FIELDS for key in _keys(name, value)}
+) -> bool:
+    """Check whether some values tell of people, and the reader may see the people of that organisation."""
     place = next((entry.organization_id for entry in entries if entry.organization_id), None)
-    if not keys or place is None or not policy.may(request.account, Permission.PEOPLE_VIEW, place, on=request.today):
-        return {}
+    if place is None or not any(name in (*PEOPLE_FIELDS, "guest_names") for name, _value in named_values):
+        return False
+    return policy.may(request.account, Permission.PEOPLE_VIEW, place, on=request.today)
+
+
+def _withhold_people(name: str, value: Any) -> Any:
+    """Remove what the page of a record withholds together with the roll: reasons for absence, and guests' names."""
+    if name == "absent":
+        return {key: [presence, ""] for key, (presence, _reason) in value.items()}
+    return len(value) if name == "guest_names" else value
+
+
+def _people_names(named_values: Iterable[tuple[str, Any]]) -> dict[str, str]:
+    """Return the names that the values need."""
+    keys = {key for name, value in named_values if name in PEOPLE_FIELDS for key in _keys(name, value)}
     return {str(key): name for key, name in Person.objects.filter(pk__in=keys).values_list("pk", "name")}
 
 
@@ -362,6 +375,8 @@ def _keys(name: str, value: Any) -> Iterable[UUID]:
     """Return the people whom a value of a record names by their identifiers."""
     if name == "decisions":
         value = [row[1] for row in value]
+    elif name == "named":
+        value = [key for keys in value.values() for key in keys]
     return [UUID(key) for key in ([value] if isinstance(value, str) else value) if key]
 
 

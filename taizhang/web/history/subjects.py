@@ -24,6 +24,7 @@ from taizhang.web.history.sealed import ENTRY, seal
 from taizhang.web.history.subject_kinds import Register, SubjectKind
 from taizhang.web.inspections.lookups import find_visible_plans, find_visible_rounds, find_visible_visits
 from taizhang.web.inspections.supervision.lookups import find_visible_versions
+from taizhang.web.orgs.imports.lookups import find_readable_uploads
 from taizhang.web.orgs.people.lookups import permissions_over
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.reports.lookups import visible_reports
@@ -82,7 +83,7 @@ SUBJECT_KINDS: Mapping[str, SubjectKind] = {
     "person": SubjectKind(P.PEOPLE_VIEW, "/people/{key}/", "orgs.Person", dated=True),
     "membership": SubjectKind(P.PEOPLE_VIEW, model="orgs.Membership", of="person_id"),
     "exemption": SubjectKind(P.PEOPLE_VIEW, model="orgs.Exemption", of="person_id"),
-    "importrun": SubjectKind(P.IMPORTS_RUN, "/imports/{key}/", "orgs.ImportRun", own="offered_by_id"),
+    "importrun": SubjectKind(P.IMPORTS_RUN, "/imports/{key}/", "orgs.ImportRun", seen=find_readable_uploads),
     "account": SubjectKind(P.ACCOUNTS_MANAGE, "/accounts-admin/{key}/", "access.Account", whole=True, own="person_id"),
     "grant": SubjectKind(P.GRANTS_MANAGE, "/grants/", "access.Grant", whole=True, own="person_id"),
     "pack": SubjectKind(P.PACKS_VIEW, "/settings/?view=packs", "duties.Pack", whole=True),
@@ -262,11 +263,24 @@ def filter_by_organization(key: UUID, *, people: bool) -> "QuerySet[AuditEntry]"
     return AuditEntry.objects.filter(Q(subject_id=key) | (either & verbs))
 
 
-def filter_by_person(key: UUID) -> "QuerySet[AuditEntry]":
+def filter_by_person(request: PageRequest, key: UUID) -> "QuerySet[AuditEntry]":
     """Find the acts on a person, alone or among many: register, membership, posts, exemptions, and disclosures."""
     records = list(map_records([key]))  # The history of a merged record belongs to the one that was kept.
     among = Q(number__in=_mentioned(*records)) & _verbs(PERSON_VERBS)
+    if not policy.is_self(request.account, key):  # Even its number would tell that an entry is about this person.
+        among &= ~Q(subject_kind=ENTRY) | Q(subject_id__in=find_readable_entries(request).values("pk"))
     return AuditEntry.objects.filter(Q(subject_id__in=records, subject_kind="person") | among)
+
+
+def filter_by_subject(request: PageRequest, subject: Subject) -> "QuerySet[AuditEntry]":
+    """Find the acts on a record. As on its page, a member who was only expected at a gathering reads no inspections."""
+    if subject.kind == "person":
+        return filter_by_person(request, subject.key)
+    entries = AuditEntry.objects.telling(subject.key)
+    if subject.kind == "activity" and subject.detailed:
+        in_scope = within_or_past(request, _rows(subject.noun, subject.key), subject.noun.permission)
+        return entries if in_scope.exists() else entries.filter(verb__startswith="records.")
+    return entries
 
 
 def unknown_history_error() -> Refused:

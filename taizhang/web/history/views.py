@@ -20,6 +20,7 @@ from taizhang.web.history.subjects import (
     filter_by_organization,
     filter_by_person,
     filter_by_register,
+    filter_by_subject,
     find_register,
     find_subject,
 )
@@ -48,7 +49,7 @@ def person(request: PageRequest, key: UUID) -> HttpResponse:
     """Show what was done about a person, and who viewed masked items."""
     found = find_person(request, key)
     context = person_heading(request, found, "history")
-    rows = filter_by_person(key)
+    rows = filter_by_person(request, key)
     return _render_history(request, "history/person.html", rows, {**context, "then": f"/people/{key}/"})
 
 
@@ -56,7 +57,7 @@ def person(request: PageRequest, key: UUID) -> HttpResponse:
 def history(request: PageRequest) -> HttpResponse:
     """Show the history of any record (?subject=ID, &kind= while it has no entry) that the reader may see."""
     subject = find_subject(request, _subject_key(request), request.GET.get("kind", ""))
-    rows = filter_by_person(subject.key) if subject.kind == "person" else AuditEntry.objects.telling(subject.key)
+    rows = filter_by_subject(request, subject)
     dated_url = subject.url if subject.noun.dated else ""
     context = {"name": subject.label, "home": subject.url, "then": dated_url, "detailed": subject.detailed}
     entry = Entry.objects.select_related("register").filter(pk=subject.key).first() if subject.kind == ENTRY else None

@@ -5,7 +5,7 @@ from typing import Any
 from uuid import UUID
 
 from django.conf import settings
-from django.db.models import F, Func, IntegerField, QuerySet
+from django.db.models import F, Func, IntegerField, Q, QuerySet
 
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
@@ -29,6 +29,12 @@ def visible_imports(request: PageRequest) -> QuerySet[Any]:
     runs = ImportRun.objects.exclude(kind__in=list_private_kinds()).defer("refused").annotate(faults=length)
     is_overseer = import_rights(request)["where"].everything
     return runs if is_overseer else runs.filter(offered_by_id=request.account.person_id)
+
+
+def find_readable_uploads(request: PageRequest) -> QuerySet[ImportRun]:
+    """Find those imports, and the person's own uploads of the kinds that nobody else sees."""
+    listed = Q(pk__in=visible_imports(request).values("pk"))
+    return ImportRun.objects.filter(listed | Q(offered_by_id=request.account.person_id))
 
 
 def get_import(request: PageRequest, key: UUID, kinds: Collection[str] = ()) -> ImportRun:
