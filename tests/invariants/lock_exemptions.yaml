@@ -154,6 +154,9 @@ exempt:
   registers.remove_entries:
     writes: registers.Entry
     because: It is the bulk form of remove_entry, which has a case.
+  registers.replace_sealed_names:
+    writes: duties.Duty duties.Waiver reviews.Submission
+    because: It replaces only names in titles and reasons, which a locked period must not give away either.
   reports.save_annual_return:
     writes: reports.AnnualReturn
     because: It is refused for a return that was saved before the lock.

@@ -1,16 +1,18 @@
 """Where an entry stands among its steps: the last one taken, and those that can be undone."""
 
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
+from uuid import UUID
 
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.sealing import BEFORE_STEP, label_openly
 
 
-def name_step(state: EntryState, code: str) -> str:
+def name_step(state: EntryState, code: str, sealed: Container[UUID] | None = None) -> str:
     """Return what a step of an entry is called where others read it too: in duties, queues and notices."""
-    return f"{state.public_name} · {state.definition.steps[code].label.zh}"
+    return f"{label_openly(state.entry, sealed)}{BEFORE_STEP}{state.definition.steps[code].label.zh}"
 
 
 def find_last_step(definition: RegisterDefinition, taken: Iterable[StepTaken]) -> StepTaken | None:

@@ -1,11 +1,14 @@
 """Tell which entries hold personal details, and what they are called outside their register."""
 
-from collections.abc import Mapping
+from collections.abc import Container, Mapping
 from uuid import UUID
 
 from taizhang.core.cache import cached
 from taizhang.core.language import in_words
 from taizhang.domain.registers.models import Entry, Register
+
+BEFORE_STEP = " · "  # in a label, between an entry and its step or log
+NUMBERED_LABEL = rf" \d{{4}}-\d{{4,}}({BEFORE_STEP}|$)"  # a label that calls its entry by its number
 
 
 @cached(Register._meta.db_table)
@@ -34,6 +37,7 @@ def name_openly(entry: Entry) -> str:
     return in_words(entry.reference) if is_sealed(entry.register_id) else entry.name
 
 
-def label_openly(entry: Entry) -> str:
-    """Return the same in Chinese, as the audit trail and notices store it."""
-    return entry.reference.zh if is_sealed(entry.register_id) else entry.name
+def label_openly(entry: Entry, sealed: Container[UUID] | None = None) -> str:
+    """Return the same in Chinese, for storing. Actions have no cache, so one on many entries passes the versions."""
+    versions = find_sealed_versions() if sealed is None else sealed
+    return entry.reference.zh if entry.register_id in versions else entry.name

@@ -369,6 +369,7 @@ VERBS: Mapping[str, StrPromise] = {
     "registers.remove": _("removed an entry from a register"),
     "registers.reread": _("read the values of an entry again by new settings"),
     "registers.restore": _("restored an entry of a register"),
+    "registers.seal": _("replaced the names of sensitive entries by their numbers"),
     "registers.step": _("recorded a step of an entry"),
     "registers.unlog": _("removed a row from the log of an entry"),
     "registers.unstep": _("undid a step of an entry"),

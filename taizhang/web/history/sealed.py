@@ -3,6 +3,7 @@
 The trail cannot be changed, and it has reasons as they were typed, names of papers and, in earlier entries, names.
 """
 
+import re
 from collections.abc import Sequence
 from typing import Any
 from uuid import UUID
@@ -14,11 +15,13 @@ from taizhang.core.models import AuditEntry
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.registers.actions.deadlines import SUBJECT
 from taizhang.domain.registers.models import Deadline, Entry, StepTaken
-from taizhang.domain.registers.sealing import find_sealed_versions, is_sealed, name_openly
+from taizhang.domain.registers.sealing import BEFORE_STEP, NUMBERED_LABEL, find_sealed_versions, is_sealed, name_openly
+from taizhang.domain.reviews.models import Submission
 from taizhang.web.registers.lookups import find_readable_entries, note_look
 from taizhang.web.ui.pages import PageRequest
 
 # Kinds of subjects.
+DUTY = "duty"
 ENTRY = "entry"
 PAPER = "evidence"
 SUBMISSION = "submission"
@@ -56,13 +59,27 @@ def match_withheld() -> Q:
     sealed = list(find_sealed_versions())
     if not sealed:
         return Q(pk__in=[])
-    papers = StepTaken.objects.filter(entry__register__in=sealed, files__isnull=False).values("files")
+    steps = StepTaken.objects.filter(entry__register__in=sealed)
+    papers = steps.filter(files__isnull=False).values("files")
     unsealed = Entry.objects.exclude(register__in=sealed).values("pk")
-    return (Q(subject_kind=ENTRY) & ~Q(subject_id__in=unsealed)) | Q(subject_kind=PAPER, subject_id__in=papers)
+    duties = Duty.objects.filter(source_id__in=Deadline.objects.filter(entry__register__in=sealed).values("pk"))
+    submissions = Submission.objects.filter(subject_id__in=steps.values("pk"))
+    return (
+        (Q(subject_kind=ENTRY) & ~Q(subject_id__in=unsealed))
+        | Q(subject_kind=PAPER, subject_id__in=papers)
+        | Q(subject_kind=DUTY, subject_id__in=duties.values("pk"))
+        | Q(subject_kind=SUBMISSION, subject_id__in=submissions.values("pk"))
+    )
+
+
+def _may_name_entry(entry: AuditEntry) -> bool:
+    """Check whether an audit entry is about a duty whose title began with a name, and not with a number."""
+    label = entry.subject_label
+    return entry.subject_kind == DUTY and BEFORE_STEP in label and not re.search(NUMBERED_LABEL, label)
 
 
 def _withhold(entry: AuditEntry, label: str) -> None:
-    if entry.subject_kind in (ENTRY, PAPER) or entry.details.get("kind") == SUBJECT:
+    if entry.subject_kind in (ENTRY, PAPER) or entry.details.get("kind") == SUBJECT or _may_name_entry(entry):
         entry.subject_label = label
     entry.details = {name: value for name, value in entry.details.items() if name in OPEN_DETAILS or "sha256" in name}
 
@@ -70,7 +87,7 @@ def _withhold(entry: AuditEntry, label: str) -> None:
 def _find_concerned(entries: Sequence[AuditEntry]) -> dict[int, UUID]:
     """Return by their numbers of which entry of a register audit entries tell: itself, a step, a paper or a duty."""
     papers = {entry.number: entry.subject_id for entry in entries if entry.subject_kind == PAPER}
-    duties = {entry.number: entry.subject_id for entry in entries if entry.verb == LAPSE}
+    duties = {entry.number: entry.subject_id for entry in entries if entry.verb == LAPSE or _may_name_entry(entry)}
     steps = {
         entry.number: UUID(entry.details["subject"])
         for entry in entries

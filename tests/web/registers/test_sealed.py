@@ -13,16 +13,28 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.models import AuditEntry
 from taizhang.domain.access.actions.grants import give_grant
 from taizhang.domain.access.roles import Permission, Reach, Role
+from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.duties.models import Duty, Waiver
+from taizhang.domain.indicators.extents import Viewer
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.actions.import_runs import apply_in_transaction
 from taizhang.domain.orgs.actions.imports import undo_import
 from taizhang.domain.orgs.imports.cells import WholeTree
 from taizhang.domain.orgs.models import ImportRun
+from taizhang.domain.orgs.names import placement
 from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.actions.logs import LogInput, add_log_rows
 from taizhang.domain.registers.actions.looks import LOOK
+from taizhang.domain.registers.actions.publishing import publish_register
+from taizhang.domain.registers.actions.revealing import reveal_numbers
 from taizhang.domain.registers.actions.steps import take_step
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.reader.files import parse_definition
+from taizhang.domain.reports.fields.catalogue import FieldReader
+from taizhang.domain.reports.fields.scope import Scope
+from taizhang.domain.reviews.models import Submission
+from taizhang.kernel.errors import Refused
+from taizhang.kernel.periods import Period
 from taizhang.web.access.keys.forms import KeyForm
 from tests.factories.orgs import DAY, FOUNDED, SEED
 from tests.factories.registers import entry, register
@@ -238,3 +250,61 @@ def test_the_trail_gets_no_name_and_shows_none_that_it_has(town, entries):
     assert "困难帮扶 2018-0001" not in said(auditor.get(trail, {"subject": OURS}))
     assert "困难帮扶 2018-0001" in said(auditor.get(trail, {"subject": "2018-0001", "verb": LOOK}))
     assert f"{OURS}已经脱困" in said(browser_of(town.secretary).get(history(ours)))
+
+
+@pytest.mark.parametrize("follow", [True, False])
+def test_a_register_that_becomes_sensitive_leaves_no_name_in_duties_reviews_or_notices(town, follow):
+    text = HARDSHIP.replace("months: 1}", "months: 1}, review: true")
+    first = register(text=text.replace("sensitive: true", ""))
+    waiting, waived, removed, later = (entry(first, town.first, name=f"{OURS}{letter}") for letter in "甲乙丙丁")
+    for row in (waiting, waived, removed):
+        take_step(entry=row, step="found", on=DAY, by=SEED)
+    take_step(entry=waiting, step="helped", on=DAY, by=SEED)
+    duty = Duty.objects.get(title=f"{OURS}乙 · 帮扶")
+    waive_duty(duty=duty, because="已迁出", by=SEED)
+    remove_entry(entry=removed, because=f"{OURS}已经脱困", by=SEED)
+    columns = ((Duty, "title"), (Waiver, "because"), (Submission, "label"), (Notice, "about_label"))
+    pages = [(town.leader, f"/history/?subject={duty.pk}"), (town.leader, "/api/v1/organizations/HJ1/changes")]
+
+    def find_name() -> list[bool]:
+        stored = [model.objects.filter(**{f"{column}__contains": OURS}).exists() for model, column in columns]
+        return stored + [OURS in read(browser_of(account).get(address)) for account, address in pages]
+
+    assert find_name() == [True] * 6
+    publish_register(
+        definition=parse_definition(text.replace("version: 1", "version: 2").encode(), "hardship"),
+        follow=follow,
+        by=SEED,
+    )
+    take_step(entry=later, step="found", on=DAY, by=SEED)
+    assert find_name() == [False] * 6
+    assert Duty.objects.get(pk=duty.pk).title == "困难帮扶 2018-0002 · 帮扶"
+    assert "困难帮扶 2018" not in said(browser_of(town.audit_admin).get(reverse("access_audit"), {"subject": OURS}))
+
+
+def test_the_history_of_a_person_tells_of_an_entry_only_to_its_readers_and_to_the_person(town):
+    text = HARDSHIP.replace("of: organization", "of: person").replace("name: {type: text", "name: {type: person")
+    hardship = register(text=text.replace("helper: {type: person", "phone: {type: phone"))
+    row = entry(hardship, town.first, name=str(town.member.person_id), phone="13800004417")
+    reveal_numbers(
+        numbers={row: [(hardship.definition.fields["phone"], row.values["phone"])]}, because="回访核实", by=SEED
+    )
+    address = f"/history/?subject={town.member.person_id}&kind=person"
+    users = (town.secretary, town.member, town.recorder, town.leader)
+    assert ["困难帮扶 2018" in said(browser_of(user).get(address)) for user in users] == [True, True, False, False]
+
+
+def test_a_document_calculates_a_measure_only_for_a_user_who_may_count_the_entries(town, entries):
+    field = "register.hardship.needed"
+
+    def calculate(user: str, *, withholds: bool) -> str:
+        viewer = Viewer(town.reloaded(user), DAY, DAY)
+        scope = Scope(placement(town.first.pk, DAY), Period.of_year(2018), DAY, user=viewer)
+        reader = FieldReader(scope, withholds=withholds)
+        reader.load([field])
+        return reader.one(field).text
+
+    assert [calculate(user, withholds=True) for user in ("secretary", "recorder")] == ["1,100", "（无权查看）"]
+    assert calculate("street_officer", withholds=False) == "1,100"
+    with pytest.raises(Refused, match="You do not have access"):
+        calculate("leader", withholds=False)

@@ -1,6 +1,6 @@
 """Bring the deadlines of steps to the home pages and calendars, as duties."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from datetime import date
 from uuid import UUID, uuid5
 
@@ -15,6 +15,7 @@ from taizhang.domain.registers.calculation import EntryState, find_steps_ahead, 
 from taizhang.domain.registers.duty_facts import follow_register_facts
 from taizhang.domain.registers.models import Deadline, Entry
 from taizhang.domain.registers.progress import name_step
+from taizhang.domain.registers.sealing import find_sealed_versions, label_openly
 
 SUBJECT = "register_step"  # of submissions and fulfilments
 
@@ -31,7 +32,7 @@ def issue_deadlines(states: Sequence[EntryState], by: Actor) -> set[UUID]:
         _watch_duties([row.pk for row in rows])
         watch(Deadline.objects.filter(pk__in=[row.pk for row in rows]), new=True)
         Deadline.objects.bulk_create(rows, ignore_conflicts=True, batch_size=1000)
-        from_decisions(decisions=[_build_decision(state, step, due) for state, step, due in found], by=by)
+        from_decisions(decisions=_build_decisions(found), by=by)
     return {row.pk for row in rows}
 
 
@@ -60,10 +61,10 @@ def follow_deadlines(states: Sequence[EntryState], by: Actor) -> None:
     ahead = issue_deadlines(states, by)
     kept = {key: each for key, each in earlier.items() if key in ahead or each[1] in each[0].taken}
     dated = ((state, code, state.due_on(state.definition.steps[code])) for state, code in _defined(kept.values()))
-    revise_decisions(decisions=[_build_decision(state, code, due) for state, code, due in dated if due], by=by)
+    revise_decisions(decisions=_build_decisions([(state, code, due) for state, code, due in dated if due]), by=by)
     owed = Duty.objects.filter(source_id__in=list(earlier.keys() - kept.keys()), waiver=None, fulfilment=None)
     for key in owed.source_ids():
-        drop_decisions(decision_ids=[key], because=earlier[key][0].public_name, by=by)
+        drop_decisions(decision_ids=[key], because=label_openly(earlier[key][0].entry), by=by)
     _fulfil(states, by)
     follow_register_facts((state.entry for state in states), by)
 
@@ -78,7 +79,8 @@ def end_deadlines(entries: Sequence[Entry], because: str, by: Actor) -> None:
     _watch_duties(keys)
     owed = Duty.objects.filter(source_id__in=keys, waiver=None, fulfilment=None)
     if lapsed := owed.source_ids():
-        if sealed := next((entry for entry in entries if entry.register.definition.sensitive), None):
+        versions = find_sealed_versions()
+        if sealed := next((entry for entry in entries if entry.register_id in versions), None):
             because = sealed.register.title_zh  # duties are read by people who may not read what was typed here
         drop_decisions(decision_ids=lapsed, because=because, by=by)
     follow_register_facts(entries, by)
@@ -93,11 +95,16 @@ def _fulfil(states: Sequence[EntryState], by: Actor) -> None:
     fulfil(claims=claims, by=by)
 
 
-def _build_decision(state: EntryState, code: str, due: date) -> Decided:
+def _build_decisions(deadlines: Sequence[tuple[EntryState, str, date]]) -> list[Decided]:
+    sealed = find_sealed_versions() if deadlines else {}
+    return [_build_decision(state, code, due, sealed) for state, code, due in deadlines]
+
+
+def _build_decision(state: EntryState, code: str, due: date, sealed: Container[UUID]) -> Decided:
     within = state.definition.steps[code].within
     start = state.taken[within.after].on if within and within.after in state.taken else state.entry.opened_on
     key = find_deadline_key(state.entry, code)
-    title = name_step(state, code)[:200]
+    title = name_step(state, code, sealed)[:200]
     return Decided(key, state.entry.organization_id, title, None, min(start, due), due)
 
 

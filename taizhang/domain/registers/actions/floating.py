@@ -11,6 +11,7 @@ from taizhang.domain.registers.calculation import EntryState, load_states
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
 from taizhang.domain.registers.models import Entry
+from taizhang.domain.registers.sealing import label_openly
 
 
 def find_step(definition: RegisterDefinition, change: Change) -> StepDefinition | None:
@@ -32,7 +33,11 @@ def follow_floating(entries: Sequence[Entry], by: Actor) -> None:
         if (since, place) != (person.floating_since, person.floating_to):
             changes = {"floating_since": since, "floating_to": place}
             people[person.pk] = update_person(
-                person=person, changes=changes, because=state.public_name, back_on=_find_return(state, by.on), by=by
+                person=person,
+                changes=changes,
+                because=label_openly(state.entry),
+                back_on=_find_return(state, by.on),
+                by=by,
             )
 
 

@@ -16,6 +16,7 @@ from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.closures import find_receiver
 from taizhang.domain.registers.definitions.steps import Change, MembershipChange, StepDefinition
 from taizhang.domain.registers.models import StepTaken
+from taizhang.domain.registers.sealing import label_openly
 from taizhang.kernel import trees
 from taizhang.kernel.errors import N_, Refused
 
@@ -64,7 +65,7 @@ def change_membership(state: EntryState, step: StepDefinition, by: Actor) -> Non
     if change is None or change.change.is_floating:
         return
     on = _find_day(state, change, state.taken[step.code].on)
-    because = state.public_name
+    because = label_openly(state.entry)
     require_membership(state, step, on)
     if change.change is Change.BEGINS:
         _join(state, on, by)
@@ -86,7 +87,7 @@ def undo_membership(state: EntryState, taken: StepTaken, by: Actor) -> None:
     person = _get_person(state, change)
     on = _find_day(state, change, taken.on)
     if Membership.objects.filter(Q(starts_on=on) | Q(ends_on=on - ONE_DAY), person=person).exists():
-        undo_membership_change(person=person, on=on, because=state.public_name, by=by)
+        undo_membership_change(person=person, on=on, because=label_openly(state.entry), by=by)
 
 
 def _find_day(state: EntryState, change: MembershipChange, otherwise: date) -> date:

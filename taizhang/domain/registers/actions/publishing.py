@@ -10,6 +10,7 @@ from taizhang.core.actor import Actor
 from taizhang.core.models import AuditEntry
 from taizhang.core.versions import find_published, require_highest_number
 from taizhang.domain.duties.packfile.definitions import Wording
+from taizhang.domain.registers.actions.sealing import replace_sealed_names
 from taizhang.domain.registers.actions.succession import bring_entries
 from taizhang.domain.registers.definitions.register import RegisterDefinition
 from taizhang.domain.registers.drafting.codes import find_free_code
@@ -111,6 +112,8 @@ def publish_version(definition: RegisterDefinition, succession: Succession | Non
         refuse_losses(succession)
     register = _create_register(definition, by)
     follow_rollovers(register, by.on)
+    if definition.sensitive and definition.version > 1:
+        replace_sealed_names(by=by)
     details = {"sha256": register.sha256, "entries": count, "follow": succession is not None}
     if succession:
         bring_entries(register, succession, by)

@@ -9,6 +9,7 @@ from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.domain.registers.actions.deadlines import follow_deadlines
 from taizhang.domain.registers.actions.entries import EntryInput
 from taizhang.domain.registers.actions.floating import find_step
+from taizhang.domain.registers.actions.sealing import replace_sealed_names
 from taizhang.domain.registers.actions.takeover import EntryHistory, insert_histories
 from taizhang.domain.registers.calculation import load_states
 from taizhang.domain.registers.definitions.steps import Change, StepDefinition
@@ -18,6 +19,7 @@ from taizhang.domain.registers.models import Entry, EntryQuerySet, Register
 @action
 def follow_registers(*, by: Actor) -> None:
     """Bring every register up to date; it is safe to repeat."""
+    replace_sealed_names(by=by)
     for register in Register.objects.on(by.on):
         definition = register.readable
         if definition is None:

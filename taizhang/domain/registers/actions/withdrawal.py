@@ -11,6 +11,7 @@ from taizhang.domain.orgs.actions import import_runs
 from taizhang.domain.orgs.models import ImportRun
 from taizhang.domain.orgs.models.import_run import ImportState
 from taizhang.domain.registers.actions.publishing import follow_rollovers, is_correction, refuse_losses
+from taizhang.domain.registers.actions.sealing import replace_sealed_names
 from taizhang.domain.registers.actions.succession import bring_entries
 from taizhang.domain.registers.models import Deadline, Entry, Layout, Register, Rollover, StepTaken
 from taizhang.domain.registers.stored_values import Succession
@@ -45,6 +46,7 @@ def withdraw_register(*, code: str, because: str, by: Actor) -> Register | None:
     if earlier is not None:
         _return_to(earlier, Succession(earlier.definition, [latest], by.on, is_correction(latest)), by)
         latest.delete()
+        replace_sealed_names(by=by)
         follow_rollovers(earlier, by.on)
         return earlier
     _cancel_imports(code, by)

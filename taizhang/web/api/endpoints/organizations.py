@@ -53,6 +53,7 @@ from taizhang.web.api.schemas import (
     person_ref,
 )
 from taizhang.web.history.entries import reason_of, stated_day
+from taizhang.web.history.sealed import seal
 from taizhang.web.history.subjects import filter_by_organization
 from taizhang.web.orgs.context import has_permission_over, organization_url, show_last_day, url_on_day
 from taizhang.web.orgs.figures import OrganizationFigures
@@ -432,10 +433,12 @@ def changes(request: PageRequest, code: str) -> Page[Change]:
     )
     if request.on < request.today:
         rows = rows.filter(at__date__lte=request.on)
-    return paginate(request, rows, ("-number",), _change_lines)
+    return paginate(request, rows, ("-number",), partial(_change_lines, request))
 
 
-def _change_lines(found: Iterable[Any]) -> list[Change]:
+def _change_lines(request: PageRequest, rows: Iterable[Any]) -> list[Change]:
+    entries = list(rows)
+    seal(request, entries)
     return [
         Change(
             number=entry.number,
@@ -446,5 +449,5 @@ def _change_lines(found: Iterable[Any]) -> list[Change]:
             because=reason_of(entry),
             holds_from=stated_day(entry),
         )
-        for entry in found
+        for entry in entries
     ]
