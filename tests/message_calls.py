@@ -18,8 +18,11 @@ TEXTS = {
     **dict.fromkeys(("pgettext", "pgettext_lazy"), slice(1, 2)),
     "npgettext": slice(1, 3),
 }
-# These fill the braces of their first arguments with their keyword arguments.
-FILLING_FUNCTIONS = {"Refused": 2, "format_message": 1, "format_lazy": 1, "format_html": 1}
+# These functions and methods fill the braces of the messages among their arguments with their keyword arguments.
+# Those that refuse take the keyword `code` for themselves.
+REFUSING = {"Refused", "Doubt", "LateChange", "__init__", "api_error", "problem", "refuse_unless", "say"}
+FILLING = {*REFUSING, "_say", "failed", "format_html", "format_lazy", "format_message", "notice", "passed"}
+NOTIFYING = {"notify", "notify_many", "Notification"}
 TEMPLATES = Environment(extensions=["jinja2.ext.i18n", "jinja2.ext.do"], autoescape=True)
 TEMPLATES.policies["ext.i18n.trimmed"] = True
 TEMPLATES.install_null_translations(newstyle=True)
@@ -34,7 +37,9 @@ class Filling(NamedTuple):
     names: frozenset[str]
 
     def list_missing(self) -> list[str]:
-        return sorted(list_placeholders(self.message, self.style) - self.names)
+        """List the placeholders without a value, and those whose value is supplied in the other style."""
+        other = re.findall(r"\{(\w+)\}" if self.style == PERCENT else r"%\((\w+)\)", self.message)
+        return sorted((list_placeholders(self.message, self.style) - self.names) | (self.names & set(other)))
 
 
 def list_placeholders(text: str, style: str) -> set[str]:
@@ -78,6 +83,49 @@ def find_python_fillings(source: str) -> Iterator[Filling]:
                 yield from (Filling(part.lineno, message, style, frozenset(names)) for message in messages)
 
 
+def find_notice_values(sources: Iterable[str]) -> Iterator[tuple[str, str, set[str]]]:
+    """Yield each function that sends a kind of notice, that kind, and the names of the values that it may supply.
+
+    Values pass through several functions, so all keys of dictionaries and keywords of calls on the way are counted.
+    """
+    modules = [
+        {node.name: list(ast.walk(node)) for node in ast.walk(ast.parse(source)) if isinstance(node, ast.FunctionDef)}
+        for source in sources
+    ]
+    senders = defaultdict(set, {name: {"about"} for name in NOTIFYING})
+    for module in modules:
+        for name in (name for name in module if name.startswith("notify_")):
+            senders[name] |= _list_sent_names(name, module, senders)
+    for module in modules:
+        for name, parts in module.items():
+            kinds = _list_constants(parts)
+            if kinds and (names := _list_sent_names(name, module, senders)):
+                yield from ((name, kind, names) for kind in kinds)
+
+
+def _list_constants(parts: list[ast.AST]) -> set[str]:
+    """List the members of classes that a function names, except for withdrawing notices."""
+    calls = (
+        part for part in parts if isinstance(part, ast.Call) and getattr(part.func, "id", "") == "withdraw_notices"
+    )
+    withdrawn = {part for call in calls for part in ast.walk(call)}
+    return {part.attr for part in set(parts) - withdrawn if isinstance(part, ast.Attribute) and part.attr.isupper()}
+
+
+def _list_sent_names(function: str, functions: dict[str, list[ast.AST]], senders: dict[str, set[str]]) -> set[str]:
+    """List the keys and keywords on the ways from a function to `notify`; none if there is no such way."""
+    if function in NOTIFYING or function not in functions:
+        return senders.get(function, set())
+    parts = functions[function]
+    others = {name: body for name, body in functions.items() if name != function}
+    names = set()
+    for call in (part for part in parts if isinstance(part, ast.Call) and isinstance(part.func, ast.Name)):
+        if sent := _list_sent_names(call.func.id, others, senders):
+            names |= sent | {keyword.arg for keyword in call.keywords}
+    keys = (key for part in parts if isinstance(part, ast.Dict) for key in part.keys)
+    return names and names | {key.value for key in keys if isinstance(key, ast.Constant)}
+
+
 def _list_template_messages(node: nodes.Node, assigned: dict[str, list[str]]) -> list[str]:
     match node:
         case nodes.Call(node=nodes.Name(name=name)) if name in TEXTS:
@@ -106,9 +154,11 @@ def _list_filled(node: ast.AST) -> list[tuple[ast.expr, str, list[str]]]:
             return []
         case ast.Call(func=ast.Attribute(attr="format")):
             return [(node.func.value, BRACES, [keyword.arg for keyword in node.keywords])]
-        case ast.Call(func=ast.Name(id=name)) if name in FILLING_FUNCTIONS:
-            names = [keyword.arg for keyword in node.keywords if (name, keyword.arg) != ("Refused", "code")]
-            return [(text, BRACES, names) for text in node.args[: FILLING_FUNCTIONS[name]]]
+        case ast.Call(func=ast.Name(id="word_openly")):
+            return [(node.args[0], PERCENT, [keyword.arg for keyword in node.keywords])]
+        case ast.Call(func=ast.Name(id=name) | ast.Attribute(attr=name)) if name in FILLING:
+            names = [keyword.arg for keyword in node.keywords if keyword.arg != "code" or name not in REFUSING]
+            return [(text, BRACES, names) for text in node.args]
     return []
 
 

@@ -6,13 +6,29 @@ from collections import defaultdict
 import pytest
 from babel.messages.pofile import read_po
 
-from tests.message_calls import find_python_fillings, find_template_fillings
+from taizhang.domain.notices.wording import RULES
+from tests.message_calls import (
+    BRACES,
+    find_notice_values,
+    find_python_fillings,
+    find_template_fillings,
+    list_placeholders,
+)
 from tests.sources import PACKAGE, list_sources
 from tests.update_messages import CATALOGUE, list_reused
 
 pytestmark = pytest.mark.slow
 HAS_MESSAGE = re.compile(r"(?:\bN?_|gettext\w*)\(|{% trans")
 FEWEST_FILLINGS = 1000
+# A digest is stored directly, the kinds about reports are looked up in a table, and nothing sends those about visits.
+UNTRACED_NOTICES = {
+    "DIGEST",
+    "REPORT_TO_CHECK",
+    "REPORT_TO_SIGN",
+    "REPORT_TO_ISSUE",
+    "VISIT_PLANNED",
+    "VISIT_CANCELLED",
+}
 
 
 def read_chinese() -> dict[str, list[str]]:
@@ -50,6 +66,7 @@ def test_every_placeholder_of_a_message_gets_a_value(suffix, find):
         ('{{ pgettext("duty", "Because %(why)s", reason=why) }}', ["why"]),
         ('{{ _("Because {why}").format(reason=why) }}', ["why"]),
         ('{% set note = _("{a}") if a else _("{b}") %}{{ note.format(a=a) }}', ["b"]),
+        ('{{ _("Because {why}", why=why) }}', ["why"]),
         ('{{ _("Half is 50%") }}', ["%"]),
         ('{{ ngettext("%(num)s day", "%(num)s days", days) }}', []),
     ],
@@ -67,10 +84,25 @@ def test_a_missing_value_is_found_in_a_template(source, missing):
         ('GONE = N_("{name} has left.")\ndef tell(): return gettext(GONE).format(person=person)', ["name"]),
         ('def tell():\n    text = N_("{a}") if a else N_("{b}")\n    return format_message(text, a=a)', ["b"]),
         ('gettext("Because {why}").format(**values)', []),
+        ('gettext("Because %(why)s").format(why=why)', ["why"]),
+        ('gettext("Because {why}") % {"why": why}', ["why"]),
+        ('Doubt(N_("{name} is {age}."), code="a.b", name=name)', ["age"]),
+        ('refuse_unless(is_open, N_("It is closed."), N_("Ask {name}."), code="a.b")', ["name"]),
+        ('cursor.problem(N_("{key} is missing."), N_("Add it."), code="a", name=key)', ["key"]),
     ],
 )
 def test_a_missing_value_is_found_in_python(source, missing):
     assert [name for filling in find_python_fillings(source) for name in filling.list_missing()] == missing
+
+
+def test_every_placeholder_of_a_notice_gets_a_value():
+    faulty = "def waive(): tell(Kind.WAIVED)\ndef tell(kind): notify(kind=kind, values={'reason': reason})"
+    texts = (path.read_text("utf-8") for path in list_sources(PACKAGE, ".py"))
+    needed = {kind.name: list_placeholders(rule.sentence, BRACES) for kind, rule in RULES.items()}
+    sent = list(find_notice_values([faulty, *(text for text in texts if "notify" in text)]))
+    faults = [(function, kind, name) for function, kind, names in sent for name in needed.get(kind, set()) - names]
+    assert faults == [("waive", "WAIVED", "because")]
+    assert needed.keys() - {kind for _function, kind, _names in sent} == UNTRACED_NOTICES
 
 
 def test_a_message_that_a_change_uses_in_a_new_place_is_listed_with_its_chinese():
