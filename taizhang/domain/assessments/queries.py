@@ -10,6 +10,7 @@ from taizhang.domain.assessments.schemefile.leaves import ORGANIZATIONS
 from taizhang.domain.assessments.schemes import find_main_version, load_scheme_file
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.orgs.names import name_organization
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import Scheme
@@ -53,7 +54,7 @@ def not_judged_error(organization: Organization, period: Period) -> Refused:
         N_("{organization} is not assessed in {period}."),
         N_("Choose an organisation that existed at that time and whose category is in the scheme."),
         code="assessments.not-judged",
-        organization=organization.code,
+        organization=name_organization(organization),
         period=period,
     )
 
@@ -71,7 +72,7 @@ def _require_fitting(file: SchemeFile, period: Period) -> Scheme:
             N_("The scheme {scheme} does not assess organisations in {period}."),
             N_("Choose a scheme that assesses organisations, and a period that matches it."),
             code="assessments.scheme-does-not-fit",
-            scheme=file.scheme.code,
+            scheme=file.title,
             period=period,
         )
     return file.scheme

@@ -80,14 +80,21 @@ def first_day() -> date | None:
     return tops.values_list("starts_on", flat=True).first()
 
 
+def name_organization(organization: Organization | UUID) -> str:
+    """Return the latest name of an organisation, for a refusal; one that was never placed has only its code."""
+    name = (
+        Placement.objects.filter(organization=organization).order_by("starts_on").values_list("name", flat=True).last()
+    )
+    return name or (organization.code if isinstance(organization, Organization) else str(organization))
+
+
 def not_standing(organization: Organization | UUID, on: date) -> Refused:
     """Build the refusal for an organisation on a day on which it did not exist."""
-    code = organization.code if isinstance(organization, Organization) else str(organization)
     return Refused(
         N_("The organisation {organization} does not exist on {day}."),
         N_("Choose a date between its founding and its closure."),
         code="orgs.not-standing",
-        organization=code,
+        organization=name_organization(organization),
         day=on,
     )
 

@@ -81,12 +81,14 @@ def _duties(entry: RecordEntry, context: EntryContext) -> Iterator[Refused]:
                 code="records.unknown-duty",
             )
         elif duty.institution and duty.institution not in entry.institutions:
+            pack = context.packs.on(entry.held_on)
+            names = {rule.code: rule.name for rule in pack.institutions} if pack else {}
             yield Refused(
                 N_("A selected duty belongs to {institution}, but the gathering is recorded as {institutions}."),
                 N_("Select {institution} as well if it applies. If not, remove the duty."),
                 code="records.duty-institution",
-                institution=duty.institution,
-                institutions=entry.institutions,
+                institution=names.get(duty.institution, duty.institution),
+                institutions=[names.get(code, code) for code in entry.institutions],
             )
         elif not can_count_for(duty, entry.held_on):
             yield Refused(

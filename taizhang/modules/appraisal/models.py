@@ -19,6 +19,7 @@ from taizhang.domain.orgs.secrets import SecretField
 from taizhang.domain.records.models import Activity
 from taizhang.domain.reviews.models import select_state
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
 
 LONGEST_COMMENT = 200
@@ -215,7 +216,7 @@ class ScoreRound(BaseModel):
         constraints = [models.UniqueConstraint(fields=["organization", "period"], name="members_are_scored_once")]
 
     def __str__(self) -> str:
-        return f"{self.period}党员积分"
+        return f"{Period.parse(self.period).words('zh')}党员积分"
 
 
 class MemberScoreQuerySet(models.QuerySet["MemberScore"]):

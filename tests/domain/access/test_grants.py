@@ -142,6 +142,7 @@ def test_a_role_over_an_organisation_that_does_not_exist_then_is_refused(cast):
             by=SEED,
         )
     assert refusal.value.code == "orgs.not-standing"
+    assert cast.first.placements.get().name in str(refusal.value)
 
 
 DENIED = {  # what the prose of a role says that its holders do not do

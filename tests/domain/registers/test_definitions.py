@@ -112,7 +112,7 @@ def test_entries_follow_a_new_version_or_keep_theirs_as_the_publisher_chooses():
     step_taken(made, "found")
     second = parse_definition(UMBRELLAS.replace("version: 1", "version: 2").encode(), "second")
     lost = UMBRELLAS.replace("version: 1", "version: 3").replace("found", "picked_up")
-    with pytest.raises(Refused, match="Entries are at steps that version 3 does not have: found"):
+    with pytest.raises(Refused, match=r"Entries are at steps that version 3 does not have: \w+ \(found\)"):
         register(text=lost)
     publish_register(definition=second, follow=False, by=SEED)
     assert Entry.objects.get().register.version == 1

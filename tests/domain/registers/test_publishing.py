@@ -122,7 +122,7 @@ def test_rows_of_a_log_that_a_version_does_not_have_are_not_lost():
     made = kept(name="沙袋")
     add_log_rows(entry=made, log="issued", rows=[LogInput(DAY, {"amount": "12"})], by=SEED)
     without = second().partition("logs:")[0]
-    with pytest.raises(Refused, match="rows in logs that version 2 does not have: issued"):
+    with pytest.raises(Refused, match=r"rows in logs that version 2 does not have: \w+ \(issued\)"):
         register(text=without)
     register(text=second(("  issued: {label", "  handed: {label")))
     assert made.log_rows.get().log == "handed"

@@ -147,7 +147,7 @@ def _require_organizations(file: SchemeFile) -> None:
             N_("The scheme {scheme} assesses members. Members cannot be assessed here."),
             N_("Choose a scheme that assesses organisations."),
             code="assessments.members",
-            scheme=file.code,
+            scheme=file.title,
         )
 
 

@@ -133,7 +133,7 @@ def _require_worth(assessment: Assessment, entry: OverrideEntry) -> None:
             N_("The grades are: {grades}."),
             code="assessments.worth",
             most=plain(scheme.ceiling),
-            grades=grades,
+            grades=[band.name for band in scheme.bands],
         )
 
 

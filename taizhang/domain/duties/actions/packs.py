@@ -136,7 +136,7 @@ def _refuse_pictures(pack_file: PackFile, by: Actor) -> None:
             ),
             N_("Make them optional, or first record the document that requires photos on the policy page."),
             code="duties.pack-pictures",
-            institution=demanding.code,
+            institution=demanding.name,
         )
 
 

@@ -20,7 +20,7 @@ from taizhang.domain.orgs.kind_rules import BRANCHES, COMMITTEE_POSTS, KIND_RULE
 from taizhang.domain.orgs.kinds import DistrictWord, Kind, PostKind
 from taizhang.domain.orgs.models import Membership, Office, Organization, Person, Placement, Post
 from taizhang.domain.orgs.models.person import Ending, Standing
-from taizhang.domain.orgs.names import not_standing
+from taizhang.domain.orgs.names import name_organization, not_standing
 from taizhang.domain.orgs.post_starts import DAY, PRECISION
 from taizhang.domain.orgs.signals import tenures_ended
 from taizhang.kernel.errors import N_, Refused
@@ -348,7 +348,7 @@ def _refuse_second(entry: OfficeEntry, has_office: bool) -> None:
             N_("Organisation {organization} already has an office."),
             N_("Change or close the existing office."),
             code="orgs.second-office",
-            organization=entry.organization.code,
+            organization=name_organization(entry.organization),
         )
 
 

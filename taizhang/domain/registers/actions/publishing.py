@@ -145,7 +145,7 @@ def refuse_losses(succession: Succession) -> None:
             N_("Keep these steps, or let the entries keep their version."),
             code="registers.lost-steps",
             version=definition.version,
-            steps=lost,
+            steps=_name_parts(definition, "steps", lost),
         )
     if lost := _find_lost_logs(rows, definition):
         raise Refused(
@@ -153,8 +153,15 @@ def refuse_losses(succession: Succession) -> None:
             N_("Keep these logs, or let the entries keep their version."),
             code="registers.lost-logs",
             version=definition.version,
-            logs=lost,
+            logs=_name_parts(definition, "logs", lost),
         )
+
+
+def _name_parts(definition: RegisterDefinition, kind: str, codes: tuple[str, ...]) -> list[str]:
+    """Name steps or logs as earlier versions do, with the codes by which the author of a file finds them."""
+    earlier = (register.readable for register in Register.objects.filter(code=definition.code).order_by("version"))
+    labels = {code: part.label.zh for version in earlier if version for code, part in getattr(version, kind).items()}
+    return [f"{labels[code]} ({code})" if code in labels else code for code in codes]
 
 
 def _create_register(definition: RegisterDefinition, by: Actor) -> Register:

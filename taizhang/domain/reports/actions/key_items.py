@@ -11,7 +11,7 @@ from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.programmes import assign_to_projects
 from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.orgs.models import Organization
-from taizhang.domain.orgs.names import placement, right_under
+from taizhang.domain.orgs.names import name_organization, placement, right_under
 from taizhang.domain.reports.actions.reports import fill_report, lock_report, require_draft
 from taizhang.domain.reports.documents import (
     find_kind,
@@ -96,7 +96,7 @@ def _require_right_below(report: Report, entry: KeyItemEntry, by: Actor) -> None
             N_("{organization} is not directly below {office}, so it cannot lead an item on its list."),
             N_("Choose an organisation directly below. It will divide up the work itself."),
             code="reports.item-lead",
-            organization=entry.organization.code,
+            organization=name_organization(entry.organization),
             office=office.short_name,
         )
 
