@@ -31,7 +31,7 @@ class AssignmentEntry:
     text: Annotated[str, Prose(N_("What is to be done"), 600)]
     due_on: Annotated[date, Day(N_("Deadline"))]
     wants_file: Annotated[bool, Flag(N_("A file must be sent in"))] = False
-    basis: Annotated[str, Line(N_("Document that requires it"), 200)] = ""
+    basis: Annotated[str, Line(N_("Supporting document"), 200)] = ""
     id: UUID = field(default_factory=uuid7)
 
 

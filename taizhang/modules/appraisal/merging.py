@@ -23,7 +23,7 @@ APPRAISALS = Topic(
         "is_probationary": Fact(N_("Probationary member")),
         "takes_part": Fact(N_("Takes part")),
         "self_grade": Fact(N_("Self-appraisal")),
-        "comment": Fact(N_("Comment")),
+        "comment": Fact(N_("Comment on the member")),
         "grade": Fact(N_("Grade")),
     },
     unnamed="number name",

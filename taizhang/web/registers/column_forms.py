@@ -227,9 +227,9 @@ def _build_unit(field: FieldDefinition, kind: FieldType) -> forms.Field:
     """Return the input of a unit: one of a list for money, else any word."""
     initial = field.unit or (name_yuan() if field.type is FieldType.MONEY else "")
     if kind is not FieldType.MONEY:
-        return forms.CharField(label=_("Unit"), max_length=LONGEST_UNIT, initial=initial, required=False)
+        return forms.CharField(label=_("Unit of measurement"), max_length=LONGEST_UNIT, initial=initial, required=False)
     usual = [name for name, size in reversed(list(choices("money_units").items())) if Decimal(size) in USUAL_SIZES]
-    return choose(_("Unit"), [(name, name or "—") for name in dict.fromkeys((initial, *usual))], initial)
+    return choose(_("Unit of measurement"), [(name, name or "—") for name in dict.fromkeys((initial, *usual))], initial)
 
 
 def _build_option(field: FieldDefinition, code: str) -> dict[str, forms.Field]:

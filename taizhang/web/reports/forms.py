@@ -140,7 +140,7 @@ class KeyItemForm(forms.Form):
     organization = forms.ChoiceField(label=pgettext_lazy("key item", "Who leads"))
     due_on = DayField(label=pgettext_lazy("key item", "Due on"))
     result = forms.CharField(
-        label=_("Result"), max_length=120, required=False, help_text=_("Leave empty if a record is enough.")
+        label=_("Expected result"), max_length=120, required=False, help_text=_("Leave empty if a record is enough.")
     )
 
     def __init__(self, *given: Any, units: list[tuple[str, str]], programme: Programme, **more: Any) -> None:

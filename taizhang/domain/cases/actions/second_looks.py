@@ -110,7 +110,7 @@ def _refuse_settled(activity: Activity, seen_round: int) -> None:
     if activity.submission.state != State.APPROVED or activity.submission.round != seen_round:
         raise Refused(
             N_("This record is not approved, or was reviewed again in the meantime."),
-            N_("Open the record page again."),
+            N_("Open the page again."),
             code="second-looks.not-approved",
         )
 

@@ -216,7 +216,7 @@ def _unknown(text: str) -> Refused:
         )
     return Refused(
         N_("There is no organisation “{name}” among those you manage."),
-        N_("Enter its full name or its code."),
+        N_("Enter the full name or the code of the organisation."),
         code="registers.place",
         name=text[:60],
     )

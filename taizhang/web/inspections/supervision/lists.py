@@ -151,7 +151,7 @@ def build_version_table(state: Callable[[Coverage], tuple[str, str]]) -> Table:
             Column("basis", _("Supporting document"), width="wide"),
             Column("count", _("Organisations"), align="end"),
             Column("state", _("State"), lambda row: state(row)[0]),
-            Column("published_by_name", _("Published by")),
+            Column("published_by_name", _("Publisher"), heading=_("Published by")),
             Column("published_at", _("Published"), by=("published_at",)),
         ),
         order=("-starts_on", "-id"),

@@ -30,7 +30,7 @@ class FormerMemberFilter(Filter):
     """A filter of former members by name and ground."""
 
     q: str = condition(
-        _("Name or pinyin"),
+        _("Person's name or pinyin"),
         lambda rows, words: rows.filter(matches_words(words, "person__search")),
         default="",
         type="search",

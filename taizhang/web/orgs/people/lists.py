@@ -66,7 +66,7 @@ class PersonFilter(Filter):
     """A filter of people by name, part of the tree, exemption, and the conditions by which members are counted."""
 
     q: str = condition(
-        _("Name or pinyin"),
+        _("Person's name or pinyin"),
         lambda rows, words: rows.filter(matches_words(words, "person__search")),
         default="",
         type="search",

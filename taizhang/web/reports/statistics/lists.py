@@ -44,7 +44,7 @@ class MemberFilter(CellFilter):
     """A filter of the members by name."""
 
     q: str = condition(
-        _("Name or pinyin"),
+        _("Person's name or pinyin"),
         lambda rows, text: rows.filter(matches_words(text, "person__search")),
         default="",
         type="search",

@@ -137,7 +137,7 @@ def _scheme_table(on: date) -> Table:
         Column("period", _("Judges"), lambda row: labels.period(row.period_kind)),
         Column("valid_from", _("In force from"), by=("valid_from",)),
         Column("state", _("State"), lambda row: row.state[0]),
-        Column("published_by_name", _("Published by")),
+        Column("published_by_name", _("Publisher"), heading=_("Published by")),
         Column("published_at", _("Published"), by=("published_at",)),
     )
     return Table(columns, ("-valid_from", "code", "-version"), load=load, phone=("version", "valid_from"))

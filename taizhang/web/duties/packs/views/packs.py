@@ -102,7 +102,7 @@ def _table(on: date) -> Table:
         Column("version", _("Version"), str, by=("code", "version")),
         Column("valid", _("Rules"), lambda row: labels.valid(row.span), by=("valid_from",)),
         Column("state", _("State"), lambda row: labels.state(row.span, on)[0]),
-        Column("published_by_name", _("Published by")),
+        Column("published_by_name", _("Publisher"), heading=_("Published by")),
         Column("published_at", _("Published"), by=("published_at",)),
     )
     return Table(columns, ("-valid_from", "-id"), load=load, phone=("version", "valid"))

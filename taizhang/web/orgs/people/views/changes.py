@@ -163,7 +163,7 @@ def exemptions(request: PageRequest, key: UUID) -> HttpResponse:
     lead = gettext("Enter only the reason listed in the rules and who approved it. Do not enter any health details.")
     form = ExemptionForm(request.POST or None, initial={"on": request.today})
     return handle_form(
-        request, form, build_form_page(person, (gettext("Exempt from attending"), lead, gettext("Exempt")), act)
+        request, form, build_form_page(person, (gettext("Exempt from attending"), lead, gettext("Save")), act)
     )
 
 
