@@ -75,7 +75,7 @@ def test_an_office_waives_with_a_reason_and_takes_it_back(signed_in, theme):
 def test_a_waiver_without_a_reason_is_refused_and_nothing_is_written(signed_in, theme):
     office = signed_in("street_officer")
     response = office.post(f"/duties/{theme.pk}/waiver/", {"because": " "}, follow=True)
-    assert "免办" in response.content.decode()
+    assert "必须填写理由" in response.content.decode()
     assert not Waiver.objects.standing().exists()
 
 
