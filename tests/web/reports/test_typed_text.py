@@ -8,7 +8,15 @@ import pytest
 
 from taizhang.domain.reports.documents import report_wording
 from taizhang.domain.reports.templates import read_template_file, write_template_file
-from taizhang.domain.reports.typesetting.document import Paragraph, heading_label, number_headings
+from taizhang.domain.reports.typesetting.document import (
+    Document,
+    Form,
+    Paragraph,
+    Table,
+    heading_label,
+    number_headings,
+)
+from taizhang.domain.reports.typesetting.word import to_docx
 from taizhang.domain.reports.wording import Wording, parse_wording, wording_as_text
 from tests.factories import reports
 from tests.web.district import actor, browser_of
@@ -79,8 +87,16 @@ def test_a_typed_text_is_printed_as_typed_and_saved_again_unchanged(town):
     address = f"/reports/{report.pk}/wording/"
     lines = type_lines(Random(3), 30)
     assert Tab(browser, address, "title").save({"text": "\n".join(lines)}).status_code == 303
-    assert Tab(browser, address, "title").save().status_code == 303
+    assert Tab(browser, address, "title").save({"title": "防汛情况"}).status_code == 303
     report.refresh_from_db()
     assert wording_as_text(report_wording(report)).split("\n") == lines
     word = docx.Document(BytesIO(browser.get(f"/reports/{report.pk}/file.docx").getvalue()))
     assert "\n".join(lines) in "\n".join(paragraph.text for paragraph in word.paragraphs)
+
+
+def test_a_line_break_is_one_break_in_a_paragraph_and_in_a_cell_of_a_word_file():
+    runs = ("甲\r\n乙",)
+    blocks = (Paragraph(runs), Table(("事项", "单位"), ((runs, ("丙",)),), (1, 1)))
+    word = docx.Document(BytesIO(to_docx(Document(Form.PLAIN, "", "情况", blocks))))
+    assert [cell.text for cell in word.tables[0].rows[1].cells] == ["甲\n乙", "丙"]
+    assert len(word.element.xpath("//w:br")) == 2

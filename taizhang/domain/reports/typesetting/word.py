@@ -248,6 +248,8 @@ def _paragraph(word: Word, block: Paragraph, label: str) -> Line:
     elif block.level:
         _runs(add_paragraph(line, HEADINGS[block.level]), (label, *heading))
     _runs(line, body)
+    if "\n" in block.text:
+        line.alignment = ALIGN.LEFT  # Justifying would stretch the line before a break across the page.
     return line
 
 
@@ -265,7 +267,8 @@ def _drawing(word: Word, block: Chart | Picture) -> None:
 
 def _runs(line: Line, runs: tuple[Run, ...]) -> None:
     for run in runs:
-        line.add_run(run.text if isinstance(run, Number) else run)
+        text = run.text if isinstance(run, Number) else run
+        line.add_run(text.replace("\r\n", "\n"))  # Each of the two characters would become a break.
 
 
 def _table(word: Word, table: Table, *, is_kept: bool) -> None:

@@ -294,8 +294,10 @@ def fill_table(table: Table, rows: Sequence[Sequence[str]]) -> None:
     pattern = _element(table).tr_lst[-1]
     for row in rows:
         line = deepcopy(pattern)
-        for text, content in zip(line.iter(qn("w:t")), row, strict=True):
-            text.text = content
+        for text, content in zip(list(line.iter(qn("w:t"))), row, strict=True):
+            lines = content.splitlines()
+            target = text.getparent() if len(lines) > 1 else text  # Only a run turns line ends into breaks.
+            target.text = "\n".join(lines)
         pattern.addprevious(line)
     pattern.getparent().remove(pattern)
 
