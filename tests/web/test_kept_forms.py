@@ -1,13 +1,21 @@
 """One page keeps a form through every failure, and signing in leads back to the user's page."""
 
+from datetime import date
+
 import psycopg
 import pytest
+from django.http import QueryDict
 from django.test import Client
+from django.urls import reverse
 from lxml import html
 
 from taizhang.core.time_limits import TimeLimitExceeded
+from taizhang.kernel.ids import uuid7
 from taizhang.web.ui.errors import server_error
+from taizhang.web.ui.http import list_typed_texts
 from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
+from tests.factories import burden
+from tests.web.district import browser_of
 
 pytestmark = pytest.mark.slow
 OWN = {"Origin": "http://testserver"}
@@ -71,3 +79,21 @@ def test_signing_in_leads_to_the_page_and_not_to_its_part(rf, headers, page):
     for send in (rf.get, rf.post):
         response = redirect_to_sign_in(send("/search/suggestions/", headers=headers))
         assert response.get("HX-Redirect", response.get("Location")) == f"/accounts/login/?next={page}"
+
+
+def test_a_short_reason_is_worth_copying_and_a_number_or_a_secret_is_not():
+    sent = QueryDict("because=材料不全&name=欧阳芳&phone=138 0000 0000&password=四个汉字")
+    assert list_typed_texts(sent) == ["材料不全"]
+
+
+@pytest.mark.parametrize(("part", "status"), [("street_officer", 404), ("member", 403)])
+def test_a_text_is_shown_again_if_its_subject_or_the_right_to_it_has_gone(town, part, status):
+    response = browser_of(town.reloaded(part)).post(reverse("findings:return", args=[uuid7()]), {"because": "材料不全"})
+    assert (response.status_code, "材料不全" in response.text) == (status, True)
+
+
+def test_an_answer_to_a_form_that_has_closed_is_refused_with_its_text(town, settings):
+    answer = burden.sending(burden.collection_form(owner=town.district)).answers.get(organization=town.first)
+    settings.TODAY = date(2019, 5, 31)
+    page = browser_of(town.secretary).post(reverse("form_answer", args=[answer.pk]), {"field-1": "缺少经费"}).text
+    assert "未能提交" in page and "缺少经费" in page

@@ -26,6 +26,8 @@ from taizhang.web.ui import clock
 TYPED = "typed:"  # before what comes back with a refusal
 CAME_FROM = "came_from"  # the input that names the page of a form, after a question has come between
 WORTH = 20  # characters: less is typed again sooner than copied
+WORTH_IN_CHINESE = 4  # They can be a whole reason.
+CHINESE = re.compile(r"[\u4e00-\u9fff]")
 SECRET = re.compile(r"password|secret(?!ar)|\bincome$")  # names of inputs whose values are never sent back
 UNREADABLE_FORM = "web.unseen"  # of a form that was refused before its page read it
 NUMBER = re.compile(r"[\dXx\s()+./-]*")  # identity, telephone, day: hidden characters around digits mean nothing
@@ -63,20 +65,23 @@ def show_message(request: HttpRequest, sentence: str, *, undo: str = "") -> None
 
 
 def return_refusal(request: HttpRequest, sentence: str) -> None:
-    """Show a refusal on the page the form was on, with the longer texts that were typed: nothing of them is lost."""
+    """Show a refusal on the page the form was on, with the texts that were typed: nothing of them is lost."""
     texts = list_typed_texts(request.POST)
     messages.error(request, sentence, extra_tags=TYPED + "\n\n".join(texts) if texts else "")
 
 
 def list_typed_texts(data: QueryDict) -> list[str]:
     """List the texts of a form that are worth copying."""
-    return [
-        value.strip()
-        for name, values in data.lists()
-        if not SECRET.search(name)
-        for value in values
-        if len(value.strip()) >= WORTH and any(sign.isspace() or not sign.isascii() for sign in value.strip())
-    ]
+    sent = (value for name, values in data.lists() if not SECRET.search(name) for value in values)
+    texts = dict.fromkeys(strip_hidden_characters(value).strip() for value in sent)
+    return [text for text in texts if _is_worth_copying(text)]
+
+
+def _is_worth_copying(text: str) -> bool:
+    """Check whether a text consists of words. A short number or code does not, even if it was typed in groups."""
+    if len(text) < WORTH:
+        return len(CHINESE.findall(text)) >= WORTH_IN_CHINESE
+    return any(sign.isspace() or not sign.isascii() for sign in text)
 
 
 def clean_input(request: HttpRequest) -> None:
@@ -161,7 +166,8 @@ def immediate_refusal(request: HttpRequest, refusal: Refused, status: int) -> Ht
         return JsonResponse({"refused": message, "code": refusal.code}, status=status)
     if is_htmx(request):
         return _fragment(request, message, status)
-    return render(request, "errors/refused.html", {"sentence": message}, status=status)
+    typed = list_typed_texts(request.POST) if status == 404 else []  # The page of the form may be gone as well.
+    return render(request, "errors/refused.html", {"sentence": message, "typed_texts": typed}, status=status)
 
 
 def forbidden_response(request: HttpRequest, permission: Permission) -> HttpResponse:
@@ -171,7 +177,7 @@ def forbidden_response(request: HttpRequest, permission: Permission) -> HttpResp
             {"refused": gettext("This page is not available to your post."), "code": "access.post"}, status=403
         )
     posts = [form.name for form in ROLES.values() if permission in form.permissions]
-    context = {"posts": posts, "askable": _security_administrators()}
+    context = {"posts": posts, "askable": _security_administrators(), "typed_texts": list_typed_texts(request.POST)}
     return render(request, "errors/forbidden.html", context, status=403)
 
 

@@ -25,7 +25,7 @@ from taizhang.web.burden import labels
 from taizhang.web.burden.lookups import FILL, VIEW, find_answer, get_returns, may_issue
 from taizhang.web.ui.editing import Edit, edits, is_autosave
 from taizhang.web.ui.form_opening import read_opening, sign_opening
-from taizhang.web.ui.http import see_other, show_message
+from taizhang.web.ui.http import return_refusal, see_other, show_message
 from taizhang.web.ui.merging import Value, build_data, clean_number, clean_text
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -59,6 +59,8 @@ def answer_page(request: PageRequest, key: UUID) -> HttpResponse:
     answer = find_answer(request, key)
     is_settled = not answer.is_missing and "correction" not in request.GET
     if not answer.is_open(request.today) or (is_settled and request.method != "POST"):
+        if request.method == "POST":
+            return_refusal(request, gettext("This form can no longer be filled in, so nothing was submitted."))
         return _render_stored(request, answer)
     sheet = Sheet(request, answer)
     wrong: dict[str, str] = {}

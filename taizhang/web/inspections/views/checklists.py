@@ -1,6 +1,6 @@
 """The checklist of a visit, on a phone and on paper."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import Any
 from uuid import UUID, uuid5
 
@@ -30,7 +30,7 @@ from taizhang.web.inspections.lookups import (
 from taizhang.web.ui.editing import Edit, edits
 from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import refusal_sentence, see_other, show_message
-from taizhang.web.ui.merging import Value, build_data, clean_line
+from taizhang.web.ui.merging import Value, build_data
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
 
@@ -48,7 +48,7 @@ def visit_checklist(request: PageRequest, key: UUID) -> HttpResponse:
             show_message(request, gettext("The inspection record has been saved."))
             return see_other(reverse("inspections:visit", args=[visit.pk]))
         observations = _load_observations(visit)
-        edit = _edit_answers(request, visit, observations, None)
+        edit = _keep_refused(_edit_answers(request, visit, observations, None), edit.data, refused)
     standing = {code: find_shown_answer(rows) for code, rows in observations.standing.items()}
     context: dict[str, Any] = {"visit": visit, "seen": observations, "standing": standing, "refused": refused}
     context |= {"sent": uuid7(), "answers": Seen, "edit": edit}
@@ -89,7 +89,7 @@ def _edit_answers(request: PageRequest, visit: Visit, observations: VisitObserva
             words[""] = gettext("; ").join(f"{row.person.name} – {row.get_seen_display()}" for row in rows)
             differing = " ".join(sorted(str(row.pk) for row in rows))
         inputs.append(Value(f"seen-{code}", code, words, version=differing))
-        inputs.append(Value(f"words-{code}", code, clean=clean_line))
+        inputs.append(Value(f"words-{code}", code))
     return Edit(request, inputs, build_data(stored), sent, visit)
 
 
@@ -103,11 +103,25 @@ def _store_answers(
     )
     entries = {entry.id: entry for entry in found if entry is not None}
     receipts = store_observations(visit=visit, entries=list(entries.values()), sent_at=request.by.at, by=request.by)
-    return {
+    return _find_unanswered(observations.codes, data) | {
         entries[receipt.id].item: refusal_sentence(receipt.refusal)
         for receipt in receipts
         if receipt.refusal is not None
     }
+
+
+def _find_unanswered(codes: Iterable[str], data: QueryDict) -> dict[str, str]:
+    """Find the items that have an explanation but no answer, with which alone it could be stored."""
+    unanswered = (code for code in codes if data.get(f"words-{code}", "").strip() and not data.get(f"seen-{code}"))
+    return dict.fromkeys(unanswered, gettext("Choose an answer, so that the explanation can be saved."))
+
+
+def _keep_refused(edit: Edit, sent: QueryDict, codes: Iterable[str]) -> Edit:
+    """Let the form show the refused items as they were typed."""
+    edit.data = edit.stored.copy()
+    for name in (f"{part}-{code}" for code in codes for part in ("seen", "words")):
+        edit.data.setlist(name, sent.getlist(name) or [""])
+    return edit
 
 
 def _build_entry(
