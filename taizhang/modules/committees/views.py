@@ -118,8 +118,7 @@ def sheet_change(request: PageRequest, key: UUID) -> HttpResponse:
     """Write or correct agenda and minutes."""
     meeting = find_meeting(request, key, WRITE)
     detail = MeetingDetail(request, meeting)
-    stored = serialize_inputs(SheetEntry, detail.sheet).items()
-    initial = {name: "\n".join(value) if isinstance(value, list | tuple) else value for name, value in stored}
+    initial = serialize_inputs(SheetEntry, detail.sheet)
     form = SheetForm(request.POST or None, initial=initial, is_held=meeting.held_on is not None)
     merge_form(request, form, meeting)
 

@@ -46,7 +46,7 @@ class RevisionForm(EntryForm):
 
     def __init__(self, data: Any, survey: Survey) -> None:
         self.questions = [item.text for item in list_items(survey.ballot)]
-        initial = {"questions": "\n".join(self.questions), "last_day": survey.last_day}
+        initial = {"questions": self.questions, "last_day": survey.last_day}
         super().__init__(data, initial=initial | {"people": survey.ballot.entitled})
         self.fields["people"].help_text = PEOPLE_HELP
         self.fields["questions"].help_text = _("One on each line. People answer each by how satisfied they are.")

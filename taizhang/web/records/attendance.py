@@ -1,6 +1,6 @@
 """Build the attendance rows and the lists of names of the form."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import groupby
@@ -15,13 +15,13 @@ from taizhang.domain.orgs.models import Person
 from taizhang.domain.orgs.spelling import search_text
 from taizhang.domain.records.attendance import BIRTHDAYS, DUES, RecordRequirements, Roll, RollLine
 from taizhang.domain.records.birthdays import find_waiting_members
-from taizhang.domain.records.entry import ABSENCE_REASONS
+from taizhang.domain.records.entry import ABSENCE_REASONS, RecordEntry
 from taizhang.domain.records.models import Activity
 from taizhang.domain.records.submitted_roll import SubmittedRoll
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
 from taizhang.web.records import labels
-from taizhang.web.records.forms import FormData
+from taizhang.web.records.forms import FormData, parse_identifiers
 
 MANY = 20  # names, from which on there is a search field
 
@@ -95,7 +95,10 @@ class AttendanceRows:
         """Who may be named as chair or as owner of a decision."""
         guests = ((key, name) for key, name in self.known_guests if key not in self.roll)
         members = ((line.person_id, line.label) for line in self.roll)
-        return [("", "—"), *((str(key), name) for key, name in (*members, *guests))]
+        names = {"": "—"} | {str(key): name for key, name in (*members, *guests)}
+        chosen = {self.typed.text("chair"), *(row.typed("owner") for row in self.typed.decisions)}
+        others = _find_named(self.typed.revised, set(parse_identifiers(list(chosen - names.keys()))))
+        return [*names.items(), *((str(key), name) for key, name in others)]
 
     @property
     def guests(self) -> list[tuple[UUID, str, bool]]:
@@ -162,6 +165,8 @@ def name_lists(asked: Mapping[str, str], members: Roll, typed: FormData, on: dat
         others = [line for line in members if line.person_id not in near_ids]
         many = len(members) >= MANY
         shown = [[_name(line, selected, joined, many) for line in lines] for lines in (near, others)]
+        off_roll = _find_named(typed.revised, selected - members.by_person.keys())
+        shown[0] += [NameChoice(key, name, chosen=True) for key, name in off_roll]
         yield NameList(code, asks, *shown)
 
 
@@ -185,6 +190,14 @@ def add_suggestions(typed: FormData, pack: PackFile | None, organization_id: UUI
         last = collected.order_by("-held_on", "-id").values_list("dues_owed", flat=True).first()
         data["dues_owed"] = str(last or "")
     return replace(typed, data=data)
+
+
+def _find_named(revised: Activity | None, keys: Set[UUID]) -> list[tuple[UUID, str]]:
+    """Find those of some people whom a stored record names. Its form offers them even if they are not on the roll."""
+    if revised is None or not keys:
+        return []
+    people = Person.objects.filter(pk__in=keys & RecordEntry.of(revised).people)
+    return list(people.order_by("sort_key", "pk").values_list("pk", "name"))
 
 
 def _joined(members: Roll) -> dict[UUID, date]:

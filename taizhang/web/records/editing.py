@@ -16,7 +16,7 @@ from taizhang.web.records.form_page import FormPage, form_from_record
 from taizhang.web.records.forms import BallotForm, DecisionForm, FactsForm, FormData, parse_identifiers
 from taizhang.web.ui.editing import BASELINE, Edit
 from taizhang.web.ui.forms import EntryForm
-from taizhang.web.ui.merging import TICKED, Members, Rows, Texts, Value, clean_number, clean_text
+from taizhang.web.ui.merging import TICKED, Members, Rows, Texts, Value, clean_line, clean_number, clean_text
 
 DRAFT_BASELINE = "draft-shown"  # the baseline of the record is saved with the draft; that of the draft is not
 SUMS = ("dues_owed", "dues_paid")
@@ -70,8 +70,13 @@ def _merge(sheet: FormPage, stored: QueryDict, sent: QueryDict | None, subject: 
     inputs = _list_inputs(sheet.typed.form, [stored, sent or QueryDict()], names)
     edit = Edit(sheet.request, inputs, stored, sent, subject, name)
     if sent is not None or subject is not None:
-        sheet.typed = replace(sheet.typed, data=edit.data)
+        sheet.typed = replace(sheet.typed, data=edit.data, revised=subject or sheet.typed.revised)
     return edit
+
+
+def _clean_absence(text: str) -> str:
+    """Ignore the line breaks of a reason, because the roll has only one line for it."""
+    return json.dumps([clean_line(part) for part in json.loads(text)])
 
 
 def _list_columns(form: type[EntryForm]) -> list[str]:
@@ -95,4 +100,4 @@ def _list_inputs(facts: FactsForm, states: list[QueryDict], names: Mapping[str, 
     seated = [name.removeprefix("reason-") for data in states for name in data if name.startswith("reason-")]
     absent = [key for data in states for key in data.getlist("absent")]
     for key in sorted(set(map(str, parse_identifiers([*seated, *absent])))):
-        yield Seat(key, names.get(key, gettext("Attendance")))
+        yield Seat(key, names.get(key, gettext("Attendance")), clean=_clean_absence)

@@ -12,11 +12,14 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.core.inputs import serialize_inputs
 from taizhang.domain.records.dues import Dues
 from taizhang.domain.records.entry import Absence, BallotEntry, DecisionEntry, RecordEntry, build_absence
+from taizhang.domain.records.models import Activity
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.tables.vocabulary import says_nothing
-from taizhang.web.ui.forms import EntryForm, split_lines
+from taizhang.web.ui.forms import EntryForm
+from taizhang.web.ui.merging import clean_text
 
 MAX_ROWS = 60  # of decisions, or of votes
 # The input that shows a refusal of the rules; others are at the top of the form.
@@ -84,7 +87,8 @@ class FactsForm(EntryForm):
 
     def clean_lecturer(self) -> str:
         """Return the lecturer; 无 is nobody."""
-        return " ".join(split_lines(self.cleaned_data["lecturer"]))
+        lecturer: str = self.cleaned_data["lecturer"]
+        return "" if says_nothing(lecturer) and lecturer != self.initial.get("lecturer") else lecturer
 
 
 class RowForm(forms.Form):
@@ -96,6 +100,11 @@ class RowForm(forms.Form):
         super().__init__(*args, **options)
         for form_field in self.fields.values():
             form_field.required = False  # the action says what is missing
+
+    def clean(self) -> dict[str, Any]:
+        """Undo what the browser has done to the line ends."""
+        values = self.cleaned_data.items()
+        return {name: clean_text(value) if isinstance(value, str) else value for name, value in values}
 
     @property
     def filled(self) -> bool:
@@ -167,6 +176,7 @@ class FormData:
     data: QueryDict
     checked: bool = False
     wrong: dict[str, list[str]] = field(default_factory=dict)
+    revised: Activity | None = None  # the stored record that it was merged with
 
     @classmethod
     def of(cls, values: Mapping[str, Sequence[Any]]) -> "FormData":
@@ -187,7 +197,7 @@ class FormData:
     @cached_property
     def form(self) -> FactsForm:
         """The single inputs."""
-        return FactsForm(self.data)
+        return FactsForm(self.data, initial=serialize_inputs(RecordEntry, self.revised) if self.revised else None)
 
     @cached_property
     def decisions(self) -> list[DecisionForm]:

@@ -21,7 +21,7 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import datetime
 from functools import wraps
 from secrets import token_urlsafe
-from typing import Concatenate, ParamSpec
+from typing import Any, Concatenate, ParamSpec
 
 from django import forms
 from django.core import signing
@@ -239,12 +239,16 @@ def merge_form(
     `skip` names fields that show nothing stored, such as the reason. `sealed` has the stored values of masked fields.
     """
     fields = [bound for bound in form.visible_fields() if bound.name not in skip]
+    for bound in fields:
+        _offer_stored(bound)
     inputs = [build_input(bound, str((sealed or {}).get(bound.name) or "")) for bound in fields]
     stored = build_data({bound.html_name: bound.initial for bound in fields})
     sent = form.data if form.is_bound and isinstance(form.data, QueryDict) else None
     form.edit = edit = Edit(request, inputs, stored, sent, subject, form.add_prefix(BASELINE))  # type: ignore[attr-defined]
     if sent is not None:
         form.data = edit.data
+        for bound in fields:
+            _keep_untouched(bound)
     for bound in fields:
         if bound.html_name in edit.conflicts:
             form.add_error(bound.name, gettext("This was changed by somebody else meanwhile. Choose what to keep."))
@@ -264,6 +268,20 @@ def render_conflicts(request: PageRequest, edit: Edit) -> HttpResponse:
 def is_autosave(request: PageRequest) -> bool:
     """Check whether a script saves a draft; it cannot ask, so a conflict is answered with 409."""
     return "X-Autosave" in request.headers
+
+
+def _offer_stored(bound: forms.BoundField) -> None:
+    """Add the stored choice to a list that no longer has it, because a browser would send the first one instead."""
+    choice: Any = bound.field
+    is_plain_list = type(choice) in (forms.ChoiceField, forms.TypedChoiceField)
+    if is_plain_list and bound.initial and not choice.valid_value(bound.initial):
+        choice.choices = [*choice.choices, (str(bound.initial), gettext("Unchanged (no longer offered)"))]
+
+
+def _keep_untouched(bound: forms.BoundField) -> None:
+    """Let a text that is unchanged keep its outer spaces, such as the indentation of its first paragraph."""
+    if isinstance(bound.field, forms.CharField) and bound.data == bound.initial:
+        bound.field.strip = False
 
 
 def _lock(subject: str) -> None:

@@ -1,5 +1,6 @@
 """Form fields that check the shape of input; rules stay in actions and come back as Refused."""
 
+from collections.abc import Sequence
 from datetime import date, time, timedelta
 from typing import Any, ClassVar
 
@@ -103,10 +104,12 @@ class LinesField(forms.Field):
     """Several texts, one a line."""
 
     widget = forms.Textarea
+    stored: Sequence[str] = ()  # the texts that the form was opened with
 
     def to_python(self, value: str | None) -> tuple[str, ...]:
-        """Return the lines that say something."""
-        return split_lines(value)
+        """Return the lines that say something, or that were stored."""
+        items = split_items(value or "", self.stored)
+        return tuple(item for item in items if item in self.stored or not says_nothing(item))
 
 
 class EntryForm(forms.Form):
@@ -125,7 +128,16 @@ class EntryForm(forms.Form):
                 self.fields[declared.key] = build_input_field(declared)
             elif not self.fields[declared.key].label:
                 self.fields[declared.key].label = _(declared.label)
+            if isinstance(declared, inputs.Lines):
+                self._show_lines(declared.key)
         self.order_fields([declared.key for declared in declared_inputs])
+
+    def _show_lines(self, key: str) -> None:
+        """Show an initial list with one text on each line, and let its field recognise these texts."""
+        items = self.initial.get(key)
+        if isinstance(items, list | tuple):
+            self.fields[key].stored = items  # type: ignore[attr-defined]
+            self.initial = {**self.initial, key: "\n".join(items)}
 
     @property
     def entry_values(self) -> dict[str, Any]:
@@ -158,9 +170,18 @@ def build_input_field(declared: inputs.Input, **options: Any) -> forms.Field:
     return plain[type(declared)](**options)
 
 
-def split_lines(text: str | None) -> tuple[str, ...]:
-    """Return the non-empty lines of a text; 无 is empty."""
-    return tuple(line.strip() for line in (text or "").splitlines() if not says_nothing(line))
+def split_items(text: str, stored: Sequence[str]) -> tuple[str, ...]:
+    """Return the non-empty lines of a text. A stored item of several lines stays one item unless it was changed."""
+    lines = _split_lines(text)
+    known = {_split_lines(item): item for item in stored if item.strip()}
+    lengths = sorted({len(parts) for parts in known}, reverse=True)
+    items = []
+    start = 0
+    while start < len(lines):
+        length = next((length for length in lengths if lines[start : start + length] in known), 1)
+        items.append(known.get(lines[start : start + length], lines[start]))
+        start += length
+    return tuple(items)
 
 
 def parse_day(text: str) -> date:
@@ -178,3 +199,7 @@ def list_errors(bound: forms.BoundField) -> list[str]:
 def add_refusal(form: forms.BaseForm, refusal: Refused, field: str | None = None) -> None:
     """Show a refusal at the top of a form, or at one of its fields; the input is kept."""
     form.add_error(field, refusal.sentence(gettext))
+
+
+def _split_lines(text: str) -> tuple[str, ...]:
+    return tuple(line.strip() for line in text.splitlines() if line.strip())

@@ -12,6 +12,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext
 
+from taizhang.kernel.characters import strip_zero_width
 from taizhang.web.ui.formats import format_day
 
 NUMBER = re.compile(r"-?\d{1,30}(\.\d{1,30})?")
@@ -23,8 +24,8 @@ WasShown = Callable[[str], bool]
 
 
 def clean_text(text: str) -> str:
-    """Return a text without what browsers change in it: line ends and outer spaces."""
-    return text.replace("\r\n", "\n").strip()
+    """Return a text without what a submission changes in it: line ends, outer spaces and invisible characters."""
+    return strip_zero_width(text).replace("\r\n", "\n").replace("\r", "\n").strip()
 
 
 def clean_line(text: str) -> str:
@@ -112,7 +113,7 @@ class Rows(Members):
     def read(self, data: QueryDict) -> Texts:
         """Return each row that is filled as one text."""
         rows = (
-            [clean_line(str(data.get(f"{self.name}-{number}-{column}", ""))) for column in self.columns]
+            [clean_text(str(data.get(f"{self.name}-{number}-{column}", ""))) for column in self.columns]
             for number in self._find_numbers(data)
         )
         return [json.dumps(cells) for cells in rows if any(cells[: self.required])]
@@ -157,7 +158,7 @@ def build_input(bound: forms.BoundField, version: str = "") -> Value:
         choices[""] = gettext("(a protected value that is not shown here)")
     if isinstance(widget, forms.NumberInput) or widget.attrs.get("inputmode") == "decimal":
         return Value(name, label, clean=clean_number)
-    return Value(name, label, choices, clean_text if isinstance(widget, forms.Textarea) else clean_line, version)
+    return Value(name, label, choices, version=version)
 
 
 def build_data(values: Mapping[str, Any]) -> QueryDict:

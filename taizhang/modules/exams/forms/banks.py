@@ -16,7 +16,7 @@ from taizhang.kernel.questions.question import Kind
 from taizhang.modules.exams.actions.papers import MARK_STEP, MAX_MARKS
 from taizhang.modules.exams.entries import BANK_NAME, PAPER_TITLE, PaperEntry, QuestionEntry
 from taizhang.modules.exams.question_labels import KIND_LABELS
-from taizhang.web.ui.forms import EntryForm, build_input_field
+from taizhang.web.ui.forms import EntryForm, LinesField, build_input_field, split_items
 
 FILE_LABEL = _("File of questions")
 FILE_HELP = _(
@@ -54,12 +54,28 @@ class PaperTitleForm(forms.Form):
     title = build_input_field(PAPER_TITLE)
 
 
+class OptionsField(LinesField):
+    """The options of a question; 无 is an option like any other."""
+
+    def to_python(self, value: str | None) -> tuple[str, ...]:
+        """Return the lines, without their letters if they were typed with them."""
+        typed = (value or "").strip()
+        lines = split_items(typed, self.stored)
+        if any(line in self.stored for line in lines):
+            return lines
+        before, options = split_options(typed)
+        is_lettered = not before and len(options) > 1 and len(lines) in {1, len(options)}
+        return tuple(
+            arrange_options(options) if is_lettered and len(arrange_options(options)) == len(options) else lines
+        )
+
+
 class QuestionForm(EntryForm):
     """A question; whether its answer fits is the action's matter."""
 
     entry_class = QuestionEntry
     kind = forms.ChoiceField(choices=list(KIND_LABELS.items()), widget=forms.RadioSelect, initial=Kind.ONE.value)
-    options = forms.CharField(required=False, help_text=_("For a choice: one on each line. The first is A."))
+    options = OptionsField(required=False, help_text=_("For a choice: one on each line. The first is A."))
 
     def __init__(self, *args: Any, **options: Any) -> None:
         super().__init__(*args, **options)
@@ -69,16 +85,6 @@ class QuestionForm(EntryForm):
         self.fields["answer"].help_text = ANSWER_HELP
         self.fields["answer"].required = True
         self.fields["answer"].error_messages["required"] = _("Enter the right answer: without one it cannot be marked.")
-
-    def clean_options(self) -> tuple[str, ...]:
-        """Return the lines, without their letters if they were typed with them; 无 is an option like any other."""
-        typed = self.cleaned_data["options"]
-        before, options = split_options(typed)
-        lines = [line.strip() for line in typed.splitlines() if line.strip()]
-        is_lettered = not before and len(options) > 1 and len(lines) in {1, len(options)}
-        return tuple(
-            arrange_options(options) if is_lettered and len(arrange_options(options)) == len(options) else lines
-        )
 
     def build_entry(self) -> QuestionEntry:
         """Build the entry of a valid form."""

@@ -79,7 +79,7 @@ def question_change(request: PageRequest, key: UUID) -> HttpResponse:
     """Change a question."""
     question = find_question(request, key)
     initial = QuestionEntry.of(question.content, valid_until=question.valid_until).plain()
-    form = QuestionForm(request.POST or None, initial=initial | {"options": "\n".join(question.options)})
+    form = QuestionForm(request.POST or None, initial=initial)
     merge_form(request, form, question)
     if form.is_valid():
         with catch_refusal(form):

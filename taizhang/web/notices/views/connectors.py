@@ -80,7 +80,8 @@ def connector_topics(request: PageRequest, key: UUID) -> HttpResponse:
     )
     if request.method == "POST":
         known = {topic for topic, _label in topics}
-        subscribe(connector=connector, topics=known & set(edit.data.getlist("topics")), by=request.by)
+        ticked = known & set(edit.data.getlist("topics"))
+        subscribe(connector=connector, topics=ticked | (set(chosen) - known), by=request.by)
         show_message(request, gettext("Saved."))
         return HttpResponseRedirect(reverse("notices:connectors"))
     return render_page(

@@ -1,5 +1,5 @@
 // Cells that are copied in a spreadsheet go into the cells from the one where they are pasted; new rows are added for them.
-const cellsOf = (row) => [...row.querySelectorAll("input:not([type=hidden], [type=radio], [data-aside]), select")];
+const cellsOf = (row) => [...row.querySelectorAll("input:not([type=hidden], [type=radio], [data-aside]), select, textarea")];
 
 function fill(input, text) {
   if (input.disabled) return;

@@ -1,5 +1,5 @@
 // A table of inputs that behaves like a spreadsheet: arrows and Enter move, Ctrl Z undoes, changed cells are tinted.
-const CELLS = "tbody :is(input:not([type=hidden], [type=radio], [data-aside]), select)";
+const CELLS = "tbody :is(input:not([type=hidden], [type=radio], [data-aside]), select, textarea)";
 const PLAIN_NUMBER = /^(-?\d+)(\.\d+)?$/;
 const MOVES = { ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1] };
 
@@ -13,8 +13,9 @@ function showAmount(cell) {
   else delete cell.parentElement.dataset.shown;
 }
 
-// While a text is being edited, left and right move within it.
+// While a text is being edited, left and right move within it; in a text of several lines, all keys do.
 function leavesText(cell, across) {
+  if (cell.type === "textarea") return cell.selectionEnd - cell.selectionStart === cell.value.length;
   if (!across || cell.options) return true;
   const { selectionStart: start, selectionEnd: end, value } = cell;
   return end - start === value.length || (start === end && start === (across < 0 ? 0 : value.length));
