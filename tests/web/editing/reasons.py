@@ -1,10 +1,8 @@
 """The routes that take a form and have no scene of two editors, each under its reason."""
 
+SAME_FORM = "takes the form of a scene, with another button"
 REASONS = {
-    "merges; played in another test, as it needs more than one page or another kind of answer": """
-        records:new records:check_in_code registers:row_correction schemes:effect packs:draft filters:sharing
-        person_departure_correction
-    """,
+    SAME_FORM: "records:new records:check_in_code schemes:effect schemes:publication",
     "creates something, or adds a row beside the others; the form shows nothing that is stored": """
         archives:request
         exams:new exams:sheets exams:from_word exams:file_preview
@@ -43,7 +41,7 @@ REASONS = {
         settings?view=policies
         calendar:loading calendar:changing packs:publications policies:switch registers:publication
         registers:adoption registers:rollover registers:word_forms
-        reports:template reports:template_publication schemes:publication recounts:recounting
+        reports:template reports:template_publication recounts:recounting
     """,
     "is one act on what the user names or ticks, which the action checks against the present state": """
         home_clock packs:draft_removal packs:withdrawal programme:removal programme:restoration

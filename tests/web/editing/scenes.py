@@ -1,7 +1,7 @@
 """For every route that edits: a page, somebody who may save it, and something to type."""
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from typing import Any
 
@@ -18,21 +18,26 @@ from taizhang.web.assessments.schemes.content import order_bands
 from tests.authorization.matrix import ROWS
 from tests.authorization.routes import enter
 from tests.authorization.world import World
-from tests.factories import burden, elections, inspections, notices, registers, reports, schemes
+from tests.factories import burden, duties, elections, inspections, notices, registers, reports, schemes
 from tests.factories.inspections import observation_tour
 from tests.people import Cast
+from tests.web.api.ended import ending_places
 from tests.web.assessments.schemes.drafting import LEDGER, VISIT
 from tests.web.district import MOMENT, actor, browser_of, gathering
 
 enter()
-WORDS = ("甲方案", "乙方案", "丙方案")
+AWKWARD = "七、八月（Ａ①㎡）\n甲，乙"  # An import or a program can store a line break in any text.
+WORDS = (AWKWARD, "乙方案", "丙方案")
 NUMBERS = ("701", "702", "703")
 REASON = {"because": "核对档案"}
 
 
 @dataclass(frozen=True)
 class Scene:
-    """`name` is an input with two or more other values; `other` is what the second editor types elsewhere."""
+    """`name` is an input with two or more other values; `other` is what the second editor types elsewhere.
+
+    A scene without values is only saved untouched; another test has its two editors.
+    """
 
     account: Account
     page: str
@@ -109,7 +114,7 @@ def group(there: World) -> Scene:
 
 @scene("programme:assignments")
 def project_assignments(there: World) -> Scene:
-    one, other = (str(registers.target(there.cast.district, name).pk) for name in WORDS[:2])
+    one, other = (str(registers.target(there.cast.district, name).pk) for name in WORDS[1:])
     page = reverse("programme:assignments")
     return Scene(there.account(OFFICER), page, one, ("fusion", "magnet", "spark"), {other: "vanguard"})
 
@@ -135,6 +140,31 @@ def saved_filter(there: World) -> Scene:
     account = there.account("secretary")
     browser_of(account).post(reverse("filters:filters"), {"address": "/people/", "query": "q=周", "name": "姓周的"})
     return Scene(account, reverse("filters:filters"), "name")
+
+
+@scene("filters:sharing")
+def shared_filter(there: World) -> Scene:
+    return replace(saved_filter(there), name="organization", values=())
+
+
+@scene("packs:draft")
+def pack(there: World) -> Scene:
+    account = there.account(OFFICER)
+    return Scene(account, reverse("packs:draft", args=[duties.pack_draft(account.person).pk]), "valid_from", ())
+
+
+@scene("person_departure_correction")
+def departure(there: World) -> Scene:
+    route = "person_departure_correction"
+    page = reverse(route, kwargs=ending_places(there.cast)[route])
+    return Scene(there.account(OFFICER), page, "ground", (), always=REASON)
+
+
+@scene("registers:row_correction")
+def log_row(there: World) -> Scene:
+    row = registers.log_row(registers.entry(organization=there.cast.street), date(2018, 5, 1))
+    page = reverse("registers:row_correction", args=[row.pk])
+    return Scene(there.account("street_officer"), page, "row-planned", (), always=REASON)
 
 
 @scene("findings:undertaking")
@@ -184,9 +214,7 @@ def answer(there: World, route: str) -> Scene:
     account = there.account("secretary")
     page = reverse("form_answer", args=[asked.pk])
     browser_of(account).post(page, {number: "1", words: "暂无"})
-    return Scene(
-        account, f"{page}?correction=1", number, NUMBERS, {words: "缺少经费"}, to=reverse(route, args=[asked.pk])
-    )
+    return Scene(account, f"{page}?correction=1", number, NUMBERS, {words: AWKWARD}, to=reverse(route, args=[asked.pk]))
 
 
 SCENES["form_answer"] = lambda there: answer(there, "form_answer")
@@ -204,14 +232,14 @@ def scheme(there: World) -> Scene:
 @scene("registers:changing")
 def entry(there: World) -> Scene:
     page = reverse("registers:changing", args=[registers.entry(organization=there.cast.street).pk])
-    return Scene(there.account("street_officer"), page, "investment", NUMBERS, {"lead": "测王"})
+    return Scene(there.account("street_officer"), page, "investment", NUMBERS, {"lead": AWKWARD})
 
 
 @scene("registers:grid")
 def grid(there: World) -> Scene:
     key = registers.entry(organization=there.cast.street).pk
     page = reverse("registers:grid", args=["investment-projects"])
-    return Scene(there.account("street_officer"), page, f"{key}-investment", NUMBERS, {f"{key}-lead": "测王"})
+    return Scene(there.account("street_officer"), page, f"{key}-investment", NUMBERS, {f"{key}-lead": AWKWARD})
 
 
 @scene("registers:period_filling")
@@ -232,7 +260,7 @@ def draft(there: World) -> Scene:
 @scene("records:revision")
 def revision(there: World) -> Scene:
     page = reverse("records:revision", args=[gathering(there.cast).pk])
-    return Scene(there.account("secretary"), page, "title", other={"decision-0-text": "修楼道灯"})
+    return Scene(there.account("secretary"), page, "title", other={"decision-0-text": AWKWARD})
 
 
 def election_scene(there: World, held: elections.Meeting, route: str, name: Any, *values: Any, **more: Any) -> Scene:

@@ -48,6 +48,8 @@ class Tab:
         self.page = html.fromstring(self.text)
         (form, *_others) = self.page.xpath("//form[@method='post'][.//*[@name=$name]]", name=self.name)
         self.action = urljoin(address, form.get("action") or "")
+        for line in form.xpath(".//input[@value][not(@type='hidden' or @type='radio' or @type='checkbox')]"):
+            line.value = line.value.replace("\r", "").replace("\n", "")
         self.values = {}
         for name, value in form.form_values():
             self.values.setdefault(name, []).append((value or "").replace("\r\n", "\n").replace("\n", "\r\n"))

@@ -2,32 +2,25 @@
 
 import inspect
 from collections import Counter
-from functools import cache
 
 import pytest
-from django.apps import apps
-from django.db import connection
 
 from tests.site_routes import addresses
 from tests.web.district import browser_of
-from tests.web.editing.reasons import REASONS
-from tests.web.editing.scenes import REASON, SCENES, Scene, build_scene
+from tests.web.editing.reasons import REASONS, SAME_FORM
+from tests.web.editing.scenes import AWKWARD, REASON, SCENES, Scene, build_scene
+from tests.web.editing.stored_rows import nothing_changes
 from tests.web.editing.tabs import Tab
 
 pytestmark = pytest.mark.slow
 SAVED = (302, 303)
-BOOKKEEPING = ("audit_", "django_", "burden_effort")  # the beginnings of tables that only note a request
-# Where saving an untouched form writes all the same: the table, and why.
-WRITTEN_UNTOUCHED = {
-    "committees:changing": ("committees_meetingsheet", "The scene's meeting gets its empty sheet."),
-    "notices:contact": ("notices_contact", "The defaults are stored for the first time."),
-    "elections:roll": ("elections_election", "Saving calls the roll, with nobody absent."),
-    "findings:undertaking": ("inspections_rectification", "It names who saved the plan last."),
-    "reports:wording": ("reports_report", "The numbers are counted again; test_typed_text.py compares the text."),
-    "schemes:draft": ("assessments_schemedraft", "The form proposes the first day on which it can apply."),
-    "records:draft": ("records_draft", "The route saves a draft."),
-    "form_answer_draft": ("burden_answer", "The route saves a draft."),
-}
+# These scenes begin with nothing stored, so that they are saved untouched only after something has been entered.
+BLANK_AT_FIRST = """
+    committees:changing elections:candidates elections:roll experts:findings form_answer_draft notices:contact
+    organization_group_members records:draft reviewing:writing surveys:count
+"""
+# These forms answer that they hold nothing new. Any other refusal of an untouched form is a fault.
+NOTHING_NEW = {"inspections:widening": "计划中已有该内容", "registers:row_correction": "内容没有变化"}
 
 
 def test_every_route_that_takes_a_form_has_a_scene_or_a_reason():
@@ -38,42 +31,32 @@ def test_every_route_that_takes_a_form_has_a_scene_or_a_reason():
     assert [name for name, times in listed.items() if times > 1 or name not in routes] == []
 
 
-def test_a_form_that_creates_something_is_not_merged():
-    """Sent twice, it would be compared with the empty form, and lose what was typed."""
-    [creating] = [names.split() for reason, names in REASONS.items() if reason.startswith("creates something")]
-    views = {one.name: inspect.unwrap(one.view) for one in addresses() if one.name in creating}
-    assert [name for name, view in views.items() if "@edits" in inspect.getsource(view)] == []
+def test_only_the_forms_of_scenes_are_merged():
+    """A form that creates something must not be: sent twice, it would be compared with the empty form."""
+    others = {name for reason, names in REASONS.items() if reason != SAME_FORM for name in names.split()}
+    scene_views = {one.view for one in addresses() if one.name in SCENES}
+    views = {one.name: one.view for one in addresses() if one.name in others and one.view not in scene_views}
+    assert [name for name, view in views.items() if "@edits" in inspect.getsource(inspect.unwrap(view))] == []
 
 
 @pytest.mark.parametrize("route", SCENES)
 def test_nothing_is_undone_unseen(route, town):
     scene = build_scene(route, town)
     play = Play(route, scene)
-    play.save_untouched()
+    is_blank = route in BLANK_AT_FIRST.split()
+    if not is_blank:
+        play.save_untouched()
+    if not scene.values:
+        return
     if scene.merges:
         play.tick_one_each()
+        play.save_untouched()
         return
     late = play.open()
     saved = play.change_one_field_each()
+    if is_blank or AWKWARD in saved.values():
+        play.save_untouched()
     play.change_the_same_field(late, saved)
-
-
-@cache
-def build_query() -> str:
-    """Select every stored row. Rows may be written again, so their identifiers and times are left out."""
-    selects = []
-    for model in apps.get_models():
-        table = model._meta.db_table
-        fields = model._meta.concrete_fields
-        times = ",".join(field.column for field in fields if field.column.endswith("_at") or field.column == "id")
-        if model._meta.managed and not table.startswith(BOOKKEEPING):
-            selects.append(f"SELECT '{table}', (to_jsonb(stored) - '{{{times}}}'::text[])::text FROM {table} stored")
-    return " UNION ALL ".join(selects)
-
-
-def read_rows(but: str) -> Counter:
-    with connection.cursor() as cursor:
-        return Counter(row for row in cursor.execute(build_query()).fetchall() if row[0] != but)
 
 
 class Play:
@@ -92,11 +75,10 @@ class Play:
 
     def save_untouched(self) -> None:
         tab = Tab(self.client, self.scene.page, self.scene.name)
-        table, _reason = WRITTEN_UNTOUCHED.get(self.route, ("", ""))
-        before = read_rows(but=table)
-        assert self.save(tab, REASON if self.scene.always == REASON else {}) in (*SAVED, 422)
-        after = read_rows(but=table)
-        assert (after - before, before - after) == (Counter(), Counter())
+        with nothing_changes():
+            status = self.save(tab, REASON if self.scene.always == REASON else {})
+        alerts = "".join(tab.page.xpath("//*[@role='alert']//text()"))
+        assert NOTHING_NEW[self.route] in alerts if self.route in NOTHING_NEW else status in SAVED, alerts
 
     def tick_one_each(self) -> None:
         name = self.scene.name
@@ -125,4 +107,4 @@ class Play:
 
     def assert_shown(self, expected: dict) -> None:
         tab = self.open()
-        assert {name: tab[name] for name in expected} == expected
+        assert [tab[name].split() for name in expected] == [text.split() for text in expected.values()]

@@ -197,7 +197,7 @@ def test_a_table_is_inserted_once_with_its_citations_and_notes(town, draft):
     address = f"/reports/{draft.pk}/wording/"
     page = browser.get(address).text
     assert note in page
-    browser.post(address, read_form(page))
+    browser.post(address, read_form(page) | {"title": "四月情况"})
     assert list_tables(draft)["党员情况"][-1][1] == "2"
 
 

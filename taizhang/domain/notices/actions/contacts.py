@@ -43,8 +43,9 @@ def set_contact(*, person: Person, weekday: int, addresses: Mapping[UUID, Reach]
         )
     contact, _created = Contact.objects.update_or_create(person=person, defaults={"weekday": weekday})
     connectors = {connector.pk: connector for connector in Connector.objects.on().filter(pk__in=addresses.keys())}
+    stored = addresses_of(person.pk)
     for key, reach in addresses.items():
-        if key in connectors:
+        if key in connectors and reach != stored.get(key):
             _set(person, connectors[key], reach)
     note(Note("contacts.set", contact, by, label=person.name, details={"weekday": weekday}))
     return contact

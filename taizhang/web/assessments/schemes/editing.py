@@ -3,6 +3,7 @@
 import json
 import re
 from collections.abc import Iterable, Mapping
+from datetime import date
 from typing import Any
 
 from django.http import QueryDict
@@ -10,14 +11,16 @@ from django.utils.functional import cached_property
 from django.utils.translation import gettext
 
 from taizhang.domain.assessments.schemefile.leaves import NO_CAP
+from taizhang.domain.assessments.succession import Start, list_starts, propose_start
 from taizhang.web.assessments.schemes.content import Content, parse_value, refuse_unknown_path, replace_values, value_at
 from taizhang.web.assessments.schemes.new_parts import add_part
 from taizhang.web.assessments.schemes.sheet import Sheet, SheetInput
 from taizhang.web.ui.editing import Edit
-from taizhang.web.ui.merging import Value, build_data, clean_line
+from taizhang.web.ui.merging import Value, build_data, clean_line, clean_text
 from taizhang.web.ui.pages import PageRequest
 
 POSITION = re.compile(r"\[\d+\]")
+START = "valid_from"
 # Before a path, in the names of inputs.
 INPUT = "at:"
 NEW_INPUT = "new:"
@@ -40,6 +43,9 @@ class DraftEdit:
         self._sent = self._rename(request.POST) if request.method == "POST" and not is_saved else None
         inputs = [self._describe(label, sheet_input) for label, sheet_input in self._inputs]
         values = {self._name(sheet_input): sheet_input.text for _label, sheet_input in self._inputs}
+        inputs.append(Value(START, gettext("First period")))
+        self.starts = list_starts(content, request.today)
+        values[START] = choose_start(self.starts, content, request.today).isoformat()
         self.edit = Edit(request, inputs, build_data(values), self._sent)
 
     @property
@@ -55,7 +61,11 @@ class DraftEdit:
             translation = sheet_input.path.removesuffix("zh") + "en"
             if sheet_input.key.endswith(".zh") and translation not in paths:
                 typed[translation] = text
-        return replace_values(self.stored, typed)
+        content = replace_values(self.stored, typed)
+        day = self.edit.data.get(START)
+        if day != self.edit.stored[START] and find_start(self.starts, day):
+            return content | {START: day}
+        return content
 
     @cached_property
     def lost(self) -> list[str]:
@@ -97,8 +107,19 @@ class DraftEdit:
         return build_data({new: data.getlist(name) for name, new in names.items()})
 
 
+def find_start(starts: list[Start], day: object) -> Start | None:
+    """Find the period that begins on a day, as a form or a draft writes it."""
+    return next((start for start in starts if start.period.first.isoformat() == day), None)
+
+
+def choose_start(starts: list[Start], content: Content, today: date) -> date:
+    """Return the first day that the editor shows: that of the draft if it is still possible, or else a proposal."""
+    chosen = find_start(starts, content.get(START))
+    return (chosen.period if chosen else propose_start(starts, today)).first
+
+
 def _clean(text: str) -> str:
-    return str(parse_value(clean_line(text)))
+    return str(parse_value(clean_text(text)))
 
 
 def _identify(path: str, layout: Layout) -> str:

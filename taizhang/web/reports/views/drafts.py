@@ -1,6 +1,5 @@
 """Views to draft, edit and correct reports, and to edit key items."""
 
-from collections.abc import Mapping
 from urllib.parse import parse_qsl, quote
 from uuid import UUID
 
@@ -65,8 +64,7 @@ def report_edit(request: PageRequest, key: UUID) -> HttpResponse:
     edit = merge_form(request, form, report)
     if request.method == "POST" and form.is_valid():
         with catch_refusal(form):
-            _save_wording(request, report, form.cleaned_data)
-            show_message(request, gettext("The text has been changed and the numbers have been recalculated."))
+            show_message(request, _save_wording(request, report, form))
             section = f"#{quote(request.GET['at'])}" if request.GET.get("at") else ""
             return (
                 _pass_on(request, report) if request.POST.get("to") else see_other(report.get_absolute_url() + section)
@@ -109,13 +107,19 @@ def report_correction(request: PageRequest, key: UUID) -> HttpResponse:
     return _to_draft(request, report, gettext("A correction has been drafted using the text of the original report."))
 
 
-def _save_wording(request: PageRequest, report: Report, typed: Mapping[str, str]) -> None:
-    """Save what was typed, and what the button `move` does to a point."""
-    texts = {name: read_field_names(text) for name, text in typed.items()}
+def _save_wording(request: PageRequest, report: Report, form: WordingForm) -> str:
+    """Save what was typed, and what the button `move` does to a point; return the message.
+
+    Saving drafts the points again, with new numbers and deadlines, so an untouched text is not saved.
+    """
+    if not (form.has_changed() or request.POST.get("move") or request.POST.get("to")):
+        return gettext("Nothing was changed.")
+    texts = {name: read_field_names(text) for name, text in form.cleaned_data.items()}
     wording = parse_wording(texts.pop("title"), texts.pop("text"), find_report_tables(report))
     move, _colon, point_id = request.POST.get("move", "").partition(":")
     moves = {point_id: PointMove(move)} if move in list(PointMove) else {}
     actions.change_wording(report=report, wording=wording, edits=PointEdits(texts, moves), by=request.by)
+    return gettext("The text has been changed and the numbers have been recalculated.")
 
 
 def _pass_on(request: PageRequest, report: Report) -> HttpResponse:

@@ -52,9 +52,12 @@ def plan_rectification(*, finding: Finding, entry: RectificationPlan, by: Actor)
             name=entry.responsible.name,
         )
     what = finding.rectification
+    before = (what.measures, what.helper, what.responsible_id)
     what.measures = clean_text(entry.measures, N_("Planned corrections"), MAX_TEXT_LENGTH)
     what.helper = clean_text(entry.helper, N_("Who helps"), MAX_HELPER_LENGTH, needed=False)
     what.responsible = entry.responsible
+    if (what.measures, what.helper, what.responsible_id) == before:
+        return finding
     what.planned_at = by.at
     what.planned_by_name = by.name
     what.save(update_fields=["measures", "helper", "responsible", "planned_at", "planned_by_name"])

@@ -10,12 +10,12 @@ from django.utils.translation import gettext
 
 from taizhang.domain.assessments.actions.schemes import delete_draft, publish_successor, save_draft
 from taizhang.domain.assessments.models import SchemeDraft
-from taizhang.domain.assessments.succession import Start, list_starts, propose_start
+from taizhang.domain.assessments.succession import Start, list_starts
 from taizhang.domain.duties.packs import find_pack_or_first
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.assessments.schemes import labels
 from taizhang.web.assessments.schemes.content import Content, check_draft, order_bands, remove_entry
-from taizhang.web.assessments.schemes.editing import DraftEdit
+from taizhang.web.assessments.schemes.editing import DraftEdit, choose_start, find_start
 from taizhang.web.assessments.schemes.effects import find_effect, try_fairness
 from taizhang.web.assessments.schemes.sheet import Sheet
 from taizhang.web.assessments.schemes.views.drafts import PUBLISH, find_base_version, find_own_draft, remember_draft
@@ -79,19 +79,18 @@ def draft_publication(request: PageRequest, key: UUID) -> HttpResponse:
 
 
 def _save(request: PageRequest, draft: SchemeDraft, content: Content) -> SchemeDraft:
-    if start := _find_start(list_starts(content, request.today), request.POST.get("valid_from")):
-        content = {**content, "valid_from": start.period.first.isoformat()}
     return save_draft(draft=draft, content=order_bands(content), person=request.account.person, at=request.by.at)
 
 
 def _publish(request: PageRequest, draft: SchemeDraft) -> HttpResponse:
-    start = _find_start(list_starts(draft.content, request.today), request.POST.get("valid_from"))
+    start = find_start(list_starts(draft.content, request.today), request.POST.get("valid_from"))
     if start is None:
         raise Refused(
             N_("A new version cannot begin with this period."),
             N_("Choose a period from the list."),
             code="schemes.start",
         )
+    draft = _save(request, draft, {**draft.content, "valid_from": start.period.first.isoformat()})
     if check_draft(draft.content)[1]:
         raise Refused(N_("The draft cannot be published yet."), N_("Correct the marked items."), code="schemes.unready")
     seen = [version for version in start.replaced if str(version.pk) in request.POST.getlist("replaceable")]
@@ -102,15 +101,11 @@ def _publish(request: PageRequest, draft: SchemeDraft) -> HttpResponse:
     return see_other(reverse("schemes:version", args=[version.code, version.version]))
 
 
-def _find_start(starts: list[Start], day: object) -> Start | None:
-    return next((start for start in starts if start.period.first.isoformat() == day), None)
-
-
 def _render_editor(
     request: PageRequest, draft: SchemeDraft, editor: DraftEdit, refusal: Refused | None = None
 ) -> HttpResponse:
     draft.content = editor.content
-    context = _build_context(request, draft) | _build_start_context(draft.content, request.today)
+    context = _build_context(request, draft) | _build_start_context(editor.starts, draft.content, request.today)
     context |= {"editor": editor, "refused": refusal.sentence(gettext) if refusal else ""}
     status = 200 if editor.is_settled and not refusal else UNPROCESSABLE
     return render_page(request, "assessments/schemes/editor.html", context, status=status)
@@ -126,10 +121,8 @@ def _build_context(request: PageRequest, draft: SchemeDraft) -> dict[str, Any]:
     return {"draft": draft, "base": base, "sheet": sheet, "effect": effect, "fairness": fairness, "words": labels}
 
 
-def _build_start_context(content: Content, today: date) -> dict[str, Any]:
-    starts = list_starts(content, today)
-    chosen = _find_start(starts, content.get("valid_from"))
-    first = (chosen.period if chosen else propose_start(starts, today)).first
+def _build_start_context(starts: list[Start], content: Content, today: date) -> dict[str, Any]:
+    first = choose_start(starts, content, today)
     pack = find_pack_or_first(first)
     return {
         "switched_off": {rule.code for rule in pack.institutions if not rule.is_active} if pack else set(),
