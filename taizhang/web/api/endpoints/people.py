@@ -245,7 +245,12 @@ def registration(request: PageRequest, body: PersonSent) -> Person | Created:
 def amended(request: PageRequest, key: UUID, body: AmendmentSent) -> Person | Created:
     """Correct items of a person; the history records which and why."""
     data = body.model_dump(exclude={"id"}, exclude_unset=True)
-    return _change(request, key, body, lambda person: update_from_form(request, person, data))
+
+    def act(person: Registered) -> None:
+        masked = [("id_number", person.id_masked), ("phone", person.phone_masked)]  # as they are given out
+        update_from_form(request, person, dict(item for item in data.items() if item not in masked))
+
+    return _change(request, key, body, act)
 
 
 @post("people/{uuid:key}/confirmation", "person_confirmation", EDIT, Person, matched=True)
