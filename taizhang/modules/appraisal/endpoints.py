@@ -8,7 +8,6 @@ from uuid import UUID
 from ninja import Schema
 from pydantic import Field
 
-from taizhang.core.inputs import read_inputs
 from taizhang.core.reasons import MARK_REASON
 from taizhang.modules.appraisal.actions import sheets
 from taizhang.modules.appraisal.lookups import (
@@ -19,7 +18,7 @@ from taizhang.modules.appraisal.lookups import (
     find_kept_lines,
     find_one,
 )
-from taizhang.modules.appraisal.models import LONGEST_COMMENT, AppraisalLine, Grade
+from taizhang.modules.appraisal.models import LONGEST_COMMENT, Grade
 from taizhang.modules.appraisal.queries import find_talk_status
 from taizhang.web.api.endpoint import get, post
 from taizhang.web.api.idempotency import run_once
@@ -124,8 +123,9 @@ def grading(request: PageRequest, key: UUID, body: GradesSent) -> AppraisalTotal
     appraisal = find_kept_appraisal(request, key)
     with run_once(request, body) as is_repeated:
         if not is_repeated:
-            stored = {line.person_id: line for line in sheets.lock_sheet(appraisal).lines.all()}
-            entries = {line.person_id: _read_line(line, stored.get(line.person_id)) for line in body.lines}
+            entries = {
+                line.person_id: sheets.LineEntry(**line.model_dump(exclude={"person_id"})) for line in body.lines
+            }
             sheets.save_sheet(appraisal=appraisal, entries=entries, by=request.by)
             if body.announce:
                 sheets.announce_grades(appraisal=appraisal, by=request.by)
@@ -178,10 +178,3 @@ def _list_talks(rows: Iterable[Any]) -> list[MemberTalks]:
         )
         for row in rows
     ]
-
-
-def _read_line(sent: AppraisedSent, stored: AppraisalLine | None) -> sheets.LineEntry:
-    """Keep the grades and the comment that a request leaves out; a member who did not take part has no grade."""
-    values = read_inputs(sheets.LineEntry, stored) if stored else {}
-    values |= {"takes_part": True} if sent.takes_part else {"grade": ""}
-    return sheets.LineEntry(**values | sent.model_dump(exclude={"person_id"}, exclude_unset=True))

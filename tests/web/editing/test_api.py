@@ -8,7 +8,7 @@ import pytest
 from taizhang.web.api import routes  # noqa: F401  # It loads the endpoints.
 from taizhang.web.api.endpoint import ENDPOINTS
 from taizhang.web.ui import clock
-from tests.factories import appraisal, exams, inspections, registers, reports
+from tests.factories import exams, inspections, registers, reports
 from tests.factories.records import gathering_plan
 from tests.web.api.programs import new, program_of
 from tests.web.district import actor, gathering
@@ -60,17 +60,3 @@ def test_every_endpoint_that_edits_accepts_what_was_read_and_changes_nothing(tow
             response = programs[part].send(endpoint.method, path, body, if_match=read["ETag"])
         assert response.status_code in (200, 201), (endpoint.name, response.text)
         assert response.json() == read.json() or not recounted
-
-
-def test_a_grade_that_is_sent_alone_keeps_the_comment_and_the_self_appraisal(town):
-    sheet = appraisal.appraisal(gathering(town, "L07"))
-    program = program_of(town.reloaded("secretary"))
-    person = town.member.person_id
-    for values, grade in [
-        ({"comment": "热心", "self_grade": "qualified"}, ""),
-        ({"grade": "excellent"}, "excellent"),
-        ({"takes_part": False}, ""),
-    ]:
-        program.post(f"appraisals/{sheet.pk}/grades", {"id": new(), "lines": [{"person_id": person, **values}]})
-        line = sheet.lines.get(person=person)
-        assert (line.comment, line.self_grade, line.grade) == ("热心", "qualified", grade)
