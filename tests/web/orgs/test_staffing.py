@@ -48,6 +48,8 @@ def test_a_secretary_keeps_the_groups_of_the_branch(signed_in, cast):
     group = Group.objects.get(organization=cast.first)
     assert group.leader == leader
     members = f"/organizations/HJ1/groups/{group.pk}/members/"
+    client.post(members, {"people": [str(leader.pk), str(cast.member.person_id)]})
+    assert group.memberships.count() == 2
     assert client.post(members, {"people": [str(leader.pk)]}).status_code == 303
     assert "第一党小组" in client.get("/organizations/HJ1/profile/").content.decode()
     assert group.memberships.count() == 1

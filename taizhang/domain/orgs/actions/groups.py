@@ -115,8 +115,8 @@ def _refuse_outside_leaders(entries: Sequence[GroupEntry]) -> None:
 
 
 @action
-def assign_to_group(*, group: Group, people: Sequence[Person], on: date, by: Actor) -> int:
-    """Put members of a branch into one of its groups; answers how many."""
+def assign_to_group(*, group: Group, people: Sequence[Person], on: date, replace: bool = False, by: Actor) -> int:
+    """Put members of a branch into one of its groups, and with `replace` take all others out; return how many."""
     keys = {person.pk for person in people}
     members = Membership.objects.on(on).filter(organization_id=group.organization_id, person__in=keys)
     count = members.update(group=group)
@@ -128,6 +128,10 @@ def assign_to_group(*, group: Group, people: Sequence[Person], on: date, by: Act
             count=len(keys) - count,
             name=group.name,
         )
+    if replace:
+        others = Membership.objects.on(on).filter(group=group).exclude(person__in=keys)
+        keys = keys.union(others.values_list("person_id", flat=True))
+        others.update(group=None)
     subjects = sorted(keys)
     note(Note("groups.regroup", group, by, details={"members": count}, subjects=subjects))
     return count

@@ -14,7 +14,7 @@ from taizhang.domain.orgs.actions.groups import assign_to_group, create_group, d
 from taizhang.domain.orgs.actions.posts import close_office, end_post, open_office
 from taizhang.domain.orgs.kind_rules import KIND_RULES
 from taizhang.domain.orgs.kinds import DistrictWord, Kind
-from taizhang.domain.orgs.models import Group, Office, Person, Placement, Post
+from taizhang.domain.orgs.models import Group, Membership, Office, Person, Placement, Post
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.orgs.context import organization_url
 from taizhang.web.orgs.forms import EndForm, FormPage, GroupForm, GroupMembersForm, OfficeForm, PostForm, handle_form
@@ -109,17 +109,17 @@ def group_dissolution(request: PageRequest, code: str, key: UUID) -> HttpRespons
 @page(Permission.PEOPLE_EDIT, methods=BOTH)
 @edits
 def group_members(request: PageRequest, code: str, key: UUID) -> HttpResponse:
-    """Put members of the branch into a group."""
+    """Choose the members of a group."""
     place = find_organization(request, code)
     group = get_row_of_organization(Group.objects.filter(organization=place.organization_id, pk=key))
-    person_ids = list(group.memberships.filter(ends_on__isnull=True).values_list("person_id", flat=True))
+    person_ids = list(Membership.objects.on(request.today).filter(group=group).values_list("person_id", flat=True))
     members = member_choices(place, request)
     form = GroupMembersForm(request.POST or None, members=members, initial={"people": [str(one) for one in person_ids]})
     merge_form(request, form, group)
 
     def act(said: FormData) -> str:
         people = list(Person.objects.filter(pk__in=said["people"]))
-        count = assign_to_group(group=group, people=people, on=request.today, by=request.by)
+        count = assign_to_group(group=group, people=people, on=request.today, replace=True, by=request.by)
         return gettext("“%(name)s” now has %(count)s members.") % {"count": count, "name": group.name}
 
     lead = gettext("From today, the members you tick belong to “%(name)s” and to no other group.") % {
