@@ -39,6 +39,7 @@ from taizhang.web.ui.http import clean_input, forbidden_response, is_htmx, refus
 from taizhang.web.ui.page_request import PageRequest as PageRequest  # exported to the views
 from taizhang.web.ui.page_views import get_view_query
 from taizhang.web.ui.periods import choose_tree_day, read_period_end
+from taizhang.web.ui.repeated_forms import View, handle_once
 from taizhang.web.ui.sign_in_redirects import redirect_to_sign_in
 from taizhang.web.ui.typed_names import find_meant_organization
 
@@ -123,9 +124,6 @@ def read_day(text: str, today: date) -> date:
     )
 
 
-View = Callable[Concatenate[PageRequest, P], HttpResponseBase]
-
-
 def page(
     permission: Permission | None = None,
     *,
@@ -144,6 +142,7 @@ def page(
 
     def decorate(view: View[P]) -> DjangoView[P]:
         PAGES[f"{view.__module__}.{view.__qualname__}"] = gate
+        handle = view if public else handle_once(view)  # An anonymous vote or complaint must leave no trace.
 
         @wraps(view)
         def respond(request: HttpRequest, /, *args: P.args, **values: P.kwargs) -> HttpResponseBase:
@@ -153,7 +152,7 @@ def page(
             states = getattr(signed_in_account(request), "cache_states", None)
             try:
                 with request_cache(states) if request.method in READING_METHODS else nullcontext():
-                    response = view(_read_typed_filters(prepare_request(request, gate)), *args, **values)
+                    response = handle(_read_typed_filters(prepare_request(request, gate)), *args, **values)
             except Refused as refusal:
                 response = refusal_response(request, refusal)
             if not public:

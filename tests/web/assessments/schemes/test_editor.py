@@ -62,6 +62,7 @@ def test_a_future_version_is_replaced_only_by_somebody_who_saw_it(draft, officer
     assert publish(late, at({LEDGER: 70, VISIT: 30})).status_code == 422
     assert "替换已发布的第2版" in late.text
     assert publish(late).url == "/schemes/quarter/3/"
+    assert publish(late).url == "/schemes/quarter/3/"  # again, as after a lost answer
     assert "已撤回" in read(officer, "/schemes/quarter/2/")
     officer.post("/schemes/quarter/3/withdrawal/")
     assert SchemeVersion.objects.standing().get() == draft.base

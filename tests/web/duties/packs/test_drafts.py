@@ -86,6 +86,8 @@ def test_a_frequency_is_changed_from_the_list_of_packs_even_if_january_was_issue
     assert "一年少8次" in tab.save({"L05-every": "quarter"}, **{"HX-Request": "true"}).text
     assert "原为：每月" in open_editor(office).page.find_class("tz-pack-changed")[0].text_content()
     assert tab.save({"publish": ask_to_publish(tab)})["Location"] == "/packs/erqi-2018/2/"
+    assert tab.save()["Location"] == "/packs/erqi-2018/2/"  # again, as after a lost answer
+    assert "本次未重复办理" in office.get("/packs/erqi-2018/2/").text
     old = find_pack(DECEMBER).institutions
     new = find_pack(NEW_YEAR).institutions
     assert [one.code for one, other in zip(old, new, strict=True) if one.content != other.content] == ["L05"]
