@@ -11,7 +11,7 @@ from taizhang.core.reasons import CONSULTATION_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.duties.actions.decisions import Decided, drop_decisions, from_decisions
 from taizhang.domain.duties.packs import pack_in_force
-from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.endings import refuse_former_member
 from taizhang.domain.orgs.fields import ONE_DAY
@@ -258,6 +258,7 @@ def withdraw_diagnosis(*, diagnosis: Diagnosis, because: str, by: Actor) -> None
     found.taken_back_at = by.at
     found.save(update_fields=["taken_back_at"])
     of = found.consultation
+    withdraw_notices(kind=Kind.ADVICE_GIVEN, about_ids=[of.pk])
     note(Note("consultations.take-back", of, by, details={"because": because}))
 
 

@@ -119,7 +119,9 @@ def test_a_slip_is_taken_back_by_whoever_made_it_within_a_day(filed, officer):
         undo_answer(case=filed, by=Actor("别人", LATER, orgs.person().pk))
     with pytest.raises(Refused, match="can withdraw it"):
         undo_answer(case=filed, by=officer.later(LATER + timedelta(hours=25)))
+    assert Notice.objects.filter(kind="case-answered").exists()
     undo_answer(case=filed, by=officer.later(LATER + timedelta(hours=1)))
+    assert not Notice.objects.filter(kind="case-answered").exists()
     assert now(filed).state is CaseState.OPEN
 
 

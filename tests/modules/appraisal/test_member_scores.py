@@ -7,6 +7,7 @@ import pytest
 from django.db import IntegrityError, transaction
 
 from taizhang.domain.assessments.schemefile.file import load_scheme
+from taizhang.domain.notices.models import Notice
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.kernel.periods import Period
 from taizhang.kernel.scoring import POINT, ByCount, ByRate, Label, evaluate
@@ -211,7 +212,9 @@ def test_closed_scores_cannot_be_withdrawn(shown):
 
 def test_closing_a_withdrawn_round_does_not_close_the_one_that_replaced_it(shown):
     withdrawn = shown.score_round()
+    assert Notice.objects.filter(kind="own-score-shown", about_id=withdrawn.pk).exists()
     scores.withdraw_scores(score_round=withdrawn, by=shown.secretary())
+    assert not Notice.objects.filter(kind="own-score-shown", about_id=withdrawn.pk).exists()
     show(shown)
     assert attempt(scores.close_scores, score_round=withdrawn, by=shown.secretary(DAY_AFTER)) == "member-scores.closed"
 

@@ -51,13 +51,15 @@ def test_from_the_question_to_what_became_of_it():
 def test_the_expert_and_whoever_asked_are_told_with_the_way_there():
     where = records.branch()
     of = entrusted(where)
-    diagnosis(of)
+    given = diagnosis(of)
     told = set(Notice.objects.values_list("person_id", "kind", "link"))
     link = f"/consultations/{of.pk}/"
     assert told == {
         (of.expert.person_id, "advice-wanted", link),
         (where.recorder.person_id, "advice-given", link),
     }
+    actions.withdraw_diagnosis(diagnosis=given, because="看错了", by=SEED)
+    assert not Notice.objects.filter(kind="advice-given").exists()
 
 
 def test_what_is_prescribed_is_a_duty_that_a_record_carries_out():

@@ -8,6 +8,7 @@ from django.urls import reverse
 from taizhang.domain.inspections.models import Conclusion, Observation, Visit
 from taizhang.domain.inspections.visits.actions.plans import create_plan
 from taizhang.domain.inspections.visits.actions.visits import VisitEntry, plan_visit
+from taizhang.domain.notices.models import Notice
 from taizhang.kernel.ids import uuid7
 from tests.factories.inspections import assignment, observation
 from tests.factories.orgs import SEED
@@ -53,7 +54,9 @@ def test_an_inspector_answers_the_checklist_at_a_computer_and_concludes(town, vi
     answer = browser.post(at("conclusion", visit.pk), {"words": "会议记录要如实"}, follow=True)
     assert "已作出结论" in said(answer)
     assert (Conclusion.objects.get().earned, Conclusion.objects.get().possible) == (600, 600 + 800 + 400)
+    assert Notice.objects.filter(kind="visit-concluded").exists()
     assert browser.post(at("reopening", visit.pk)).status_code == 303
+    assert not Notice.objects.filter(kind="visit-concluded").exists()
     assert not Conclusion.objects.exists() and Observation.objects.count() == 3
 
 

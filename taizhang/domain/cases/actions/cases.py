@@ -22,7 +22,7 @@ from taizhang.domain.cases.queries import (
     find_responsible_office,
 )
 from taizhang.domain.cases.texts import LONGEST_NAME, LONGEST_SUBJECT, clean_text
-from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.disclosure import require_daily_allowance
 from taizhang.domain.orgs.merges.survivors import map_records
@@ -253,6 +253,7 @@ def undo_answer(*, case: Case, by: Actor) -> Case:
             code="cases.take-back",
         )
     _add_step(case, CaseMove.TAKEN_BACK, "", by)
+    withdraw_notices(kind=Kind.CASE_ANSWERED, about_ids=[case.pk])
     note(Note("cases.take-back", case, by, case.office_id, case.number))
     return case
 

@@ -14,7 +14,7 @@ from taizhang.domain.assessments.actions.assessments import CALENDAR_AHEAD
 from taizhang.domain.assessments.models import SchemeVersion
 from taizhang.domain.assessments.rules import require_text, unrequested_mark_error
 from taizhang.domain.assessments.schemes import find_member_version, load_scheme_file
-from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Organization
@@ -133,6 +133,7 @@ def withdraw_scores(*, score_round: ScoreRound, by: Actor) -> None:
             N_("Answer the objection. If you uphold it, that score is calculated again."),
             code="member-scores.objected",
         )
+    withdraw_notices(kind=Kind.OWN_SCORE_SHOWN, about_ids=[score_round.pk])
     note(Note("member-scores.withdraw", score_round.organization, by, score_round.organization_id))
     score_round.delete()
 

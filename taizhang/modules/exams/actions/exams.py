@@ -14,7 +14,7 @@ from taizhang.core.inputs import Count, Day, Flag, Hour, Line, find_input_proble
 from taizhang.core.reasons import EXAM_KEY_REASON
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.models import Account
-from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About
 from taizhang.domain.notices.kinds import Kind as NoticeKind
 from taizhang.domain.orgs.models import Organization
@@ -126,6 +126,7 @@ def restore_exam(*, exam: Exam, by: Actor) -> None:
     if Exam.objects.filter(pk=exam.pk, withdrawn_at__isnull=False).update(withdrawn_at=None):
         if exam.borrows_paper and by.at < exam.closes_at:
             _require_free_paper(exam, by.on)
+        withdraw_notices(kind=NoticeKind.EXAM_WITHDRAWN, about_ids=[exam.pk])
         _notify(exam, NoticeKind.EXAM_SET, by)
         note(Note("exams.restore", exam, by))
 

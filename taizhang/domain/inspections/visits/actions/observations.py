@@ -20,7 +20,7 @@ from taizhang.domain.inspections.models import Assignment, Conclusion, Observati
 from taizhang.domain.inspections.visits.observations import VisitObservations, load_observations
 from taizhang.domain.inspections.visits.queries import find_visit_checklist
 from taizhang.domain.inspections.visits.rules import build_visit_note, find_barred_inspectors, require_made
-from taizhang.domain.notices.actions.notifications import notify
+from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Organization
@@ -328,6 +328,7 @@ def reopen_visit(*, conclusion: Conclusion, by: Actor) -> None:
         return
     _require_other(found.visit, by)
     require_visit_unsealed(found.visit.organization_id, found.held_on)
+    withdraw_notices(kind=Kind.VISIT_CONCLUDED, about_ids=[found.visit_id])
     note(build_visit_note("visits.reopen", found.visit, by, earned=found.earned, possible=found.possible))
     found.delete()
 
