@@ -4,7 +4,7 @@ from uuid import UUID
 
 from django.http import HttpResponse, HttpResponseBase
 from django.urls import reverse
-from django.utils.translation import pgettext
+from django.utils.translation import gettext, pgettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.filling.actions import answer_form, preview_form, save_answers, write_form
@@ -21,7 +21,7 @@ from taizhang.web.filling.panel import show_search
 from taizhang.web.filling.shown import show_filling
 from taizhang.web.indicators.rows import render_rows
 from taizhang.web.reports.views.verification import render_counted_rows
-from taizhang.web.ui.http import download_response, is_htmx, refusal_sentence, return_refusal, see_other
+from taizhang.web.ui.http import download_response, is_htmx, refusal_sentence, return_refusal, see_other, show_message
 from taizhang.web.ui.lists.exports import XLSX_TYPE
 from taizhang.web.ui.pages import PageRequest, page, render_page
 
@@ -80,6 +80,7 @@ def filled_file(request: PageRequest, key: UUID) -> HttpResponse:
 def form_removal(request: PageRequest, key: UUID) -> HttpResponse:
     """Delete an uploaded file and what was typed into it; its mapping stays."""
     cancel(run=get_upload(request, key), by=request.by)
+    show_message(request, gettext("Removed."))
     return see_other(reverse("filling:list"))
 
 

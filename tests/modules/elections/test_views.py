@@ -143,7 +143,8 @@ def test_documents_and_pages_tell_the_result_but_grounds_reach_few(
         text = "".join(paragraph.text for paragraph in file.paragraphs)
         assert ("应到20人" if kind == "result" else "有选举权的21人") in text and "卧床" not in text
     assert secretary.get(at("document", held, "report", "pdf")).content.startswith(b"%PDF")
-    readers["street_officer"].post(at("return", held), {"because": "请补填监票人"})
+    returned = readers["street_officer"].post(at("return", held), {"because": "请补填监票人"}, follow=True)
+    assert "选举结果已退回" in returned.text
     assert "请补填监票人" in read(secretary, at("election", held))
     form = {"held_on": DAY, "seats": 3, "scrutineers": "王宁"}
     assert secretary.post(at("details", held), form).status_code == 303

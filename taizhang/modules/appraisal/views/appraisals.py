@@ -165,6 +165,7 @@ def removal(request: PageRequest, key: UUID) -> HttpResponse:
     """Discard a sheet that was not announced."""
     appraisal = find_kept_appraisal(request, key)
     sheets.discard_appraisal(appraisal=appraisal, because=request.POST.get("because", ""), by=request.by)
+    show_message(request, gettext("Removed."))
     return see_other(reverse("records:record", args=[appraisal.activity_id]))
 
 

@@ -49,7 +49,7 @@ def result_return(request: PageRequest, key: UUID) -> HttpResponse:
     election = find_election(request, key)
     because = request.POST.get("because", "")
     confirmation.return_election(election=election, because=because, by=request.by)
-    return return_to_election(request, key)
+    return return_to_election(request, key, gettext("The result has been returned with your reason."))
 
 
 @page(REVIEW, methods=("POST",))

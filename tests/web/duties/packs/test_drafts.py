@@ -249,5 +249,6 @@ def test_discarding_a_draft_and_withdrawing_a_version_can_be_undone(office):
     open_editor(office).save({"publish": 1})
     listed = html.fromstring(office.post("/packs/withdrawals/erqi-2018/2/", follow=True).text)
     assert find_pack(NEW_YEAR).version == 1
-    office.post(listed.xpath("//form[contains(@action, 'restorations')]/@action")[0])
+    restored = office.post(listed.xpath("//form[contains(@action, 'restorations')]/@action")[0], follow=True)
+    assert "第2版已发布，2019年1月1日起生效。" in restored.text
     assert find_pack(NEW_YEAR).institution("L03").rhythm.offsets.grace == 7

@@ -22,9 +22,13 @@ from taizhang.web.duties.packs.cautions import hash_shortfalls, list_problems, l
 from taizhang.web.duties.packs.editor import build_editor, build_effect
 from taizhang.web.duties.packs.forms import DraftForm, RequirementForm
 from taizhang.web.duties.packs.views.packs import PUBLISH, pack_not_found
-from taizhang.web.duties.packs.views.publication import CheckedFile, cache_checked_file, find_judging_schemes
+from taizhang.web.duties.packs.views.publication import (
+    CheckedFile,
+    announce_publication,
+    cache_checked_file,
+    find_judging_schemes,
+)
 from taizhang.web.ui.editing import edits, merge_form
-from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.forms import parse_day
 from taizhang.web.ui.http import UNPROCESSABLE, is_htmx, see_other, show_message
 from taizhang.web.ui.pages import PageRequest, page, render_page
@@ -87,6 +91,7 @@ def restoration(request: PageRequest) -> HttpResponse:
     own, _is_new = PackDraft.objects.update_or_create(
         defaults, person=request.account.person, shipped=stored["shipped"]
     )
+    show_message(request, gettext("The draft has been restored."))
     return see_other(reverse("packs:draft", args=[own.pk]))
 
 
@@ -130,10 +135,7 @@ def _follow_button(request: PageRequest, drafted: DraftedPack, here: str) -> str
         cache_checked_file(offer := CheckedFile(gettext("Draft"), format_pack_file(rules.content), rules))
         return reverse("packs:trial", args=[offer.key])
     if "publish" in request.POST:
-        pack = publish_draft(draft=drafted.draft, by=request.by)
-        message = gettext("Version %(version)s has been published. It is in force from %(day)s.")
-        show_message(request, message % {"version": pack.version, "day": format_day(pack.valid_from)})
-        return reverse("packs:pack", args=[pack.code, pack.version])
+        return announce_publication(request, publish_draft(draft=drafted.draft, by=request.by))
     remove_from_draft(draft=drafted.draft, key=request.POST.get("remove", ""))
     show_message(request, gettext("The draft is saved."))
     return here

@@ -24,6 +24,7 @@ from taizhang.domain.assessments.schemefile.file import SchemeRefused
 from taizhang.domain.assessments.schemefile.leaves import ORGANIZATIONS
 from taizhang.domain.assessments.schemes import find_main_version, load_scheme_file, reweigh_scheme
 from taizhang.domain.duties.actions.packs import publish_pack, restore_pack, withdraw_pack
+from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packfile.pack import PackFile, PackRefused, format_pack_file, load_pack_file
 from taizhang.domain.duties.packfile.sections import LAST_DAY
 from taizhang.domain.duties.packs import find_pack, load_rules
@@ -46,6 +47,7 @@ from taizhang.web.assessments.schemes.what_if import (
 from taizhang.web.duties.packs.cautions import list_shortfalls
 from taizhang.web.duties.packs.differences import compare_packs, compare_reach
 from taizhang.web.duties.packs.views.packs import find_published_pack, prepare_shipped_pack, suggest_first_day
+from taizhang.web.ui.formats import format_day
 from taizhang.web.ui.http import see_other, show_message
 from taizhang.web.ui.lists.filters import Options
 from taizhang.web.ui.pages import PageRequest, find_organization, page, render_page
@@ -152,8 +154,7 @@ def publications(request: PageRequest) -> HttpResponse:
     pack = publish_pack(
         pack_file=_read(request.POST.get("text", "").replace("\r\n", "\n"), request.today), by=request.by
     )
-    show_message(request, gettext("%(pack)s has been published.") % {"pack": pack})
-    return see_other(f"/packs/{pack.code}/{pack.version}/")
+    return see_other(announce_publication(request, pack))
 
 
 @page(PUBLISH, methods=("POST",))
@@ -172,8 +173,14 @@ def withdrawal(request: PageRequest, code: str, version: int) -> HttpResponse:
 def restoration(request: PageRequest, key: str) -> HttpResponse:
     """Publish again a version that has just been withdrawn."""
     pack = restore_pack(pack_file=find_checked_file(key).pack, by=request.by)
-    show_message(request, gettext("%(pack)s has been published.") % {"pack": pack})
-    return see_other(reverse("packs:pack", args=[pack.code, pack.version]))
+    return see_other(announce_publication(request, pack))
+
+
+def announce_publication(request: PageRequest, pack: Pack) -> str:
+    """Say that a version has been published, and return the address of its page."""
+    message = gettext("Version %(version)s has been published. It is in force from %(day)s.")
+    show_message(request, message % {"version": pack.version, "day": format_day(pack.valid_from)})
+    return reverse("packs:pack", args=[pack.code, pack.version])
 
 
 def _named(key: str) -> str:
