@@ -159,7 +159,7 @@ class EndingForm(forms.Form):
         help_text=_("Leaving the Party includes expulsion, removal from the list and withdrawal."),
     )
     on = DayField(label=_("Day of the end"), help_text=_("The day of the death, of the transfer or of the decision."))
-    because = forms.CharField(label=_("Remark on the end"), max_length=GENERAL_REASON.max_length, required=False)
+    because = build_input_field(GENERAL_REASON, label=_("Remark on the end"), required=False)
 
 
 class ChosenEndingForm(EndingForm):
