@@ -1,6 +1,6 @@
 """Limit what an office decides within its scope: nothing about itself, and nothing against a higher office."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from datetime import date, datetime
 from functools import cached_property
@@ -11,6 +11,7 @@ from django.db.models import QuerySet
 from django.utils.timezone import localdate
 
 from taizhang.core.actor import Actor
+from taizhang.core.models import AuditEntry
 from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.models import Account, Grant
@@ -30,12 +31,22 @@ class Authority:
     account: Account | None = None  # Pages pass it, because its grants are already loaded.
 
     @cached_property
-    def grants(self) -> list[policy.Held]:
-        """The actor's grants of the permission. Commands and jobs have none, and are not limited."""
+    def held(self) -> list[policy.Held]:
+        """The actor's grants of any role. Commands and jobs have none, and are not limited."""
         if self.by.person_id is None or self.by.channel in policy.OPERATOR_CHANNELS:
             return []
         on = self.by.on
-        return self._filter(policy.held(self.account, on) if self.account else _load_grants(self.by.person_id, on))
+        return list(policy.held(self.account, on)) if self.account else _load_grants(self.by.person_id, on)
+
+    @cached_property
+    def grants(self) -> list[policy.Held]:
+        """The actor's grants of the permission."""
+        return self._filter(self.held)
+
+    @property
+    def has_office_above(self) -> bool:
+        """Whether any office can overrule the actor."""
+        return any(trees.depth(grant.part.path) > 1 for grant in self.grants)
 
     def is_own(self, organization_id: UUID) -> bool:
         """Check whether the actor acts for an organisation and for none above it, unless it is the top of the tree."""
@@ -50,6 +61,12 @@ class Authority:
         """Return why the actor cannot decide about an organisation, or undo what a person decided about it."""
         if self.is_own(organization_id):
             return own_matter_error()
+        return self.find_higher_decision(organization_id, decider_id, decided_at)
+
+    def find_higher_decision(
+        self, organization_id: UUID, decider_id: UUID | None, decided_at: datetime | None
+    ) -> Refused | None:
+        """Return the refusal to undo what a person decided about an organisation for an office above the actor's."""
         if decider_id is None or decided_at is None or decider_id == self.by.person_id:
             return None
         office = self._find_higher_office(organization_id, decider_id, localdate(decided_at))
@@ -61,6 +78,24 @@ class Authority:
             code="access.decided-above",
             office=office.organization_name,
         )
+
+    def find_audited_decisions(self, organizations: Mapping[UUID, UUID], *verbs: str) -> dict[UUID, Refused]:
+        """Return the same by row, for rows that do not store who decided: the last audit entry with a verb tells.
+
+        `organizations` maps each row to the organisation that it concerns.
+        """
+        if not self.has_office_above:
+            return {}
+        entries = AuditEntry.objects.filter(verb__in=verbs, subject_id__in=list(organizations))
+        latest = entries.order_by("subject_id", "-number").distinct("subject_id")
+        # Leaving out colleagues spares a list the queries for their grants.
+        elsewhere = Grant.objects.exclude(organization__in=[grant.organization_id for grant in self.grants])
+        decisions = AuditEntry.objects.filter(pk__in=latest.values("pk"), actor_id__in=elsewhere.values("person"))
+        return {
+            key: refusal
+            for key, person_id, at in decisions.values_list("subject_id", "actor_id", "at")
+            if key and (refusal := self.find_higher_decision(organizations[key], person_id, at))
+        }
 
     def require(
         self, organization_id: UUID, decider_id: UUID | None = None, decided_at: datetime | None = None

@@ -1,15 +1,17 @@
 """Find members and entries of dues under the reader's rights."""
 
 from datetime import date
-from typing import Any, TypeVar
+from typing import TypeVar
 from uuid import UUID
 
 from django.db.models import Q, QuerySet
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.kernel.errors import N_, Refused
+from taizhang.modules.dues import deciders
 from taizhang.modules.dues.members import Member, find_with_predecessors, load_member, load_members
 from taizhang.modules.dues.models import Assessment, Relief, Remittance, Withdrawable
 from taizhang.web.orgs.context import has_permission_over, may_act_on
@@ -70,22 +72,14 @@ def find_relief(request: PageRequest, key: UUID) -> Relief:
 
 
 def find_incoming(request: PageRequest, key: UUID) -> Remittance:
-    """Find a remittance to an organisation within reach; refuse a reader who stands on the sender's side."""
+    """Find a remittance to an organisation within reach; else 404."""
     reach = policy.reached(request.account, REMIT, on=request.today)
-    remittance = first_or_refuse(Remittance.objects.filter(pk=key, receiver__in=reach), refuse_unknown())
-    if not is_on_receiving_side(request, remittance):
-        raise Refused(
-            N_("Only the receiver can say whether money has arrived."),
-            N_("Ask a colleague on the receiving side."),
-            code="dues.sender",
-        )
-    return remittance
+    return first_or_refuse(Remittance.objects.filter(pk=key, receiver__in=reach), refuse_unknown())
 
 
-def is_on_receiving_side(request: PageRequest, remittance: Any) -> bool:
-    """Check whether a reader who reaches the receiver may answer for it: money returned, only its own people may."""
-    posts = {grant.organization_id for grant in policy.held(request.account, request.today)}
-    return remittance.receiver_id in posts or not (remittance.is_return or remittance.organization_id in posts)
+def is_on_receiving_side(request: PageRequest, remittance: Remittance) -> bool:
+    """Check whether a reader who reaches the receiver may answer for it."""
+    return deciders.is_on_receiving_side(remittance, Authority(request.by, REMIT, request.account))
 
 
 def find_last_day(request: PageRequest, year: int) -> date:

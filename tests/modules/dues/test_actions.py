@@ -157,7 +157,7 @@ def test_a_large_gift_goes_up_whole_and_returned_money_stays(town):
 def test_after_any_acts_the_accounts_equal_purses_counted_by_hand(town):
     random = Random(7)
     by = actor(town.secretary)
-    other = actor(town.leader)
+    receivers = {town.first: town.recorder, town.street: town.street_officer, town.district: town.district_officer}
     chain = [town.first.pk, town.street.pk, town.district.pk]
     dues.collection(town.member.person, "900", by)
     purses = dict.fromkeys([*chain, None], Decimal(0)) | {chain[0]: Decimal(900)}
@@ -174,7 +174,9 @@ def test_after_any_acts_the_accounts_equal_purses_counted_by_hand(town):
         if travelling and random.random() < 0.6:
             sent = travelling.pop(0)
             accept = random.random() < 0.8
-            remittances.decide_remittance(remittance=sent, accept=accept, answer="金额不符", by=other)
+            remittances.decide_remittance(
+                remittance=sent, accept=accept, answer="金额不符", by=actor(receivers[sent.receiver])
+            )
             purses[sent.receiver_id if accept else sent.organization_id] += sent.amount
         assert min(purses.values()) >= 0
     totals = [account.total for account in load_accounts(chain, by.on).values()]

@@ -14,6 +14,7 @@ from taizhang.core.doubts import Doubt, report_doubts
 from taizhang.core.inputs import find_input_problems
 from taizhang.core.repetition import require_same
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
@@ -32,11 +33,13 @@ from taizhang.modules.dues.actions.checks import (
     find_repeated,
     keep_locked_relief,
     lock_account,
+    lock_standing,
     lock_waiting,
     mark_withdrawn,
     report_booking,
     store_decision,
 )
+from taizhang.modules.dues.deciders import find_relief_obstacles
 from taizhang.modules.dues.entries import ReliefEntry
 from taizhang.modules.dues.members import Member, has_lapsed, load_member, load_members
 from taizhang.modules.dues.models import Relief, State
@@ -114,6 +117,9 @@ def reopen_relief(*, relief: Relief, by: Actor) -> None:
     """Undo a decision: the request waits again, and the full dues are owed."""
     _refuse_own(relief, by)
     lock_account(relief.organization_id)
+    authority = Authority(by, Permission.DUES_APPROVE)
+    if obstacle := find_relief_obstacles([lock_standing(relief)], authority).get(relief.pk):
+        raise obstacle
     keep_locked_relief(relief, by)
     clear_decision(relief)
     _refuse_overlap(relief)

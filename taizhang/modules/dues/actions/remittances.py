@@ -7,6 +7,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.repetition import require_same
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
@@ -35,6 +36,7 @@ from taizhang.modules.dues.actions.checks import (
     report_booking,
     store_decision,
 )
+from taizhang.modules.dues.deciders import find_remittance_obstacles, is_on_receiving_side, sender_error
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.models import Remittance, State
 
@@ -125,6 +127,8 @@ def withdraw_remittance(*, remittance: Remittance, by: Actor) -> None:
 @action
 def decide_remittance(*, remittance: Remittance, accept: bool, answer: str = "", by: Actor) -> None:
     """Confirm that exactly this amount arrived, or say that it did not: then it is the sender's again."""
+    if not is_on_receiving_side(remittance, Authority(by, Permission.DUES_REMIT)):
+        raise sender_error()
     if not accept:
         rebook_remittance(remittance, by)
     store_decision(remittance, accept, answer, by)
@@ -138,7 +142,10 @@ def decide_remittance(*, remittance: Remittance, accept: bool, answer: str = "",
 def reopen_remittance(*, remittance: Remittance, by: Actor) -> None:
     """Undo the receiver's answer; a declined remittance waits again only if its sender still holds the money."""
     lock_account(remittance.organization_id)
-    is_declined = lock_standing(remittance).state == State.DECLINED
+    current = lock_standing(remittance)
+    if obstacle := find_remittance_obstacles([current], Authority(by, Permission.DUES_REMIT)).get(current.pk):
+        raise obstacle
+    is_declined = current.state == State.DECLINED
     if Placement.objects.on(by.on).filter(organization=remittance.organization_id).exists():
         _let_wait(remittance, is_declined, by)
     else:  # nobody is left to withdraw it; the amount can be taken over again

@@ -1,0 +1,46 @@
+"""Decide who may answer a remittance, and who may undo the answer to a remittance or to a request for relief."""
+
+from collections.abc import Iterable
+from uuid import UUID
+
+from taizhang.domain.access.authority import Authority
+from taizhang.kernel.errors import N_, Refused
+from taizhang.modules.dues.models import Relief, Remittance
+
+
+def is_on_receiving_side(remittance: Remittance, authority: Authority) -> bool:
+    """Check whether an actor who reaches the receiver may answer for it; for returned money, only its staff may."""
+    posts = {grant.organization_id for grant in authority.held}
+    if not posts or remittance.receiver_id in posts:
+        return True
+    return not (remittance.is_return or remittance.organization_id in posts)
+
+
+def find_remittance_obstacles(remittances: Iterable[Remittance], authority: Authority) -> dict[UUID, Refused]:
+    """Say, by remittance, why an actor is not the one to answer it, or to undo the answer that it has."""
+    obstacles = {}
+    answered = {}
+    for remittance in remittances:
+        if not is_on_receiving_side(remittance, authority):
+            obstacles[remittance.pk] = sender_error()
+        elif remittance.receiver_id and not remittance.is_waiting:
+            answered[remittance.pk] = remittance.receiver_id
+    return obstacles | authority.find_audited_decisions(answered, "dues.confirm", "dues.dispute")
+
+
+def find_relief_obstacles(reliefs: Iterable[Relief], authority: Authority) -> dict[UUID, Refused]:
+    """Say, by request, why an actor is not the one to undo its decision."""
+    decided = [relief for relief in reliefs if not relief.is_waiting]
+    offices = {grant.organization_id for grant in authority.grants}
+    # After a branch has moved, both the committee that was asked and the one above it now reach the request.
+    places = {row.pk: row.office_id if row.office_id in offices else row.organization_id for row in decided}
+    return authority.find_audited_decisions(places, "dues.approve", "dues.decline")
+
+
+def sender_error() -> Refused:
+    """Return the error for an actor on the sender's side."""
+    return Refused(
+        N_("Only the receiver can say whether money has arrived."),
+        N_("Ask a colleague on the receiving side."),
+        code="dues.sender",
+    )
