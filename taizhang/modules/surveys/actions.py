@@ -16,6 +16,7 @@ from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assessments.actions.marks import MarkEntry, give_mark
 from taizhang.domain.ballots.actions import holding
@@ -190,7 +191,7 @@ def cancel_survey(*, survey: Survey, because: str, by: Actor) -> Survey:
 @action
 def mark_survey(*, survey: Survey, by: Actor) -> Survey:
     """Let the result count in the year's assessment, under all rules of a mark; twice is once."""
-    survey = _lock(survey, by, BallotStage.CLOSED)
+    survey = _lock_for_use(survey, by, BallotStage.CLOSED)
     if survey.is_marked:
         return survey
     if not survey.judgements:
@@ -225,16 +226,32 @@ def file_wish(*, survey: Survey, text: str, receipt: str, by: Actor) -> Case:
     return case
 
 
-def belongs_to(organization_id: UUID, by: Actor) -> bool:
+def belongs_to(organization_id: UUID, by: Actor, account: Account | None = None) -> bool:
     """Check whether somebody is a member of an organisation, holds a post in it, or acts only for it."""
-    if Authority(by, Permission.SURVEYS_HOLD).is_own(organization_id):
+    if Authority(by, Permission.SURVEYS_HOLD, account).is_own(organization_id):
         return True
     own = {"person_id": by.person_id, "organization": organization_id}
     members, posts = (model.objects.on(by.on).filter(**own).order_by().values("pk") for model in (Membership, Post))
     return by.person_id is not None and members.union(posts).exists()
 
 
+def find_higher_decision(survey: Survey, authority: Authority) -> Refused | None:
+    """Return the refusal for an office below the one that holds a survey, or that closed it."""
+    verbs = ["surveys.create"] if survey.is_external else []
+    if survey.ballot.stage == BallotStage.CLOSED:
+        verbs.append("surveys.close")
+    return authority.find_audited_decisions({survey.pk: survey.organization_id}, *verbs).get(survey.pk)
+
+
 def _lock(survey: Survey, by: Actor, *stages: BallotStage) -> Survey:
+    """Lock and return the current survey for an actor who may change it."""
+    current = _lock_for_use(survey, by, *stages)
+    if refusal := find_higher_decision(current, Authority(by, Permission.SURVEYS_HOLD)):
+        raise refusal
+    return current
+
+
+def _lock_for_use(survey: Survey, by: Actor, *stages: BallotStage) -> Survey:
     """Lock and return the current survey; refuse other stages, and those whom it judges from outside."""
     ballot = holding.lock_ballot(survey.ballot, *stages)
     current: Survey = Survey.objects.get(pk=survey.pk)

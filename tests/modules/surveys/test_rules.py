@@ -4,6 +4,7 @@ from datetime import date, timedelta
 
 import pytest
 from django.db import IntegrityError
+from django.urls import reverse
 
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.ballots.queries import list_items
@@ -24,7 +25,7 @@ from tests.factories import surveys as make
 from tests.factories.orgs import FOUNDED, SEED
 from tests.people import Cast
 from tests.snapshots import once_built
-from tests.web.district import actor, district
+from tests.web.district import actor, browser_of, district
 
 pytestmark = [pytest.mark.usefixtures("db", "demo_day"), pytest.mark.slow]
 
@@ -239,3 +240,19 @@ def test_a_survey_without_a_result_gives_no_mark(town):
 def test_a_survey_that_was_closed_early_has_ended(assessed):
     with refused("surveys.ended"):
         actions.answer_survey(survey=assessed[1], device="phone", choices={}, on=date(2018, 6, 1))
+
+
+def test_a_street_does_not_change_a_survey_that_the_district_holds_or_closed(town):
+    street = actor(town.street_officer)
+    district = actor(town.district_officer)
+    survey = make.opened(town.first, district)
+    pages = [browser_of(user).get(f"/surveys/{survey.pk}/") for user in (town.street_officer, town.district_officer)]
+    assert [reverse("surveys:revision", args=[survey.pk]) in page.text for page in pages] == [False, True]
+    with refused("access.decided-above"):
+        revise(survey, by=street, people=10)
+    with refused("access.decided-above"):
+        actions.cancel_survey(survey=survey, because="不想测", by=street)
+    own = actions.reopen_survey(survey=make.closed(town.second, by=street), by=street)
+    actions.close_survey(survey=own, by=district)
+    with refused("access.decided-above"):
+        actions.reopen_survey(survey=own, by=street)

@@ -9,6 +9,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.ballots.models import BallotStage
 from taizhang.domain.ballots.queries import count_turnout, list_items, read_paper_count
 from taizhang.kernel.ballots import count_hidden
@@ -168,10 +169,12 @@ def marking(request: PageRequest, key: UUID) -> HttpResponse:
 def _list_rights(request: PageRequest, survey: Survey) -> dict[str, Any]:
     """Say what the user can do here today; the actions decide again."""
     may_post = request.on == request.today and find_surveys(request, HOLD).filter(pk=survey.pk).exists()
-    is_inside = may_post and actions.belongs_to(survey.organization_id, request.by)
+    is_inside = may_post and actions.belongs_to(survey.organization_id, request.by, request.account)
+    may_hold = may_post and not (survey.is_external and is_inside)
+    authority = Authority(request.by, HOLD, request.account)
     return {
         "may_post": may_post,
-        "may_hold": may_post and not (survey.is_external and is_inside),
+        "may_hold": may_hold and actions.find_higher_decision(survey, authority) is None,
         "may_mark": may_post and not is_inside and policy.may(request.account, MARK, on=request.today),
         "address": _find_address(request, survey) if may_post else "",
     }
