@@ -80,6 +80,19 @@ def test_a_street_does_not_withdraw_a_waiver_of_the_district(town):
         waivers.withdraw_waiver(duty=duty, because="仍需完成", by=actor(town.street_officer))
 
 
+def test_a_street_does_not_repeat_its_waiver_that_the_district_withdrew(town):
+    duty = Duty.objects.filter(organization=town.first).earliest("due_on")
+    street = actor(town.street_officer)
+    district = actor(town.district_officer)
+    for giver, withdrawer in ((district, district), (street, street), (street, district)):
+        waivers.waive_duty(duty=duty, because="防汛", by=giver)
+        waivers.withdraw_waiver(duty=duty, because="仍需完成", by=withdrawer)
+    with refused(ABOVE):
+        waivers.waive_duty(duty=duty, because="防汛", by=street)
+    assert waivers.waive_duties(duty_ids=[duty.pk], because="防汛", by=street).possible == ()
+    waivers.waive_duty(duty=duty, because="防汛", by=district)
+
+
 def test_a_street_does_not_review_the_record_of_its_own_committee(town):
     clerk = access.grant(role=Role.RECORDER, over=town.street, reach=Reach.OWN).person
     appoint_person(

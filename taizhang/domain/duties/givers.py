@@ -9,7 +9,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority, own_matter_error
 from taizhang.domain.access.models import Account
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.models import Duty, Waiver
 from taizhang.kernel.errors import N_, Refused
 
 
@@ -30,8 +30,23 @@ def find_waiver_obstacles(duties: Collection[Duty], by: Actor) -> dict[UUID, Ref
     foreign = _list_foreign_offices(set(offices.values()), by)
     obstacles = {key: not_giver_error() for key, office_id in offices.items() if office_id in foreign}
     authority = Authority(by, Permission.DUTIES_WAIVE)
-    own = (duty for duty in duties if duty.pk not in offices and authority.is_own(duty.organization_id))
-    return obstacles | {duty.pk: own_matter_error() for duty in own}
+    ordinary = [duty for duty in duties if duty.pk not in offices]
+    own = {duty.pk: own_matter_error() for duty in ordinary if authority.is_own(duty.organization_id)}
+    return obstacles | find_overruled_waivers(ordinary, authority) | own
+
+
+def find_overruled_waivers(duties: Collection[Duty], authority: Authority) -> dict[UUID, Refused]:
+    """Refuse, by duty, to repeat a waiver that a higher office withdrew, unless a higher office had also given it."""
+    if not authority.has_office_above:
+        return {}
+    organizations = {duty.pk: duty.organization_id for duty in duties}
+    refusals = {}
+    for waiver in Waiver.objects.filter(was_of__in=list(organizations), was_of__waiver=None, lapsed=False):
+        organization_id = organizations[waiver.about_id]
+        refusal = authority.find_higher_decision(organization_id, waiver.undone_by_person_id, waiver.undone_at)
+        if refusal and not authority.find_higher_decision(organization_id, waiver.by_person_id, waiver.at):
+            refusals[waiver.about_id] = refusal
+    return refusals
 
 
 def is_giver(account: Account, office_id: UUID, on: date) -> bool:

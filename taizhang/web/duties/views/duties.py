@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.givers import is_giver
+from taizhang.domain.duties.givers import find_overruled_waivers, is_giver
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.obligations import find_not_applicable
 from taizhang.domain.duties.packs import find_pack, find_rules_of
@@ -58,7 +58,6 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "explaining": build_explanation_panel(request, found, rules, asks=may_record and detail.state == "overdue"),
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
         "may_waive": _may_waive(request, found, standing.waiver),
-        "is_of_other_office": False,
         "may_record": may_record,
         "deadline": deadline,
         "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
@@ -68,6 +67,9 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
     }
     if hasattr(found, "recipient"):
         return render_page(request, "duties/assignment.html", context | _describe_assignment(request, found))
+    authority = Authority(request.by, Permission.DUTIES_WAIVE, request.account)
+    is_open = not (standing.fulfilment or standing.waiver)
+    context["is_of_other_office"] = is_open and bool(find_overruled_waivers([found], authority))
     return render_page(request, "duties/duty.html", context)
 
 
