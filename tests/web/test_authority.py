@@ -15,9 +15,11 @@ from taizhang.domain.orgs.actions.posts import appoint_person
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.records.actions import reviews
 from taizhang.domain.records.queries import preview_approvals
+from taizhang.domain.reports.actions.reports import draft_report
 from taizhang.kernel.ids import uuid7
+from taizhang.kernel.periods import Period
 from tests.domain.refusals import refused
-from tests.factories import access
+from tests.factories import access, assignments
 from tests.factories.orgs import FOUNDED, SEED
 from tests.web.district import MOMENT, actor, gathering
 from tests.web.signed import browser_of
@@ -131,3 +133,11 @@ def test_a_street_clears_neither_its_own_anomaly_nor_one_that_the_district_judge
     assert list_offers(town, "oddities:oddity", "oddities:judgement", below.pk) == [False, True]
     judge_anomaly(anomaly=below, says=Says.OPEN, by=actor(town.district_officer))
     judge_anomaly(anomaly=below, says=Says.ALL_RIGHT, words="属实", by=actor(town.street_officer))
+
+
+def test_an_office_neither_assigns_nor_reports_in_the_name_of_one_below(town):
+    district = actor(town.district_officer)
+    with refused("assignments.not-own"):
+        assignments.assignment(town.street, town.first, by=district)
+    with refused("reports.not-own"):
+        draft_report(kind="monthly-report", office=town.street, period=Period.parse("2018-M04"), by=district)

@@ -55,6 +55,10 @@ class Authority:
             return False
         return not any(grant.part.path != path and grant.part.covers(path) for grant in self.grants)
 
+    def speaks_for(self, office_id: UUID) -> bool:
+        """Check whether the actor may use an office's name; having that office in scope is not enough."""
+        return not self.grants or any(grant.organization_id == office_id for grant in self.grants)
+
     def find_obstacle(
         self, organization_id: UUID, decider_id: UUID | None = None, decided_at: datetime | None = None
     ) -> Refused | None:

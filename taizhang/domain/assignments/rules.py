@@ -7,6 +7,7 @@ from typing import Annotated
 from uuid import UUID
 
 from taizhang.core.inputs import Day, Flag, Line, Prose, find_input_problems
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.notices.circulars import check_demands
 from taizhang.domain.orgs.models import Organization, Placement
 from taizhang.domain.orgs.models.placement import PlacementQuerySet
@@ -70,6 +71,16 @@ def check_day(due_on: date, first: date, on: date) -> None:
 def find_places_below(office: Organization, on: date) -> PlacementQuerySet:
     """Find the organisations to which an office may give work."""
     return Placement.objects.on(on).under(placement(office, on).path).exclude(organization=office)
+
+
+def require_own_office(office: Organization, authority: Authority) -> None:
+    """Refuse an assignment in the name of an office that the actor's role is not granted for."""
+    if not authority.speaks_for(office.pk):
+        raise Refused(
+            N_("You can give assignments only in the name of your own office."),
+            N_("Enter the office where you hold a post."),
+            code="assignments.not-own",
+        )
 
 
 def require_below(office: Organization, organization_ids: Collection[UUID], on: date) -> list[Placement]:

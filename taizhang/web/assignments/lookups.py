@@ -6,15 +6,16 @@ from uuid import UUID
 from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import count_columns
 from taizhang.domain.assignments.models import Assignment
+from taizhang.domain.assignments.rules import require_own_office
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import office_name
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.duties.lookups import find_duty
-from taizhang.web.notices.lookups import list_issuers
 from taizhang.web.ui.pages import PageRequest, find_organization
 from taizhang.web.ui.shortcuts import first_or_refuse
 
@@ -76,12 +77,7 @@ def find_given_duty(request: PageRequest, key: UUID) -> Duty:
 def find_giving_office(request: PageRequest, code: str) -> Organization:
     """Find an office in whose name the user gives assignments: one that their role is granted for."""
     place = find_organization(request, code, GIVE)
-    if code not in dict(list_issuers(request, GIVE)):
-        raise Refused(
-            N_("You can give assignments only in the name of your own office."),
-            N_("Enter the office where you hold a post."),
-            code="assignments.not-own",
-        )
+    require_own_office(place.organization, Authority(request.by, GIVE, request.account))
     return place.organization
 
 

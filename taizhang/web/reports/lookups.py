@@ -9,11 +9,13 @@ from django.db.models import Q
 from django.db.models.functions import TruncDate
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Organization
+from taizhang.domain.reports.actions.reports import require_own_office
 from taizhang.domain.reports.models import Report, ReportQuerySet
 from taizhang.kernel.errors import N_, Refused
-from taizhang.web.notices.lookups import find_visible_circulars, list_issuers
+from taizhang.web.notices.lookups import find_visible_circulars
 from taizhang.web.ui.pages import PageRequest, find_organization, within, within_or_past
 
 VIEW = Permission.REPORTS_VIEW
@@ -61,13 +63,7 @@ def find_own_report(request: PageRequest, key: UUID, permission: Permission = WR
 def find_office(request: PageRequest, code: str) -> Organization:
     """Find an office for which the user writes: one that their role is granted for, not any below it."""
     place = find_organization(request, code, WRITE)
-    if code not in dict(list_issuers(request, WRITE)):
-        raise Refused(
-            N_("{name} writes its own reports. You can only write reports for your own office."),
-            N_("Enter the office where you hold a post."),
-            code="reports.not-own",
-            name=place.name,
-        )
+    require_own_office(place.organization, Authority(request.by, WRITE, request.account))
     return place.organization
 
 

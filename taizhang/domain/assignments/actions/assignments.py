@@ -10,10 +10,19 @@ from taizhang.core.inputs import read_inputs
 from taizhang.core.language import in_site_language
 from taizhang.core.reasons import ASSIGNMENT_REASON, require_reason
 from taizhang.core.repetition import require_same
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.giving import create_recipients, give, withdraw
 from taizhang.domain.assignments.models import Assignment, Origin
 from taizhang.domain.assignments.notifications import notify_recipients
-from taizhang.domain.assignments.rules import AssignmentEntry, check_day, check_entry, estimate_seconds, require_below
+from taizhang.domain.assignments.rules import (
+    AssignmentEntry,
+    check_day,
+    check_entry,
+    estimate_seconds,
+    require_below,
+    require_own_office,
+)
 from taizhang.domain.assignments.signals import cap_wanted
 from taizhang.domain.duties.actions.decisions import postpone_duties
 from taizhang.domain.duties.actions.waivers import lock_duties, withdraw_waiver
@@ -32,6 +41,7 @@ ASSIGNED_AGAIN = N_("The office has assigned it again.")
 @action
 def give_assignment(*, entry: AssignmentEntry, upload: Upload | None = None, by: Actor) -> Assignment:
     """Give work to organisations below an office; sending it twice is harmless."""
+    require_own_office(entry.office, Authority(by, Permission.ASSIGNMENTS_GIVE))
     Organization.objects.select_for_update(no_key=True).get(pk=entry.office.pk)
     if existing := Assignment.objects.filter(pk=entry.id).first():
         return _require_repetition(existing, entry, upload)

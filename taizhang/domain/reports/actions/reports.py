@@ -12,12 +12,15 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import insert_many, lock_series
 from taizhang.core.cache import request_cache
 from taizhang.core.reasons import require_reason
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.actions.requirements import withdraw_requirements
 from taizhang.domain.notices.actions.circulars import issue_circular, recall_circular
 from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models.notice import Weight
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.orgs.names import placement
+from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.domain.reports.documents import (
     DocumentKind,
     apply_template,
@@ -62,6 +65,7 @@ def draft_report(*, kind: str, office: Organization, period: Period, subject: st
 
     `subject` is the title of a document that has one of its own; of those there are several in a period.
     """
+    require_own_office(office, Authority(by, Permission.REPORTS_WRITE))
     form = find_kind(kind)
     subject = subject.strip()
     _require_period(form, period)
@@ -73,6 +77,17 @@ def draft_report(*, kind: str, office: Organization, period: Period, subject: st
             name=form.name.zh,
         )
     return begin_report(form, office, period, by, subject=subject if form.titled else "")
+
+
+def require_own_office(office: Organization, authority: Authority) -> None:
+    """Refuse a document in the name of an office that the actor's role is not granted for."""
+    if not authority.speaks_for(office.pk):
+        raise Refused(
+            N_("{name} writes its own reports. You can only write reports for your own office."),
+            N_("Enter the office where you hold a post."),
+            code="reports.not-own",
+            name=find_nearest_place(office.pk, authority.by.on).name,
+        )
 
 
 @action
