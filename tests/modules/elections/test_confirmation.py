@@ -245,3 +245,13 @@ def test_a_predecessor_who_never_was_a_member_gets_the_post_back():
 def test_an_election_does_not_replace_the_staff_of_an_office(town):
     assert list_posts(town.street, DAY) == {("赵敏", "office_staff")}
     assert not find_committee_posts(town.street.pk, DAY)
+
+
+def test_a_street_does_not_confirm_its_own_election(town):
+    chair = town.secretary.person
+    appoint_person(person=chair, organization=town.street, kind=PostKind.COMMISSIONER, starts_on=DAY, by=SEED)
+    held = meeting(town.street, members=0, chair_id=chair.pk)
+    held.nominate().call_roll().count().assign().submit()
+    officers = (town.street_officer, town.district_officer)
+    refusals = [find_refusal(held.do, confirmation.confirm_election, by=actor(officer)) for officer in officers]
+    assert refusals == ["access.own-matter", None]
