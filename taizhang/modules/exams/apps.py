@@ -19,10 +19,13 @@ class ExamsConfig(AppConfig):
         from taizhang.domain.reports.figure_source import Source
         from taizhang.domain.reports.figures import register_figure
         from taizhang.modules.exams import additions, asking, import_kind, measures, supplied
+        from taizhang.modules.exams.bank_lookups import find_bank, find_paper, find_question
         from taizhang.web.additions import home_page
+        from taizhang.web.history.subject_kinds import PAGE_LOOKUPS
         from taizhang.web.me.cards import register_lines, register_sheets
 
         IMPORT_KINDS[import_kind.KIND] = import_kind.build_import_kind()
+        PAGE_LOOKUPS.update(bank=find_bank, bankquestion=find_question, paper=find_paper)
         source = Source(measures.count_checked_members, measures.find_checked_members)
         register_figure("exam.members", source, call=measures.build_checked_members_url)
         register_supplied_rules("exams", supplied.list_supplied_rules)

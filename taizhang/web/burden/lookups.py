@@ -24,6 +24,8 @@ def find_readable_forms(request: PageRequest) -> QuerySet[Any]:
     """Find the registered forms, open to all staff, and the drafts of the reader's own office."""
     offices = policy.reached(request.account, ISSUE, on=request.today)
     rows = CollectionForm.objects.placed(request.today)
+    if not policy.may(request.account, VIEW, on=request.today):
+        return rows.none()
     return rows.filter(Q(registered_at__isnull=False) | Q(organization__in=offices)).select_related("organization")
 
 

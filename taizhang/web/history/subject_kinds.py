@@ -2,12 +2,16 @@
 
 from collections.abc import Callable
 from typing import Any, NamedTuple
+from uuid import UUID
 
 from django.db.models import QuerySet
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.access.roles import Permission as P
 from taizhang.web.ui.pages import PageRequest
+
+# A module registers here, by kind, the lookup of a page that refuses more than what is out of scope.
+PAGE_LOOKUPS: dict[str, Callable[[PageRequest, UUID], object]] = {}
 
 
 class SubjectKind(NamedTuple):

@@ -21,13 +21,14 @@ from taizhang.web.assessments.scores.lookups import visible_assessments
 from taizhang.web.burden.lookups import find_readable_forms
 from taizhang.web.history.entries import subject_label
 from taizhang.web.history.sealed import ENTRY, seal
-from taizhang.web.history.subject_kinds import Register, SubjectKind
+from taizhang.web.history.subject_kinds import PAGE_LOOKUPS, Register, SubjectKind
 from taizhang.web.inspections.lookups import find_visible_plans, find_visible_rounds, find_visible_visits
 from taizhang.web.inspections.supervision.lookups import find_visible_versions
 from taizhang.web.orgs.imports.lookups import find_readable_uploads
 from taizhang.web.orgs.people.lookups import permissions_over
 from taizhang.web.registers.lookups import find_readable_entries
 from taizhang.web.reports.lookups import visible_reports
+from taizhang.web.reviews.lists import find_reviewable_submissions
 from taizhang.web.ui.pages import PageRequest, within_or_past
 
 # The kinds of record whose history others have, where the column that leads there is not called like it.
@@ -99,7 +100,9 @@ SUBJECT_KINDS: Mapping[str, SubjectKind] = {
     "evidence": SubjectKind(P.RECORDS_VIEW, "", "records.Evidence"),
     "gatheringplan": SubjectKind(P.RECORDS_VIEW, "/calendar/plans/{key}/", "records.GatheringPlan"),
     "paperupload": SubjectKind(P.PAPER_ENTER, "/paper/uploads/{key}/", "records.PaperUpload", own="offered_by_id"),
-    "submission": SubjectKind(P.RECORDS_VIEW, "/reviews/{key}/", "reviews.Submission"),
+    "submission": SubjectKind(
+        P.RECORDS_VIEW, "/reviews/{key}/", "reviews.Submission", seen=find_reviewable_submissions
+    ),
     "pointentry": SubjectKind(P.POINTS_VIEW, "/points/{key}/", "points.PointEntry", own="person_id", dated=True),
     "reversal": SubjectKind(P.POINTS_VIEW, "", "points.Reversal", of="entry_id"),
     "calendarchange": SubjectKind(P.DUTIES_VIEW, "/history/workdays/", "orgs.CalendarChange", whole=True),
@@ -115,7 +118,7 @@ SUBJECT_KINDS: Mapping[str, SubjectKind] = {
     # Only a draft is ever thrown away, and a draft is seen by who issues for its office.
     "collectionform": SubjectKind(P.FORMS_ISSUE, "/forms/{key}/", "burden.CollectionForm", seen=find_readable_forms),
     "sending": SubjectKind(P.FORMS_ISSUE, model="burden.Sending", of="form_id"),
-    "answer": SubjectKind(P.FORMS_VIEW, "/forms/answers/{key}/", "burden.Answer"),
+    "answer": SubjectKind(P.FORMS_VIEW, "/forms/answers/{key}/copy/", "burden.Answer"),
     "cap": SubjectKind(P.BURDEN_VIEW, "/settings/?view=policies", "burden.Cap", whole=True),
     "plan": SubjectKind(P.VISITS_VIEW, "/visits/plans/{key}/", "inspections.Plan", seen=find_visible_plans),
     "oddity": SubjectKind(P.RECORDS_VIEW, "/visits/oddities/{key}/", "oddities.Anomaly"),
@@ -220,7 +223,7 @@ def find_subject(request: PageRequest, key: UUID, kind: str = "") -> Subject:
         )
     if row is None and entry is None:
         raise unknown_history_error()
-    may_see = _may_see(request, kind, key, entry)
+    may_see = _may_see(request, kind, key, entry) and not _is_refused_by_page(request, kind, key)
     if not may_see and (entry is None or not policy.may(request.account, P.AUDIT_VIEW, on=request.today)):
         raise unknown_history_error()
     label = _label(request, kind, entry, row)
@@ -335,6 +338,16 @@ def _may_see(request: PageRequest, kind: str, key: UUID, entry: AuditEntry | Non
         if rows.exists():
             return False
     return _has_permission_over(request, subject_kind, key, entry) or _is_own(request, subject_kind, key)
+
+
+def _is_refused_by_page(request: PageRequest, kind: str, key: UUID) -> bool:
+    if kind not in PAGE_LOOKUPS or _row(SUBJECT_KINDS[kind], key) is None:
+        return False
+    try:
+        PAGE_LOOKUPS[kind](request, key)
+    except Refused:
+        return True
+    return False
 
 
 def _has_permission_over(request: PageRequest, subject_kind: SubjectKind, key: UUID, entry: AuditEntry | None) -> bool:

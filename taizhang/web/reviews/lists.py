@@ -21,6 +21,7 @@ from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.models import Activity, ActivityQuerySet
 from taizhang.domain.reviews.actions.transitions import find_misaddressed
+from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
 from taizhang.web.ui import clock
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition, search_organizations
@@ -94,6 +95,11 @@ def _select_approved(request: PageRequest) -> ActivityQuerySet:
 def find_within_reach(request: PageRequest) -> ActivityQuerySet:
     """Return every record that the user may review, whatever its state."""
     return within(request, Activity.objects.select_related(*RELATED), REVIEW)
+
+
+def find_reviewable_submissions(request: PageRequest) -> QuerySet[Submission]:
+    """Return the submissions of those records."""
+    return Submission.objects.filter(pk__in=find_within_reach(request).values("submission"))
 
 
 def find_waiting(request: PageRequest, queue: QueueFilter) -> ActivityQuerySet:

@@ -35,6 +35,7 @@ from taizhang.modules.exams.secrecy import (
     require_key_access,
 )
 from taizhang.modules.exams.sitting_lookups import find_usable_papers
+from taizhang.web.history.subjects import find_subject
 from tests.factories import exams
 from tests.factories.orgs import SEED
 from tests.modules.attempts import ACCEPTED, attempt, request_of
@@ -224,3 +225,12 @@ def test_the_form_asks_about_known_questions_and_the_api_warns(papers):
     assert "may already be known" in office.post(reverse("exams:new"), confirmed, follow=True, headers=ENGLISH).text
     [warning] = office.post("/api/v1/exams", sent | {"id": str(uuid7())}, "application/json").json()["warnings"]
     assert "支部小测" in warning
+
+
+def test_a_candidate_reads_no_history_of_a_hidden_bank(papers):
+    bank = exams.bank(papers.town.street)
+    rows = {"bank": bank, "paper": exams.paper(bank), "bankquestion": bank.questions.first()}
+    request = request_of(papers.town.street_officer, MOMENT)
+    assert {attempt(find_subject, request, row.pk, kind) for kind, row in rows.items()} == {ACCEPTED}
+    set_secret(papers)
+    assert {attempt(find_subject, request, row.pk, kind) for kind, row in rows.items()} == {"history.unknown"}

@@ -13,6 +13,7 @@ from taizhang.domain.access.models import Grant
 from taizhang.domain.burden.actions import undo_sending
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
 from taizhang.domain.duties.models import Duty, Pack
+from taizhang.domain.inspections.supervision.actions import publish_coverage
 from taizhang.domain.orgs.actions.calendar import change_calendar
 from taizhang.domain.orgs.actions.memberships import end_membership
 from taizhang.domain.orgs.actions.organizations import OrganizationEntry
@@ -27,7 +28,7 @@ from taizhang.domain.records.entry import RecordEntry
 from taizhang.web.access.verbs import VERBS
 from taizhang.web.history.entries import effective_day, list_items_on
 from taizhang.web.history.subjects import OWNER_KINDS, REGISTERS, SUBJECT_KINDS
-from tests.factories import burden
+from tests.factories import burden, inspections
 from tests.web.district import MOMENT, actor, gathering
 
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -266,3 +267,15 @@ def test_what_an_item_said_on_a_day_is_the_last_change_until_then_or_what_the_ne
 def test_organisations_of_the_whole_tree_have_one(signed_in, cast):
     for organization in Organization.objects.all():
         assert signed_in("district_officer").get(of(organization.pk, "organization")).status_code == 200
+
+
+def test_a_history_opens_only_with_the_page_of_its_subject(signed_in, cast):
+    by = actor(cast.district_officer)
+    form = burden.collection_form(by, owner=cast.district, expires_on=date(2018, 12, 31))
+    version = inspections.coverage()
+    inspections.charge(version)
+    publish_coverage(draft=version, by=by)
+    officer = signed_in("street_officer")
+    for row, outsider in ((form, "member"), (version, "member"), (gathering(cast).submission, "secretary")):
+        address = of(row.pk, audit_kind(row))
+        assert [client.get(address).status_code for client in (officer, signed_in(outsider))] == [200, 404], row

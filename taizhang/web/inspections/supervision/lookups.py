@@ -22,6 +22,8 @@ def may_set_supervision(request: PageRequest) -> bool:
 
 def find_visible_versions(request: PageRequest) -> "QuerySet[Coverage]":
     """Return what was published; for publishers also what is or was being prepared."""
+    if not policy.may(request.account, VIEW_PERMISSION, on=request.today):
+        return Coverage.objects.none()
     may_publish = policy.may(request.account, SET_PERMISSION, on=request.today)
     return Coverage.objects.all() if may_publish else Coverage.objects.published()
 
