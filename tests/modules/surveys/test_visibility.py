@@ -9,7 +9,7 @@ import pytest
 from django.urls import reverse
 
 from taizhang.domain.access.models import Account
-from taizhang.domain.access.roles import Reach, Role
+from taizhang.domain.access.roles import Role
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.cases.models import Case
 from taizhang.domain.orgs.models import Placement
@@ -95,7 +95,7 @@ def test_only_users_who_may_hold_a_survey_see_its_link(scene):
 
 
 def test_a_close_gives_no_mark_if_the_user_may_not_mark_that_organisation(scene):
-    access.grant(scene.town.other_secretary, Role.SECRETARY, scene.town.first, Reach.OWN)
+    access.grant(scene.town.other_secretary, Role.SECRETARY, scene.town.community)
     browser_of(scene.town.other_secretary).post(at("closing", scene.opened))
     assert (Survey.objects.get(pk=scene.opened.pk).judgements, Mark.objects.count()) == (50, 0)
 
