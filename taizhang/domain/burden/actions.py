@@ -93,7 +93,8 @@ def reopen_answers(*, sending: Sending, answer: Answer | None = None, because: s
     because = require_reason(because)
     form = _lock_form(sending.form)
     _require_stage(form, Stage.LIVE, by)
-    until = min(find_correction_deadline(sending.due_on, by.on), form.expires_on)
+    # A form accepts no late answer, so each one came in time.
+    until = min(find_correction_deadline(sending.due_on, sending.due_on, by.on), form.expires_on)
     answers = Answer.objects.filter(sending=sending)
     answers = answers.filter(pk=answer.pk) if answer else answers.missing()
     keys = dict(answers.values_list("pk", "organization_id"))

@@ -1,27 +1,29 @@
 """Store why duties cannot be met, and find what was handed in for them."""
 
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, timedelta
 from functools import lru_cache
 from typing import Any, Self
 from uuid import UUID
 
 from django.db import models
-from django.db.models import Count, Exists, OuterRef, Q, Subquery
+from django.db.models import Count, Exists, F, OuterRef, Q, Subquery
 from django.db.models.functions import JSONObject, TruncDate
 
 from taizhang.core.actor import Actor
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.orgs.waiting import select_addressee_name
+from taizhang.domain.reviews.corrections import TIME_TO_CORRECT, select_correction_end, select_decisive_day
 from taizhang.domain.reviews.models import (
     LATE_AFTER,
+    Step,
     Submission,
     SubmissionQuerySet,
     last_return_reason,
     select_submitted_at,
 )
-from taizhang.kernel.workflow import State
+from taizhang.kernel.workflow import Move, State
 
 DUTY = "activity__claims__duty"
 
@@ -172,6 +174,39 @@ def parse_last_submission(told: dict[str, Any] | None) -> LastSubmission | None:
         return None
     because = (told["because"] or "") if told["state"] == State.RETURNED else None
     return LastSubmission(UUID(told["record"]), told["office"], date.fromisoformat(told["since"]), because)
+
+
+@lru_cache(maxsize=8)
+def past_last_day(on: date) -> Q:
+    """Return the condition that a duty's days of grace are over, and also the time to correct a returned record."""
+    return Q(grace_until__lt=on) & ~being_corrected(on)
+
+
+def being_corrected(on: date) -> Q:
+    """Return the condition that a record for a duty came in time, was returned, and can still be corrected in time."""
+    return Q(pk__in=_find_current_returns(on).values("duty_key"))
+
+
+@lru_cache(maxsize=8)
+def select_correction_day(on: date) -> Subquery:
+    """Select the last day for that correction, or nothing."""
+    returns = _find_current_returns(on).filter(duty_key=OuterRef("pk"))
+    return Subquery(returns.order_by("-at").values(until=select_correction_end("at"))[:1])
+
+
+def _find_current_returns(on: date) -> models.QuerySet[Any]:
+    """Find the returns of the last week that nothing has followed, once for each duty for which they came in time."""
+    steps = Step.objects.filter(submission=OuterRef("submission"), at__lt=end_of_day(on))
+    latest = Subquery(steps.order_by("-at", "-id").values("pk")[:1])
+    submitted_on = select_decisive_day(steps.filter(move=Move.SUBMIT), steps.filter(move=Move.RETURN), "at")
+    records = Submission.objects.filter(**{DUTY: OuterRef("duty_key")})
+    records = records.in_states((State.SUBMITTED, State.RETURNED, State.APPROVED), on)
+    count = Subquery(records.order_by().values(DUTY).annotate(count=Count("pk")).values("count"))
+    since = end_of_day(on - TIME_TO_CORRECT - timedelta(days=1))
+    duty = f"submission__{DUTY}"
+    returns: models.QuerySet[Any] = Step.objects.filter(move=Move.RETURN, at__gte=since, at__lt=end_of_day(on))
+    returns = returns.annotate(duty_key=F(duty), needed=F(f"{duty}__needed"), last_day=F(f"{duty}__grace_until"))
+    return returns.filter(Q(needed=1) | Q(needed__lte=count), pk=latest, last_day__gte=submitted_on)
 
 
 def _records(**conditions: bool) -> SubmissionQuerySet:

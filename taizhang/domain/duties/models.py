@@ -14,7 +14,14 @@ from django_stubs_ext import WithAnnotations
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
 from taizhang.domain.duties.explanations import Explanation as Explanation
-from taizhang.domain.duties.explanations import accounted_for, handed_in, last_explained, last_handed_in
+from taizhang.domain.duties.explanations import (
+    accounted_for,
+    handed_in,
+    last_explained,
+    last_handed_in,
+    past_last_day,
+    select_correction_day,
+)
 from taizhang.domain.duties.results import select_awaited_result
 from taizhang.domain.duties.revocation import (
     Revocable,
@@ -298,7 +305,7 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
 
     def overdue(self, on: date) -> Self:
         """Return the duties still to do after their days of grace."""
-        return self.to_do(on).filter(grace_until__lt=on)
+        return self.to_do(on).filter(past_last_day(on))
 
     def open(self, on: date) -> Self:
         """Return the duties that a gathering on a day may meet."""
@@ -343,9 +350,9 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         return rows.with_outcome(on).annotate(last=last_handed_in(on), explained=last_explained(on))
 
     def with_outcome(self, on: date) -> Self:
-        """Annotate only `stood` and `submitted` of `known`: enough to tell whether a duty is still to do."""
+        """Annotate only `stood`, `submitted` and `correct_by`: whether a duty is still to do, and by when."""
         how = Case(When(waived(on), then=Value("waived")), When(met(on), then=Value("done")), default=Value(""))
-        return self.annotate(stood=how, submitted=handed_in(on))
+        return self.annotate(stood=how, submitted=handed_in(on), correct_by=select_correction_day(on))
 
 
 class Duty(BaseModel):
@@ -395,6 +402,11 @@ class Duty(BaseModel):
         """Check whether it affects the light while it is unfinished; see `affects_light`."""
         in_time = timezone.localtime(self.issued_at).date() < self.starts_on + IN_TIME or self.standard_id is None
         return ((in_time and self.due_on <= on + HORIZON) or self.grace_until < on) and not self.is_reminder
+
+    @property
+    def last_day(self) -> date:
+        """The day after which it is overdue. A row from `with_outcome` includes the time to correct its record."""
+        return max(self.grace_until, getattr(self, "correct_by", None) or date.min)
 
     @property
     def is_reminder(self) -> bool:

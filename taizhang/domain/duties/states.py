@@ -6,7 +6,7 @@ from functools import lru_cache
 
 from django.db.models import Q
 
-from taizhang.domain.duties.explanations import accounted_for, handed_in
+from taizhang.domain.duties.explanations import accounted_for, handed_in, past_last_day
 from taizhang.domain.duties.models import met, waived
 from taizhang.domain.duties.timeliness import build_timeliness_filters
 
@@ -25,5 +25,5 @@ def build_state_filters(on: date) -> Mapping[str, Q]:
         "waiting": unmet & handed_in(on),
         "recorded": (met(on) | handed_in(on)) & owed,
         "unrecorded": unmet & ~handed_in(on),
-        "overdue": Q(grace_until__lt=on) & unmet & ~accounted_for(on),
+        "overdue": past_last_day(on) & unmet & ~accounted_for(on),
     }

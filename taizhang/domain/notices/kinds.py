@@ -9,6 +9,7 @@ class Kind(StrEnum):
     """What a notice is about."""
 
     RETURNED = "returned"
+    APPROVAL_REVOKED = "approval-revoked"
     WAIVED = "waived"
     UNWAIVED = "unwaived"
     EXPLAINED = "explained"

@@ -7,6 +7,7 @@ from taizhang.kernel.errors import N_
 
 RULES: Mapping[Kind, Rule] = {
     Kind.RETURNED: Rule(N_("Record returned"), N_("The record “{about}” was returned: {because}")),
+    Kind.APPROVAL_REVOKED: Rule(N_("Approval revoked"), N_("The approval of “{about}” was revoked: {because}")),
     Kind.WAIVED: Rule(N_("Duty waived"), N_("The duty “{about}” has been waived. You do not need to do it: {because}")),
     Kind.UNWAIVED: Rule(
         N_("Waiver revoked"),

@@ -113,7 +113,7 @@ class Activity(BaseModel):
     attended = models.PositiveIntegerField(default=0)  # everyone who came, counted or not
     submission = models.OneToOneField(Submission, models.PROTECT, related_name="activity")
     recorded_at = models.DateTimeField()  # when we learnt of it
-    completed_at = models.DateTimeField(null=True)  # when a record that was submitted empty got its content
+    completed_at = models.DateTimeField(null=True)  # when an empty or withdrawn record was submitted again
     recorded_by_id = models.UUIDField(null=True)
     recorded_by_name = models.CharField(max_length=120)
     late = models.BooleanField(default=False)  # recorded more than `LATE_DAYS` of plan.py after it was held

@@ -8,11 +8,14 @@ from dataclasses import dataclass, field
 from datetime import date, datetime, time
 from decimal import ROUND_HALF_UP, Decimal
 from functools import cache
+from operator import attrgetter
 from typing import Any, TypeAlias
 from uuid import UUID
 
 from django.utils.functional import cached_property
+from django.utils.timezone import localdate
 
+from taizhang.core.days import end_of_day
 from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.registers.definitions.dependencies import Dependencies
 from taizhang.domain.registers.definitions.field_type import FieldType
@@ -28,8 +31,10 @@ from taizhang.domain.registers.models import Entry, EntryQuerySet, LogRow, Regis
 from taizhang.domain.registers.operations import SUMMED_PLACES, round_places
 from taizhang.domain.registers.past import recall_entries
 from taizhang.domain.registers.queries import load_known
+from taizhang.domain.registers.returns import find_returned_steps
 from taizhang.domain.registers.sums import load_sums
 from taizhang.domain.registers.written import find_misfit
+from taizhang.domain.reviews.corrections import find_correction_deadline
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.formulas import NUMBER
 from taizhang.kernel.tables.moments import count_hours, read_duration
@@ -125,6 +130,7 @@ class EntryState:
     known: Mapping[str, Any] = field(default_factory=dict)  # facts about the organisation
     calendar: Calendar = WEEK
     sums: Mapping[tuple[UUID, str], Decimal] = field(default_factory=dict)  # by entry and field
+    returned: Sequence[StepTaken] = ()  # the steps that were sent back, in the order of their returns
     _days_late: list[int] | None = field(default=None, init=False, repr=False, compare=False)
 
     @cached_property
@@ -363,8 +369,10 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
     keys = [entry.pk for entry in entries]
     steps: dict[UUID, list[StepTaken]] = defaultdict(list)
     logs: dict[UUID, dict[str, list[LogRow]]] = defaultdict(lambda: defaultdict(list))
-    for step in StepTaken.objects.standing(on).filter(entry__in=keys):
-        steps[step.entry_id].append(step)
+    returned: dict[UUID, list[StepTaken]] = defaultdict(list)
+    for step in (StepTaken.objects.standing(on) | find_returned_steps(on)).filter(entry__in=keys):
+        is_returned = step.removed_at is not None and step.removed_at < end_of_day(on)
+        (returned if is_returned else steps)[step.entry_id].append(step)
     for row in LogRow.objects.standing(on).filter(entry__in=keys):
         logs[row.entry_id][row.log].append(row)
     known = _load_known(entries, on)
@@ -381,6 +389,7 @@ def load_states(entries: Sequence[Entry], on: date) -> list[EntryState]:
             known.get(entry.organization_id, {}),
             calendar,
             sums,
+            sorted(returned[entry.pk], key=attrgetter("removed_at", "pk")),
         )
         for entry, definition in recalled
     ]
@@ -440,9 +449,20 @@ def _is_between(state: EntryState, step: StepDefinition) -> bool:
 
 
 def find_due_day(state: EntryState, step: StepDefinition) -> date | None:
-    """Return by when a step is due: the day in its field, else the end of its time."""
+    """Return by when a step is due: the day in its field, else the end of its time, or later after a return."""
     day = state.value(step.due) if step.due else None
-    return day if isinstance(day, date) else find_end(state, step.within)
+    due_on = day if isinstance(day, date) else find_end(state, step.within)
+    for taken in state.returned:
+        if due_on and step.review and taken.step == step.code and taken.reopens_id is None:
+            due_on = find_correction_deadline(due_on, localdate(taken.at), localdate(taken.removed_at))
+    return due_on
+
+
+def find_returned(state: EntryState, code: str) -> StepTaken | None:
+    """Return a step as it was last sent back, unless it has been taken again."""
+    if any(taken.step == code for taken in state.steps):
+        return None
+    return next((taken for taken in reversed(state.returned) if taken.step == code), None)
 
 
 def find_end(state: EntryState, interval: Interval | None) -> date | None:

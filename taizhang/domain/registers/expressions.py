@@ -30,6 +30,7 @@ from taizhang.domain.registers.operations import (
     limit_result,
 )
 from taizhang.domain.registers.past import select_values
+from taizhang.domain.registers.returns import select_submission_day
 from taizhang.domain.registers.stored_forms import any_of, find_readable_form
 from taizhang.domain.registers.written import is_misfit
 from taizhang.kernel.formulas import DAY, FLAG, NUMBER, SEVERAL, TEXT, Formula
@@ -237,7 +238,18 @@ def _is_due(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
         raise OnlyOneByOne
     begun = entry.find_taken(limit.after).filter(on__gte=limit.since, on__lt=_find_start(limit, day)) if limit else None
     ended = Value(False) if begun is None else Exists(begun)
-    return Q(ended if due is None else Coalesce(LessThan(due, day), ended))
+    is_due = Q(ended if due is None else Coalesce(LessThan(due, day), ended))
+    return is_due & ~_is_being_corrected(entry, step, day) if step.review else is_due
+
+
+def _is_being_corrected(entry: EntryExpressions, step: StepDefinition, day: date) -> Q:
+    """Return whether a step came in time and was sent back, so that it has time until a day at least."""
+    days = [entry.value(step.due)] if step.due else []
+    if limit := step.within:
+        end = f"({{}} + interval '{limit.months:d} months {limit.days:d} days')::date"
+        days.append(build_sql(end, DAY, entry.day(limit.after)))
+    due = Coalesce(*days) if len(days) > 1 else days[0]
+    return Q(Coalesce(GreaterThanOrEqual(due, select_submission_day(step.code, entry.on, day)), Value(False)))
 
 
 def _find_start(limit: Interval, end: date) -> date:

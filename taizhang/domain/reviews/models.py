@@ -119,6 +119,16 @@ class Step(AppendOnly):
         return f"{self.move} {self.at:%Y-%m-%d}"
 
 
+def find_return(submission: Submission | None) -> Step | None:
+    """Return the last step of a submission if it sent the work back, or revoked its approval."""
+    if submission is None:
+        return None
+    if submission.state == State.RETURNED or (submission.state == State.SUBMITTED and submission.round > 1):
+        step = submission.steps.latest("at", "id")
+        return step if step.move in (Move.RETURN, Move.REOPEN) else None
+    return None
+
+
 def last_return_reason(submission: str, on: date | None = None) -> Subquery:
     """Return the last return's reason, for the submission in a column; for a locked day, the last before the lock."""
     returns = Step.objects.filter(submission=OuterRef(submission), move=Move.RETURN).order_by("-at")

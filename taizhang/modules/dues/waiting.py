@@ -16,6 +16,9 @@ from taizhang.modules.dues.actions.reliefs import pass_on_reliefs
 from taizhang.modules.dues.members import has_lapsed
 from taizhang.modules.dues.models import Relief, Remittance, State
 
+# Money that is passed up goes to whichever committee is above by then.
+SAME_WAY = Q(is_return=OuterRef("is_return")) & (Q(is_return=False) | Q(receiver=OuterRef("receiver")))
+
 
 def with_lapse(reliefs: QuerySet[Any]) -> QuerySet[Any]:
     """Annotate `is_lapsed`, and `member_until`: the last day of the membership of a person who has left."""
@@ -39,6 +42,13 @@ def find_remittances_to_confirm(organization_id: UUID, person_id: UUID, on: date
     return remittances.filter(Q(receiver=organization_id) | is_orphaned).exclude(recorded_by_id=person_id)
 
 
+def find_disputed(organization_id: UUID) -> QuerySet[Remittance]:
+    """Find what an organisation sent and the receiver declined, unless it has sent money that way since."""
+    own = Remittance.objects.standing().filter(organization=organization_id)
+    again = own.filter(SAME_WAY, pk__gt=OuterRef("pk"), recorded_at__date__gte=OuterRef("decided_on"))
+    return own.filter(~Exists(again), state=State.DECLINED)
+
+
 @follows_members
 def _follow_reliefs(people: People, by: Actor) -> None:
     pass_on_reliefs(people=people, by=by)
@@ -48,10 +58,8 @@ def _follow_reliefs(people: People, by: Actor) -> None:
 def _is_still_disputed(recipient: Recipient) -> Q:
     """List it until the money is confirmed after all, withdrawn, or sent again."""
     remittances = Remittance.objects.standing()
-    # Money that is passed up goes to whichever committee is above by then.
-    same_way = Q(is_return=OuterRef("is_return")) & (Q(is_return=False) | Q(receiver=OuterRef("receiver")))
     again = remittances.filter(
-        same_way, organization=OuterRef("organization"), recorded_at__gt=OuterRef(OuterRef("at"))
+        SAME_WAY, organization=OuterRef("organization"), recorded_at__gt=OuterRef(OuterRef("at"))
     )
     own = remittances.filter(~Exists(again), organization__in=recipient.find_reached(Permission.DUES_REMIT))
     return is_about(own.exclude(state=State.ACCEPTED))

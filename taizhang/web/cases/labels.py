@@ -103,6 +103,7 @@ def build_case_detail(case: Case, on: date) -> dict[str, Any]:
         "about": names.get(case.organization_id, "") if case.organization_id else case.organization_words,
         "steps": describe_steps(steps, names),
         "open": case.state is CaseState.OPEN,
+        "reopening": next((step for step in steps if step.move == CaseMove.REOPENED), None),
         **_describe_correction(case),
     }
 

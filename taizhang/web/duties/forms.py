@@ -7,6 +7,7 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.records.actions.decisions import (
     MAX_CLOSING_LENGTH,
 )
+from taizhang.domain.records.models import Closing
 from taizhang.kernel.periods import Period
 from taizhang.web.ui.formats import format_period
 from taizhang.web.ui.forms import DayField
@@ -23,9 +24,13 @@ class ClosingForm(forms.Form):
     def __init__(self, duty: Duty, request: PageRequest) -> None:
         is_sent = request.method == "POST"
         super().__init__(request.POST if is_sent else None, request.FILES or None, initial={"done_on": request.today})
+        self.returned: Closing | None = None
         if recipient := getattr(duty, "recipient", None):
             self.fields["done_on"].required = self.fields["words"].required = False
             self.fields["upload"].required = recipient.assignment.wants_file
+            self.returned = duty.closings.order_by("id").last() if recipient.returned_because else None
+        if self.returned:
+            self.initial["words"] = self.returned.words
 
 
 class IssueForm(forms.Form):

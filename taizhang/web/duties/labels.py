@@ -268,8 +268,10 @@ def _count_days_overdue(duty: Duty, on: date) -> str:
 def _unfinished(duty: Duty, on: date) -> tuple[str, str]:
     if duty.starts_on > on:
         return "ahead", gettext("from %(day)s") % {"day": written(duty.starts_on, "short")}
-    if duty.grace_until < on:
+    if duty.last_day < on:
         return "overdue", _count_days_overdue(duty, on)
+    if duty.last_day > duty.grace_until:
+        return "soon", gettext("correct by %(day)s") % {"day": written(duty.last_day, "short")}
     days_left = (duty.due_on - on).days
     if days_left < 0:
         return "soon", gettext("grace period until %(day)s") % {"day": written(duty.grace_until, "short")}

@@ -15,7 +15,7 @@ from taizhang.core.cache import Sources
 from taizhang.core.statements import prepare
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties import measures
-from taizhang.domain.duties.explanations import accounted_for, explained, handed_in, unanswered
+from taizhang.domain.duties.explanations import accounted_for, explained, handed_in, past_last_day, unanswered
 from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, met, met_until_revoked, waived
 from taizhang.domain.duties.packfile.programme import PROJECTS
 from taizhang.domain.duties.programmes import find_programme, match_addressed, require_part
@@ -149,7 +149,7 @@ def rank_by_urgency(on: date) -> Case:
     return Case(
         When(met(on) | waived(on), then=3),
         When(accounted_for(on), then=2),
-        When(grace_until__lt=on, then=0),
+        When(past_last_day(on), then=0),
         default=1,
     )
 
@@ -198,11 +198,11 @@ def _build_state_conditions(on: date) -> dict[str, Q]:
         "submitted": unmet & waits,
         "undone": undone,
         "unfinished": unmet,
-        "not_on_time": met(on) & ~build_timeliness_filters(on)["on_time"] | undone & Q(grace_until__lt=on),
+        "not_on_time": met(on) & ~build_timeliness_filters(on)["on_time"] | undone & past_last_day(on),
         "impossible": unmet & is_explained,
         "waived": waived(on),
-        "open": undone & ~is_explained & Q(grace_until__gte=on),
-        "overdue": undone & ~is_explained & Q(grace_until__lt=on),
+        "open": undone & ~is_explained & ~past_last_day(on),
+        "overdue": undone & ~is_explained & past_last_day(on),
         "recordable": undone & ~is_explained & is_within_deadline(on),
         "explained": undone & unanswered(on),
         "noted": undone & is_explained & ~unanswered(on),
@@ -221,6 +221,6 @@ def _select_state(on: date) -> Case:
         When(handed_in(on), then=Value("submitted")),
         When(unanswered(on), then=Value("explained")),
         When(explained(on), then=Value("noted")),
-        When(grace_until__lt=on, then=Value("overdue")),
+        When(past_last_day(on), then=Value("overdue")),
         default=Value("open"),
     )

@@ -104,7 +104,7 @@ def _take_due_days(lines: Sequence[ToDo], owed: Sequence[DutyDetail], on: date) 
 def _find_last_day(detail: DutyDetail, on: date) -> date:
     """Return the day on which a duty is due; within its days of grace the last of them, as it is not late yet."""
     duty = detail.duty
-    return duty.grace_until if duty.due_on < on <= duty.grace_until else duty.due_on
+    return duty.last_day if duty.due_on < on <= duty.last_day else duty.due_on
 
 
 def _describe(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:
@@ -118,7 +118,7 @@ def _describe(detail: DutyDetail, code: str, may_act: bool, on: date) -> ToDo:
         action,
         action_url,
         due_on=_find_last_day(detail, on),
-        when=detail.when if is_missed or detail.duty.due_on < on <= detail.duty.grace_until else "",
+        when=detail.when if is_missed or detail.duty.due_on < on <= detail.duty.last_day else "",
         about=detail.mends or detail.duty.pk,
         links=(_offer_explanation(detail),) if is_missed and may_act else (),
     )

@@ -55,7 +55,7 @@ from taizhang.web.records import labels
 from taizhang.web.records.attendance import AttendanceRows, NameList, find_submitted_roll, name_lists
 from taizhang.web.records.calendar.plans import find_named_plan, list_planned_values
 from taizhang.web.records.forms import FormData, parse_identifiers
-from taizhang.web.records.returns import find_part
+from taizhang.web.records.returns import describe_return
 from taizhang.web.ui.pages import PageRequest
 
 LECTURE = "topic"  # 课题、主讲人: the evidence of what is a lecture
@@ -337,14 +337,7 @@ class FormPage(FormChoices):
     def context(self, **more: Any) -> dict[str, Any]:
         """Return the context of the form's templates."""
         context = {"sheet": self, "typed": self.typed, "place": self.place, "words": labels, "on": self.request.today}
-        return {**context, **_describe_return(self.revises), **more}
-
-
-def _describe_return(activity: Any) -> dict[str, Any]:
-    """Return the record, as `find_record_to_revise` loads it, and the part in question, if it was sent back."""
-    if activity is None or activity.submission.state != State.RETURNED:
-        return {"returned": None, "returned_part": ""}
-    return {"returned": activity, "returned_part": find_part(activity.returned_because)}
+        return {**context, **describe_return(self.revises, self.request.today), **more}
 
 
 def _select_files(key: UUID, organization_id: UUID) -> QuerySet[Evidence]:

@@ -30,6 +30,7 @@ from taizhang.domain.records.claims import find_recorded_day
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import ABSENCE_REASONS, ABSENT_CODE, OTHER_CODE, Absence, get_absence_code
 from taizhang.domain.records.models import Activity, Presence
+from taizhang.domain.records.returns import find_correction_day
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
@@ -152,11 +153,11 @@ def _these_days(occurrence: str) -> str:
 
 def due(duty: Duty, pack: PackFile | None, on: date) -> dict[str, str]:
     """Return when a duty is due, as a label and a state of kit/duty.html."""
-    if duty.grace_until < on:
+    if duty.last_day < on:
         return {"when": describe_missed(duty, pack, on), "state": "overdue"}
     days = (duty.due_on - on).days
     if days < 0:
-        return {"when": gettext("grace period until %(day)s") % {"day": _day(duty.grace_until)}, "state": "soon"}
+        return {"when": gettext("grace period until %(day)s") % {"day": _day(duty.last_day)}, "state": "soon"}
     if days == 0:
         return {"when": gettext("due today"), "state": "soon"}
     label = ngettext("%(n)s day left", "%(n)s days left", days) % {"n": days}
@@ -229,10 +230,17 @@ def describe_passed_deadline(duties: Iterable[Duty], recorded_on: date, pack: Pa
     return words.format(duties=names, day=format_day(max(map(find_recording_deadline, late))))
 
 
+def find_day_to_correct(activity: Activity) -> date | None:
+    """Return by when a record is to be corrected, if it was sent back."""
+    return find_correction_day(activity, clock.today()) if activity.submission.state == State.RETURNED else None
+
+
 def find_submission_day(held_on: date, revised: Activity | None) -> date:
     """Return the day on which a record counts as first submitted, if it is submitted now."""
     now = clock.now()
-    return find_recorded_day(held_on, revised.recorded_at if revised else now, now)
+    if revised is None or revised.submission.state == State.WITHDRAWN:
+        return find_recorded_day(held_on, now, now)
+    return find_recorded_day(held_on, revised.completed_at or revised.recorded_at, now)
 
 
 def describe_lock(path: str | None, held_on: date, duties: Iterable[Duty] = ()) -> str:

@@ -1,9 +1,14 @@
 """The part of a record that a return is about. The reason names it in words, so notices and the API carry it too."""
 
+from datetime import date
+from typing import Any
+
 from django.conf import settings
 from django.utils.translation import gettext, override
 
+from taizhang.domain.records.returns import find_correction_day
 from taizhang.kernel.errors import N_
+from taizhang.kernel.workflow import State
 
 # The inputs and sections of the record form, in its order.
 PARTS = {
@@ -42,3 +47,14 @@ def find_part(because: str) -> str:
             names = {part: gettext(label) for part, label in PARTS.items()}
         positions |= {because.index(name): part for part, name in names.items() if name in because}
     return positions[min(positions)] if positions else ""
+
+
+def describe_return(activity: Any, today: date) -> dict[str, Any]:
+    """Return the record, as `find_record_to_revise` loads it, and the part in question, if it was sent back."""
+    if activity is None or activity.submission.state != State.RETURNED:
+        return {"returned": None, "returned_part": ""}
+    return {
+        "returned": activity,
+        "returned_part": find_part(activity.returned_because),
+        "correction_day": find_correction_day(activity, today),
+    }

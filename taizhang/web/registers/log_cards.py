@@ -1,11 +1,13 @@
 """The logs of an entry as its page shows them."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date
 from decimal import Decimal, InvalidOperation
+from typing import Any
 
+from django.forms import Form
 from django.utils import timezone
 from django.utils.translation import gettext, pgettext
 
@@ -13,17 +15,18 @@ from taizhang.core.language import in_words
 from taizhang.domain.registers.calculation import EntryState
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.register import LogDefinition
-from taizhang.domain.registers.log_rights import may_confirm
+from taizhang.domain.registers.log_rights import find_log, may_confirm
 from taizhang.domain.registers.models import LogRow
 from taizhang.domain.registers.pasted_rows import read_log_day
 from taizhang.domain.registers.quantities import Quantity, find_quantity, label_without_unit
 from taizhang.domain.registers.queries import find_names
 from taizhang.domain.registers.remarks import LONG_PAST
+from taizhang.domain.registers.returns import find_returned_rows
 from taizhang.domain.registers.rights import Rights
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.web.registers.forms import LogForm
-from taizhang.web.registers.log_forms import find_locks
+from taizhang.web.registers.log_forms import find_locks, write_row
 from taizhang.web.registers.log_lookups import find_rights
 from taizhang.web.registers.showing import show_written
 from taizhang.web.ui.formats import Scale, choose_scale
@@ -52,6 +55,7 @@ class LogCard:
     waiting: Sequence[WaitingRow]
     form: LogForm | None
     period: Period | None = None  # which the form proposes
+    returned: Sequence[LogRow] = ()
 
     @property
     def is_filled(self) -> bool:
@@ -116,10 +120,41 @@ def list_logs(
         fills = len(locks) < len(log.typed_fields) or rights.may_fill(log.filled_by, organization_id)
         own = [change for change in waiting if change.row.log == code]
         period = _propose_period(log, [*rows, *(change.row for change in own)], request.today)
-        initial = {"on": _write_period(period, request.today) if period else request.today}
+        returned = list(find_returned_rows(state.entry).filter(log=code)) if log.review else []
+        chosen = _choose_returned(request, returned)
+        period = log.find_period(chosen.on) if chosen else period
+        initial = _build_initial(log, period, chosen, request.today)
         form = forms.get(code) or (LogForm(log, prefix=code, locked=locks, initial=initial) if fills else None)
-        cards.append(LogCard(log, rows[latest:], len(rows), own, form, period))
+        cards.append(LogCard(log, rows[latest:], len(rows), own, form, period, returned))
     return cards
+
+
+def show_returned_correction(request: PageRequest, row: LogRow, form: Form, values: Form) -> None:
+    """Put a returned correction of a row into its forms. They are still compared with the stored row when saved."""
+    if returned := _choose_returned(request, find_returned_rows(row.entry).filter(replaces=row)):
+        form["on"].initial = returned.on
+        form["because"].initial = returned.reason
+        log = find_log(row)
+        typed = _write_values(log, returned, request.today)
+        for code in log.typed_fields:
+            values[code].initial = typed.get(code)
+
+
+def _choose_returned(request: PageRequest, rows: Iterable[LogRow]) -> LogRow | None:
+    """Return the returned row that the user has chosen to correct."""
+    key = request.GET.get("returned")
+    return next((row for row in rows if str(row.pk) == key), None) if key else None
+
+
+def _write_values(log: LogDefinition, row: LogRow, today: date) -> dict[str, Any]:
+    """Return the values of a row as its form shows them."""
+    return write_row(log, row.values, find_names(log.typed_fields.values(), [row.values], today))
+
+
+def _build_initial(log: LogDefinition, period: Period | None, returned: LogRow | None, today: date) -> dict[str, Any]:
+    values = _write_values(log, returned, today) if returned else {}
+    day = returned.on if returned else today
+    return values | {"on": _write_period(period, today) if period else day}
 
 
 def _propose_period(log: LogDefinition, rows: Sequence[LogRow], today: date) -> Period | None:

@@ -6,10 +6,11 @@ from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import prefetch_related_objects
+from django.utils.timezone import localdate
 from django.utils.translation import gettext
 
 from taizhang.core.language import in_words
-from taizhang.domain.registers.calculation import EntryState, find_end, find_steps_ahead
+from taizhang.domain.registers.calculation import EntryState, find_end, find_returned, find_steps_ahead
 from taizhang.domain.registers.closures import Closure, find_closures, list_offices
 from taizhang.domain.registers.definitions.fields import FieldDefinition
 from taizhang.domain.registers.definitions.steps import StepDefinition
@@ -20,6 +21,7 @@ from taizhang.domain.registers.remarks import list_remarks
 from taizhang.domain.registers.rights import Rights, list_reserved_fields, not_yours
 from taizhang.domain.registers.values import missing_from
 from taizhang.domain.registers.written import is_same
+from taizhang.domain.reviews.corrections import TIME_TO_CORRECT
 from taizhang.web.registers.forms import StepForm
 from taizhang.web.registers.showing import show_written
 from taizhang.web.ui.pages import PageRequest
@@ -114,7 +116,14 @@ class StepCard:
     def _build_form(self, steps: list[StepDefinition]) -> StepForm:
         if self._refused is not None and list(self._refused.steps) == steps:
             return self._refused
-        return build_step_form(steps, initial={"on": self._request.today})
+        returned = next(filter(None, (find_returned(self._state, step.code) for step in steps)), None)
+        if returned is None:
+            return build_step_form(steps, initial={"on": self._request.today})
+        form = build_step_form(steps, initial={"step": returned.step, "on": returned.on, "words": returned.note})
+        if names := gettext(", ").join(file.name for file in returned.files.all()):
+            text = gettext("These files are kept unless you choose others: %(names)s")
+            form.fields["papers"].help_text = text % {"names": names}
+        return form
 
     def _may_take(self, step: StepDefinition) -> bool:
         return self._rights.may_fill(step.filled_by, self._state.entry.organization_id)
@@ -144,9 +153,22 @@ class StepCard:
             and all(self._rights.acts_for(closure.office_id) for closure in confirmed)
         )
 
-    def find_returned(self) -> StepTaken | None:
-        """Return the next step, if it was sent back or undone: its reason is what there is to do."""
-        codes = [step.code for step in self._state.next_steps if step.review]
+    def list_returned(self) -> list[tuple[StepDefinition, StepTaken, date | None]]:
+        """Return the steps that were sent back, with their last days, and for a week the declined corrections."""
+        state = self._state
+        declined = (taken for taken in state.returned if taken.reopens_id and taken.step in state.taken)
+        recent = {taken.step: taken for taken in declined if state.on - localdate(taken.removed_at) <= TIME_TO_CORRECT}
+        lines = []
+        for code, step in state.definition.steps.items():
+            if step.review and (taken := find_returned(state, code) or recent.get(code)):
+                due_on = state.due_on(step) if step in state.next_steps else None
+                lines.append((step, taken, due_on if due_on and due_on >= state.on else None))
+        return lines
+
+    def find_undone(self) -> StepTaken | None:
+        """Return the next step, if it was withdrawn or has lapsed: its reason is what there is to do."""
+        state = self._state
+        codes = [step.code for step in state.next_steps if step.review and not find_returned(state, step.code)]
         earlier = self._state.entry.steps_taken.filter(step__in=codes, removed_at__isnull=False)
         return earlier.order_by("removed_at", "id").last() if codes and self._may_write else None
 

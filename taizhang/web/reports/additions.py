@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 from uuid import UUID
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, OuterRef, Q, QuerySet, Subquery
 from django.urls import reverse
 from django.utils.timezone import localdate
 from django.utils.translation import gettext, pgettext
@@ -15,8 +15,8 @@ from django.utils.translation import gettext, pgettext
 from taizhang.core.days import end_of_day
 from taizhang.core.statements import prepare
 from taizhang.domain.reports.documents import find_kinds
-from taizhang.domain.reports.models import Report
-from taizhang.domain.reports.states import ReportState
+from taizhang.domain.reports.models import Report, ReportStep
+from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.reports.lookups import SIGN, WRITE
 from taizhang.web.ui.desk import Desk
@@ -39,6 +39,7 @@ class WaitingReport:
     passed_to_id: UUID | None
     written_by_name: str
     as_of: datetime
+    because: str | None  # of its last step, which for a draft is a return
 
     @property
     def url(self) -> str:
@@ -60,10 +61,13 @@ def _select_waiting(request: PageRequest, office_id: UUID, may_write: bool) -> Q
         own |= Q(state=ReportState.DRAFT, written_by_id=person_id)
     # A circular of results counts as of their publication, which does not tell when it was last touched.
     circulars = [kind.code for kind in find_kinds().values() if kind.results]
-    is_current = Q(as_of__gte=end_of_day(request.today - FORGOTTEN_AFTER)) | Q(kind__in=circulars)
+    since = end_of_day(request.today - FORGOTTEN_AFTER)
+    steps = ReportStep.objects.filter(report=OuterRef("pk")).order_by("-at", "-id")
+    is_returned = Exists(steps.filter(move=ReportMove.RETURN, at__gte=since))
+    is_current = Q(as_of__gte=since) | Q(kind__in=circulars) | Q(is_returned)
     unpassed = Q(own, is_current, passed_to_id=None)
     reports = within(request, Report.objects.filter(Q(passed_to_id=person_id) | unpassed), SIGN)
-    return reports.order_by("as_of", "id")
+    return reports.annotate(because=Subquery(steps.values("because")[:1])).order_by("as_of", "id")
 
 
 def _describe(office_id: UUID, reports: list[WaitingReport]) -> Iterator[ToDo]:
@@ -88,6 +92,8 @@ def _describe_step(report: WaitingReport) -> tuple[str, str]:
         return gettext("Signed, not issued yet"), pgettext("report", "Issue")
     if report.state is ReportState.CHECKED:
         return gettext("Checked, waiting for a signature"), gettext("Sign")
+    if report.passed_to_id is None and report.because:
+        return gettext("Sent back: %(because)s") % {"because": report.because}, gettext("Open the draft")
     if report.passed_to_id is None:
         return gettext("Your draft, not passed on yet"), gettext("Open the draft")
     note = gettext("Written by %(name)s, waiting for you to check it") % {"name": report.written_by_name}

@@ -9,7 +9,7 @@ from taizhang.domain.duties.actions.waivers import waive_duty
 from taizhang.domain.points.actions.entries import post_missed_duties, reverse_entry
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.records.actions.reviews import undo_approvals
+from taizhang.domain.records.actions.reviews import send_back_record, undo_approvals
 from tests.factories import duties, records
 from tests.factories.reviews import person
 
@@ -41,12 +41,16 @@ def test_what_was_met_or_waived_costs_nothing():
 def test_a_deduction_comes_back_when_what_met_the_duty_late_is_undone():
     branch = records.branch(9)
     duty = branch.organization.duties.get(institution="L01")
-    held = branch.submit("L01")
     post_missed_duties(on=CLOSED, by=SYSTEM)
+    held = branch.submit("L01")
     branch.approve(held)
     assert post_missed_duties(on=CLOSED, by=SYSTEM) == 0
     assert not PointEntry.objects.standing().filter(source_id=duty.pk).exists()
     undo_approvals(submission_ids=[held.submission_id], because="重复登记", by=duties.actor())
+    assert post_missed_duties(on=CLOSED, by=SYSTEM) == 0  # It waits for the office.
+    office = duties.actor(at=duties.MOMENT.replace(2019, 12, 23))
+    send_back_record(submission_id=held.submission_id, because="重复登记", by=office)
+    assert post_missed_duties(on=date(2019, 12, 30), by=SYSTEM) == 0
     assert post_missed_duties(on=CLOSED, by=SYSTEM) == 1
     assert post_missed_duties(on=CLOSED, by=SYSTEM) == 0
     standing = PointEntry.objects.standing().get(source_id=duty.pk)

@@ -2,6 +2,7 @@
 
 from calendar import monthrange
 from collections import Counter, defaultdict
+from datetime import timedelta
 
 from django.utils.timezone import localdate
 
@@ -115,6 +116,7 @@ def list_duties(case, reviews):
         if row.at < end and (row.noted or end <= (row.answered_at or end))
     }
     waiting = find_waiting(reviews)
+    extended = find_being_corrected(case.on)
     month_end = case.on.replace(day=monthrange(case.on.year, case.on.month)[1])
     for duty in Duty.objects.all():
         if not (
@@ -130,7 +132,7 @@ def list_duties(case, reviews):
         elif duty.pk in waiting:
             states = ["owed", "unmet", "waiting"]
         else:
-            is_overdue = duty.grace_until < case.on and duty.pk not in explained
+            is_overdue = duty.grace_until < case.on and duty.pk not in explained | extended
             states = ["owed", "unmet", "unrecorded", "overdue" if is_overdue else "open"]
         yield duty, states
 
@@ -155,3 +157,25 @@ def find_waiting(reviews):
     return recorded | {
         row.duty_id for row in DutySubmission.objects.all() if reviews.get(row.submission_id) == "submitted"
     }
+
+
+def find_being_corrected(on):
+    """Find the duties of returned records whose every round came in time, and whose week is not over."""
+    counts = Counter()
+    duties = set()
+    histories = defaultdict(list)
+    for step in Step.objects.filter(at__lt=end_of_day(on)):
+        histories[step.submission_id].append(step)
+    for claim in Claim.objects.select_related("duty", "activity"):
+        last_day = claim.duty.grace_until
+        state = "withdrawn"
+        for step in histories[claim.activity.submission_id]:
+            state = step.after
+            if step.move == "submit":
+                is_in_time = localdate(step.at) <= last_day
+            elif step.move == "return" and is_in_time:
+                last_day = max(last_day, localdate(step.at) + timedelta(days=7))
+        counts[claim.duty] += state != "withdrawn"
+        if state == "returned" and on <= last_day:
+            duties.add(claim.duty)
+    return {duty.pk for duty in duties if counts[duty] >= duty.needed}

@@ -67,7 +67,7 @@ def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, 
     for account in (town.secretary, town.street_officer):
         client = browser_of(account)
         page = client.get(f"/duties/{duty.pk}/").text
-        assert "退回：还差&lt;两&gt;户" in page and "请于6月15日前重新办结" in page
+        assert "还差&lt;两&gt;户" in page and "请于6月15日前修改" in page
         assert str(given.pk) not in client.get("/assignments/?state=overdue&side=all").text
     answer_assignment(duty=duty, by=SEED.later(JUNE_8.replace(day=15)))
     assert read_timeliness(duty) == "on_time"

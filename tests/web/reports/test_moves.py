@@ -94,7 +94,7 @@ def test_it_comes_back_when_it_is_taken_back_returned_or_reworded(town, draft):
     move(author, draft, "handover", to=checker.person_id)
     move(checker, draft, "return", because="请补上存在问题")
     assert (draft.passed_to_id, list_notices(author)) == (None, ["report-returned"])
-    assert "退回该稿：请补上存在问题" in read(author, f"/reports/{draft.pk}/")
+    assert "退回</b><p>请补上存在问题" in read(author, f"/reports/{draft.pk}/")
 
     move(author, draft, "handover", to=checker.person_id)
     assert f"送{author.person.name}核稿" in move(checker, draft, "wording", title="四月情况", text="情况良好。")

@@ -49,10 +49,10 @@ def return_answer(*, duty: Duty, because: str, by: Actor) -> None:
     assignment = _lock_assignment(duty)
     require_giver(assignment.organization_id, by)
     duty.refresh_from_db(fields=["due_on"])
-    was_in_time = Fulfilment.objects.filter(duty=duty, held_on__lte=duty.due_on).exists()
+    done_on = Fulfilment.objects.filter(duty=duty).values_list("held_on", flat=True).first()
     withdraw_answer(duty=duty, by=by)
-    deadline = find_correction_deadline(duty.due_on, by.on)
-    if was_in_time and deadline > duty.due_on:
+    deadline = find_correction_deadline(duty.due_on, done_on or by.on, by.on)
+    if deadline > duty.due_on:
         postpone_duties(duties=[duty], due_on=deadline, by=by)
     Recipient.objects.filter(duty=duty).update(returned_because=because)
     notify_recipients(Kind.ASSIGNMENT_RETURNED, assignment, [duty], by, because)

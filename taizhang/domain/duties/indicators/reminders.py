@@ -8,7 +8,7 @@ from uuid import UUID
 
 from django.db.models import Exists, OuterRef, Q
 
-from taizhang.domain.duties.explanations import accounted_for
+from taizhang.domain.duties.explanations import accounted_for, past_last_day
 from taizhang.domain.duties.models import is_within_reach
 from taizhang.domain.duties.states import build_state_filters
 from taizhang.domain.indicators import units
@@ -59,4 +59,4 @@ def _match_within_reach(extent: Extent) -> Q:
 
 def _match_due_soon(extent: Extent) -> Q:
     on = extent.on
-    return Q(starts_on__lte=on, grace_until__gte=on) & build_state_filters(on)["unmet"] & ~accounted_for(on)
+    return Q(starts_on__lte=on) & ~past_last_day(on) & build_state_filters(on)["unmet"] & ~accounted_for(on)

@@ -118,15 +118,16 @@ class FindingQuerySet(PlacedQuerySet[PlacedFinding]):
     def past_due(self, on: date) -> Self:
         """Filter those whose last day lies before a day, with `is_unanswered` and `is_late` as of its end.
 
-        An answer that awaits acceptance counts, so that nobody pays for a slow office. One that was returned does not.
+        An answer that awaits acceptance counts, so that nobody pays for a slow office. One that was returned or
+        withdrawn does not.
         """
         submission = OuterRef("rectification__submission")
         steps = Step.objects.filter(submission=submission, at__lt=end_of_day(on))
         state = Coalesce(Subquery(steps.order_by("-at", "-id").values("after")[:1]), Value(State.DRAFT.value))
-        timely = steps.filter(move=Move.SUBMIT, at__date__lte=OuterRef("rectification__due_on"))
+        late = steps.filter(move=Move.SUBMIT, at__date__gt=OuterRef("rectification__due_on"))
         findings = self.filter(rectification__due_on__lt=on).exclude(withdrawn_at__lt=end_of_day(on))
         unanswered = ~Q(In(state, [State.SUBMITTED, State.APPROVED]))
-        return findings.alias(is_unanswered=unanswered, is_late=unanswered | ~Q(Exists(timely)))
+        return findings.alias(is_unanswered=unanswered, is_late=unanswered | Q(Exists(late)))
 
     def due_in(self, period: Period) -> Self:
         """Filter those whose last day lies in a period."""

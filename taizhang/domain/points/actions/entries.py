@@ -17,6 +17,7 @@ from taizhang.core.reasons import BONUS_REASON, REVERSAL_REASON, require_reason
 from taizhang.core.repetition import require_same
 from taizhang.domain.access.policy import holders
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.explanations import being_corrected, handed_in
 from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
@@ -296,6 +297,7 @@ def _find_missed_duties(on: date) -> Iterator[Award]:
     rules = _load_deductions()
     missed = Duty.objects.unfinished().filter(~Exists(posted), standard__in=rules, closes_on__lt=on)
     missed = missed.filter(issued_at__date__lte=F("grace_until"))  # else nobody was told while there was time
+    missed = missed.filter(~handed_in(on), ~being_corrected(on))  # A slow review costs no points.
     # As a filter, the placement would be looked up for every closed duty instead of the few missed ones.
     for duty in missed.annotate(last_round=Coalesce(Subquery(rounds), 0), was_placed=Exists(placements)):
         if not duty.was_placed:

@@ -262,7 +262,7 @@ def revise_record(*, entry: RecordEntry, from_source: bool = False, by: Actor) -
     submitted = SubmittedRoll.load(activity)
     plan = plan_entries([(entry, by)], {entry.id: submitted})[0]
     seal = find_showing_seal(activity, entry.held_on)
-    if is_empty(activity.pk):  # Otherwise an empty record would keep a place in time for a later entry.
+    if submission.state == State.WITHDRAWN or is_empty(activity.pk):  # Neither keeps a place in time.
         activity.completed_at = by.at
     delete_related_rows(activity)
     update_activity(activity, plan)

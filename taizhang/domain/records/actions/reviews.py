@@ -14,7 +14,7 @@ from taizhang.domain.duties.actions.fulfil import fulfil, hold, unfulfil
 from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
-from taizhang.domain.notices.actions.notifications import notify, withdraw_notices
+from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.points.actions.post import post
@@ -158,6 +158,8 @@ def send_back_record(*, submission_id: UUID, because: str, by: Actor) -> Activit
     submission = apply_move(submission_id=submission_id, move=Move.RETURN, because=because, by=by)
     activity = Activity.objects.get(submission=submission)
     details = {"because": because.strip()}
+    if submission.round > 1:
+        withdraw_notices(kind=Kind.APPROVAL_REVOKED, about_ids=[activity.pk])
     _notify(activity, submission, because.strip(), by)
     note(Note("records.return", activity, by, details=details))
     return activity
@@ -224,7 +226,15 @@ def undo_approvals(*, submission_ids: Iterable[UUID], because: str, by: Actor) -
     reversed_ = reverse_sources(source_ids=sources, because=because, by=by) if sources else 0
     for each in gatherings:
         note(_undo_note(each, because, by))
+    tellings = [_build_revocation_notice(submission, because) for submission in moved.done]
+    notify_many(kind=Kind.APPROVAL_REVOKED, tellings=tellings, by=by)
     return UndoResult(len(gatherings), reversed_, moved.skipped)
+
+
+def _build_revocation_notice(submission: Submission, because: str) -> Notification:
+    people = [submission.submitted_by_id] if submission.submitted_by_id else []
+    about = About("activity", submission.subject_id, submission.label)
+    return Notification(people, about, f"/records/{submission.subject_id}/", {"because": because.strip()})
 
 
 def _reopen_duties(gatherings: Sequence[SubmittedGathering], sources: list[UUID], by: Actor) -> None:

@@ -14,10 +14,9 @@ from taizhang.domain.registers.closures import Closure, find_basis, find_closure
 from taizhang.domain.registers.models import Entry, Register, StepTaken
 from taizhang.domain.registers.notifications import notify_reopened
 from taizhang.domain.registers.refusals import EntriesRefused
+from taizhang.domain.registers.returns import REOPENED
 from taizhang.domain.registers.rights import Rights, list_reserved_fields, not_yours
 from taizhang.kernel.errors import Refused
-
-REOPENED = "reopened"  # why a step was taken out
 
 Reopenings = list[tuple[Entry, Closure]]
 

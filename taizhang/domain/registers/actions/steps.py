@@ -20,7 +20,7 @@ from taizhang.domain.registers.actions.events import StepState, report_step
 from taizhang.domain.registers.actions.floating import follow_floating
 from taizhang.domain.registers.actions.membership import change_membership, require_membership, undo_membership
 from taizhang.domain.registers.actions.reviewing import decide, get_submission, hand_in, remove_step
-from taizhang.domain.registers.calculation import EntryState, load_states
+from taizhang.domain.registers.calculation import EntryState, find_returned, load_states
 from taizhang.domain.registers.closures import Reviewers, find_basis, find_receiver
 from taizhang.domain.registers.definitions.steps import StepDefinition
 from taizhang.domain.registers.last_steps import find_steps_beyond
@@ -59,11 +59,13 @@ def take_step(
     require_no_gap(state, definition, on)
     refuse_entries(find_steps_beyond([(found, step)], by.on))
     require_values(state, definition)
-    require_papers(definition, bool(files or words.strip()))
+    returned = find_returned(state, step)
+    earlier_papers = list(returned.files.all()) if returned else []
+    require_papers(definition, bool(files or earlier_papers or words.strip()))
     require_membership(state, definition, on)
     taken = _add_step(state, definition, on, words, by)
     keep_paper = partial(keep, organization=found.organization, draft_id=None, label=str(found), by=by)
-    taken.files.set([keep_paper(upload=file) for file in files])
+    taken.files.set([keep_paper(upload=file) for file in files] or earlier_papers)
     if definition.review:
         hand_in(state, taken, Reviewers([state], by.on).find(state, definition), by)
     else:

@@ -17,7 +17,7 @@ from taizhang.modules.dues.labels import describe_months, describe_payment, desc
 from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, is_on_receiving_side, may
 from taizhang.modules.dues.models import Collection, Payment, Relief
 from taizhang.modules.dues.views.context import build_context
-from taizhang.modules.dues.waiting import with_lapse
+from taizhang.modules.dues.waiting import find_disputed, with_lapse
 from taizhang.web.reports.views.printouts import list_years
 from taizhang.web.ui.lists.filters import Filter, condition, read_identifiers
 from taizhang.web.ui.lists.tables import Column, Table
@@ -217,6 +217,7 @@ def _render(
 ) -> HttpResponseBase:
     context = build_context(request, place, "collections" if name == "payments" else name) | {
         "subject": name,
+        "disputed": find_disputed(place.organization_id) if name == "remittances" else (),
         "approves": may(request, APPROVE, place),
         "is_on_receiving_side": partial(is_on_receiving_side, request),
     }

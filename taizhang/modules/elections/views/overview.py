@@ -10,6 +10,8 @@ from django.http import HttpResponse, HttpResponseBase
 
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.orgs.models import Placement
+from taizhang.domain.records.returns import find_correction_day
+from taizhang.domain.reviews.models import find_return
 from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import N_, Refused
 from taizhang.modules.elections import wording
@@ -17,7 +19,6 @@ from taizhang.modules.elections.actions.locks import EDITABLE
 from taizhang.modules.elections.actions.preparation import check_candidates
 from taizhang.modules.elections.additions import build_opening_url
 from taizhang.modules.elections.ballot_paper import lay_out_paper
-from taizhang.modules.elections.choices import ElectionStage
 from taizhang.modules.elections.documents import compose_document, list_documents
 from taizhang.modules.elections.dropped_rounds import find_dropped_rounds
 from taizhang.modules.elections.grounds import list_grounds
@@ -62,7 +63,7 @@ def election_page(request: PageRequest, key: UUID) -> HttpResponse:
     """Show where an election stands, and the one next act."""
     proceedings = find_proceedings(request, key)
     election: Any = proceedings.election
-    is_returned = election.stage == ElectionStage.RETURNED
+    returned = find_return(election.activity.submission) if election.activity else None
     today = request.today
     reader = request.account.person_id
     progress = find_progress(proceedings, today)
@@ -73,7 +74,8 @@ def election_page(request: PageRequest, key: UUID) -> HttpResponse:
         "warnings": _list_all_warnings(proceedings, today),
         **_describe_rights(request, proceedings),
         "committee": [] if election.confirmed_on else find_committee_posts(election.organization_id, request.on),
-        "returned": election.activity.submission.steps.latest("at", "id") if is_returned else None,
+        "returned": returned,
+        "correction_day": find_correction_day(election.activity, today) if returned else None,
         "vote": find_phone_vote(proceedings, reader, today),
         "supervisors": find_supervisors(proceedings, reader, today) if progress.task == Task.VOTE else None,
         "dropped": find_dropped_rounds(proceedings) if election.may_have_dropped else [],

@@ -371,6 +371,12 @@ class TimeSent(Because):
     due_on: Day
 
 
+class ReturnSent(Because):
+    """Why a correction is returned. Without a later `due_on`, one that came in time has at least seven days."""
+
+    due_on: Day | None = None
+
+
 class RecheckSent(Sent):
     """Whether the correction is still effective; if not, what was seen and the new deadline."""
 
@@ -393,7 +399,7 @@ def acceptance(request: PageRequest, key: UUID, body: AcceptanceSent) -> Finding
 
 
 @post("findings/{uuid:key}/return", "finding_return", RAISE, Finding, matched=True)
-def returning(request: PageRequest, key: UUID, body: TimeSent) -> Finding | Created:
+def returning(request: PageRequest, key: UUID, body: ReturnSent) -> Finding | Created:
     """Return an insufficient correction, with the reason and a new deadline."""
     return _decide(request, key, body, return_rectification)
 

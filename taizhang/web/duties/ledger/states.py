@@ -87,7 +87,7 @@ def _code(duty: Any, on: date) -> str:
         return "review"
     if duty.explained:
         return "explained"
-    return "overdue" if duty.grace_until < on else ""
+    return "overdue" if duty.last_day < on else ""
 
 
 def find_record_id(duty: Any) -> UUID | None:

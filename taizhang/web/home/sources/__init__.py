@@ -45,7 +45,7 @@ def register_sources() -> None:
     home_page.register("tours", tours.list_tours, order=7, reads=tours.TABLES)
     home_page.register("registers", registers.list_work, order=8, reads=FACTS)
     home_page.register("register shortcuts", registers.list_shortcuts, order=8, reads=OWN_FACTS)
-    home_page.register("reports", list_reports, order=8, reads=("reports_report",))
+    home_page.register("reports", list_reports, order=8, reads=("reports_report", "reports_reportstep"))
     home_page.register("forms", errands.list_forms, order=8, reads=OWN_FACTS)
     home_page.register("inspections", list_inspection_shortcuts, order=9, reads=OWN_FACTS)
     # After registers, whose lines about the same duties lead straight to the work.

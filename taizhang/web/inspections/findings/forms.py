@@ -76,6 +76,12 @@ class DayForm(ReasonForm):
     field_order = ("due_on", "because")
 
 
+class ReturnForm(DayForm):
+    """Why a rectification is sent back, and a new last day if the office grants more time."""
+
+    due_on = DayField(label=pgettext_lazy("finding", "Until"), required=False)
+
+
 class RecheckForm(forms.Form):
     """Whether it holds; if not, what was seen and the new last day."""
 

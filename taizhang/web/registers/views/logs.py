@@ -23,6 +23,7 @@ from taizhang.domain.registers.written import list_misfits
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.registers.editing import find_sealed
 from taizhang.web.registers.forms import LogForm, ValuesForm
+from taizhang.web.registers.log_cards import show_returned_correction
 from taizhang.web.registers.log_forms import CorrectionForm, find_locks, write_row
 from taizhang.web.registers.log_lookups import find_latest_row, find_rights, get_log_row
 from taizhang.web.registers.lookups import WRITE, get_entry, note_look
@@ -112,6 +113,7 @@ def log_row_correction(request: PageRequest, key: UUID) -> HttpResponse:
             request, row, gettext("The row has been corrected.") if corrected.confirmed else gettext(WAITS)
         )
     note_look(request, [row.entry])
+    show_returned_correction(request, row, form, values)
     context = {"row": row, "log": log, "form": form, "values": values}
     return render_page(request, "registers/log_row.html", context, status=422 if data else 200)
 

@@ -5,6 +5,8 @@ from dataclasses import dataclass, field, replace
 from datetime import date
 from uuid import UUID
 
+from django.utils.timezone import localdate
+
 from taizhang.core.actions import action, note
 from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series, next_serial
@@ -44,6 +46,7 @@ from taizhang.domain.notices.kinds import Kind
 from taizhang.domain.orgs.fields import require_past
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.points.actions.entries import reverse_sources
+from taizhang.domain.reviews.corrections import find_correction_deadline
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.workflow import Move
@@ -258,10 +261,16 @@ def accept_rectification(*, finding: Finding, words: str = "", recheck_on: date 
 
 
 @action
-def return_rectification(*, finding: Finding, because: str, due_on: date, by: Actor) -> Finding:
-    """Send back what does not put it right, with the reason and the day until which there is time."""
+def return_rectification(*, finding: Finding, because: str, due_on: date | None = None, by: Actor) -> Finding:
+    """Send a rectification back with the reason. `due_on` extends the time that the rule for returned work leaves."""
     finding = lock_finding(finding, FindingState.HANDED_IN)
-    _set_deadline(finding, max(due_on, finding.rectification.due_on), by)
+    rectification = finding.rectification
+    submitted_on = localdate(rectification.submission.submitted_at) if rectification.submission else by.on
+    deadline = find_correction_deadline(rectification.due_on, submitted_on, by.on)
+    if due_on:
+        deadline = max(deadline, require_future_due_date(max(due_on, rectification.due_on), by.on))
+    if deadline > rectification.due_on:
+        _set_deadline(finding, deadline, by)
     move_submission(finding, Move.RETURN, by, because)
     notify_organization(finding, Kind.FINDING_RETURNED, by, because=because.strip())
     note(
@@ -288,6 +297,8 @@ def undo_decision(*, finding: Finding, because: str = "", by: Actor) -> Finding:
     what.recheck_on = None
     what.save(update_fields=["accepted_by_id", "accepted_words", "recheck_on"])
     withdraw_notices(kind=Kind.FINDING_ACCEPTED if accepted else Kind.FINDING_RETURNED, about_ids=[finding.pk])
+    if accepted:
+        notify_organization(finding, Kind.APPROVAL_REVOKED, by, because=because.strip())
     note(build_finding_note("findings.reconsider", finding, by, because=because.strip()))
     return reload_finding(finding)
 

@@ -11,7 +11,7 @@ from django.db.models.functions import Cast, ExtractMonth
 from django.utils.translation import gettext, pgettext_lazy
 
 from taizhang.core.statements import Statement
-from taizhang.domain.duties.explanations import explained, handed_in
+from taizhang.domain.duties.explanations import explained, handed_in, past_last_day
 from taizhang.domain.duties.models import DutyQuerySet, met, waived
 from taizhang.domain.duties.timeliness import Timeliness, select_timeliness
 from taizhang.web.duties.ledger.grid.marks import Mark
@@ -148,7 +148,7 @@ def _select_cells(duties: DutyQuerySet, on: date, row: Any, column: str) -> Quer
         When(met(on), then=select_timeliness(on)),
         When(handed_in(on), then=Value("waiting")),
         When(explained(on), then=Value("explained")),
-        When(grace_until__lt=on, then=Value("overdue")),
+        When(past_last_day(on), then=Value("overdue")),
         When(starts_on__gt=on, then=Value("not_begun")),
         default=Value("due"),
     )

@@ -35,6 +35,7 @@ from taizhang.domain.records.models import Evidence
 from taizhang.domain.reports.documents import letter_heading
 from taizhang.domain.reports.fields.scope import DOCUMENT_LANGUAGE
 from taizhang.domain.reports.finding_notices import compose_notice
+from taizhang.domain.reviews.models import find_return
 from taizhang.kernel.errors import N_, Refused
 from taizhang.web.cases.forms import clean_form
 from taizhang.web.inspections.findings import labels
@@ -44,6 +45,7 @@ from taizhang.web.inspections.findings.forms import (
     DayForm,
     ReasonForm,
     RecheckForm,
+    ReturnForm,
     UndertakingForm,
     WordsForm,
 )
@@ -139,6 +141,7 @@ def finding(request: PageRequest, key: UUID) -> HttpResponse:
         "before": found.came_back_of,
         "again": found.came_back.standing().first(),
         "story": build_history(found),
+        "returned": find_return(found.rectification.submission),
     }
     return render_page(request, "inspections/findings/finding.html", context | build_forms(request, found))
 
@@ -188,7 +191,7 @@ def acceptance(request: PageRequest, key: UUID) -> HttpResponse:
 def rejection(request: PageRequest, key: UUID) -> HttpResponse:
     """Send back what does not put it right."""
     finding = find_office_finding(request, key)
-    form_data = clean_form(DayForm(request.POST))
+    form_data = clean_form(ReturnForm(request.POST))
     due_on = return_rectification(finding=finding, **form_data, by=request.by).rectification.due_on
     show_message(request, gettext("Sent back with your reason. The deadline is %(day)s.") % {"day": format_day(due_on)},
         undo=_find_undo_address("findings:reconsideration", finding))  # fmt: skip

@@ -1,0 +1,196 @@
+"""Both sides can open returned work, its reason is on top, and the office's delay is not charged to the branch."""
+
+import re
+from datetime import UTC, datetime, time, timedelta
+from pathlib import Path
+
+import pytest
+from django.core.files.uploadedfile import SimpleUploadedFile
+from lxml import html
+
+import taizhang
+from taizhang.domain.duties.models import Fulfilment
+from taizhang.domain.inspections.models import Finding
+from taizhang.domain.notices.models import Notice
+from taizhang.domain.records.actions.reviews import approve_records, undo_approvals
+from taizhang.domain.records.models import Activity
+from taizhang.domain.registers.actions.log_reviews import confirm_log_row
+from taizhang.domain.registers.actions.logs import LogInput, correct_log_row
+from taizhang.domain.registers.actions.steps import confirm_step, take_step, undo_step
+from taizhang.domain.registers.models import Entry, LogRow
+from tests.factories.orgs import SEED
+from tests.web import returned_kinds as kinds
+from tests.web.district import actor, browser_of, read_to_do
+from tests.web.registers.test_periods import read_inputs
+from tests.web.returned import read_return
+
+pytestmark = [pytest.mark.usefixtures("demo_day"), pytest.mark.slow]
+BECAUSE = "还差<两>户"
+KINDS = {
+    "answer_explanations": kinds.explanation,
+    "decide_remittance": kinds.remittance,
+    "reopen_answers": kinds.form,
+    "reopen_case": kinds.case_answer,
+    "return_answer": kinds.assignment,
+    "return_election": kinds.election,
+    "return_log_row": kinds.log_row,
+    "return_rectification": kinds.rectification,
+    "return_report": kinds.report,
+    "return_step": kinds.step,
+    "send_back_record": kinds.record,
+}
+TIMED = (kinds.record, kinds.assignment, kinds.rectification, kinds.step)
+# These end a request for good, or undo the user's own act, so nothing is to be corrected.
+FINAL = "decide_relief decline_reading reject_override reject_recovery"
+OWN = """reopen_account reopen_accounts_of_holders reopen_ballot reopen_decision reopen_relief reopen_remittance
+reopen_self_report reopen_survey reopen_visit"""
+RETURNING = re.compile(r"@action\ndef ((?:(?:return|send_back|reject|decline|reopen|decide)_|answer_expl)\w+)")
+
+
+class Course:
+    """Work whose days are counted from its last day."""
+
+    def __init__(self, town, kind):
+        self.work = kind(town)
+        self.submitter = getattr(town, self.work.submitter)
+        self.reviewer = getattr(town, self.work.reviewer)
+
+    def day(self, days):
+        return self.work.last_day + timedelta(days=days)
+
+    def by(self, account, days):
+        return actor(account, datetime.combine(self.day(days), time(2), UTC))
+
+    def submit(self, days):
+        return self.work.submit(by=self.by(self.submitter, days))
+
+    def send_back(self, days):
+        self.work.send_back(because=BECAUSE, by=self.by(self.reviewer, days))
+
+    def withdraw(self, days):
+        self.work.withdraw(by=self.by(self.submitter, days))
+
+    def is_overdue(self, days):
+        [answer] = self.work.is_overdue(self.day(days))
+        return answer
+
+
+def open_page(client, address):
+    response = client.get(address, follow=True)
+    assert response.status_code == 200
+    return html.fromstring(response.text)
+
+
+def open_correction(client, page):
+    """Return the text of the page on which the work is corrected."""
+    links = page.xpath("//*[@data-returned]//a[contains(., '修改')]/@href")
+    return client.get(links[0]).text if links else html.tostring(page, encoding="unicode")
+
+
+def test_every_action_that_sends_work_back_has_a_kind():
+    sources = Path(taizhang.__file__).parent.rglob("*.py")
+    actions = {name for path in sources for name in RETURNING.findall(path.read_text())}
+    assert actions == {*KINDS, *FINAL.split(), *OWN.split()}
+
+
+@pytest.mark.parametrize("kind", KINDS.values())
+def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is_corrected(town, kind):
+    course = Course(town, kind)
+    work = course.work
+    client = browser_of(course.submitter)
+    work.submit(by=actor(course.submitter, min(SEED.at, course.by(course.submitter, 0).at)))
+    Notice.objects.all().delete()
+    work.send_back(because=BECAUSE, by=actor(course.reviewer, SEED.at))
+    notice = Notice.objects.get(person=course.submitter.person)
+    to_do = read_to_do(client)
+    assert work.address in to_do or notice.link in to_do or str(notice.pk) in to_do
+    page = open_page(client, work.address)
+    assert BECAUSE in read_return(page)
+    assert ("6月7日" in read_return(page)) or kind not in TIMED
+    assert work.typed in open_correction(client, page)
+    assert BECAUSE in read_return(open_page(browser_of(course.reviewer), work.reviewer_address or work.address))
+    work.submit(by=actor(course.submitter, SEED.at))
+    assert not read_return(open_page(client, work.address))
+
+
+@pytest.mark.parametrize("kind", TIMED)
+def test_each_round_that_came_in_time_has_seven_days_and_a_late_one_has_none(town, kind):
+    course = Course(town, kind)
+    for submitted, returned in ((0, 10), (17, 20)):
+        course.submit(submitted)
+        assert not course.is_overdue(returned)
+        course.send_back(returned)
+        assert [course.is_overdue(returned + days) for days in (7, 8)] == [False, True]
+    for submitted in (28, 30):
+        course.submit(submitted)
+        course.send_back(submitted + 1)
+        assert course.is_overdue(submitted + 1)
+
+
+@pytest.mark.parametrize("kind", TIMED)
+def test_submitting_and_withdrawing_gains_no_time(town, kind):
+    course = Course(town, kind)
+    course.submit(0)
+    course.withdraw(1)
+    assert course.is_overdue(1)
+    course.submit(2)
+    course.send_back(3)
+    assert course.is_overdue(3)
+
+
+@pytest.mark.parametrize(("move", "is_late"), [(Course.send_back, False), (Course.withdraw, True)])
+def test_a_score_counts_the_first_submission_after_a_return_but_not_after_a_withdrawal(town, move, is_late):
+    for course in (Course(town, kinds.rectification), Course(town, kinds.record)):
+        course.submit(0)
+        move(course, 70)
+        course.submit(77)
+    approve_records(submission_ids=[Activity.objects.get().submission_id], by=course.by(course.reviewer, 90))
+    assert Fulfilment.objects.get().recorded_on == course.day(77 if is_late else 0)
+    assert Finding.objects.past_due(course.day(90)).filter(is_late=is_late).exists()
+
+
+def test_the_ledger_and_the_pages_of_a_returned_record_agree_on_its_last_day(town, settings):
+    course = Course(town, kinds.record)
+    record = course.submit(0)
+    course.send_back(10)
+    duty = f"/duties/{record.claims.get().duty_id}/"
+    client = browser_of(town.secretary)
+    for days, state in ((18, "overdue"), (17, "open")):
+        settings.TODAY = course.day(days)
+        assert duty in client.get(f"/ledger/?view=duties&period=2018-M05&state={state}").text
+    for address in (duty, f"/records/{record.pk}/revision/"):
+        assert f"6月{settings.TODAY.day}日前" in read_return(open_page(client, address))
+
+
+def test_the_submitter_learns_why_an_approval_was_revoked(town):
+    work = kinds.record(town)
+    keys = [work.submit(by=actor(town.secretary, SEED.at)).submission_id]
+    approve_records(submission_ids=keys, by=actor(town.street_officer, SEED.at))
+    undo_approvals(submission_ids=keys, because=BECAUSE, by=actor(town.street_officer, SEED.at))
+    notice = Notice.objects.get(person=town.secretary.person, kind="approval-revoked")
+    assert BECAUSE in read_return(open_page(browser_of(town.secretary), notice.link))
+
+
+def test_a_step_whose_confirmation_is_revoked_has_seven_days_and_keeps_its_papers(town):
+    course = Course(town, kinds.step)
+    files = [SimpleUploadedFile("验收单.pdf", b"%PDF-1.4\n%%EOF\n")]
+    by = course.by(town.secretary, 0)
+    taken = take_step(entry=Entry.objects.get(), step="finished", on=by.on, files=files, by=by)
+    confirm_step(step=taken, by=course.by(course.reviewer, 1))
+    undo_step(step=taken, because=BECAUSE, by=course.by(course.reviewer, 10))
+    assert [course.is_overdue(days) for days in (17, 18)] == [False, True]
+    assert course.submit(17).files.get().name == "验收单.pdf"
+
+
+def test_a_returned_correction_of_a_log_row_can_be_sent_again_as_it_was_typed(town):
+    work = kinds.log_row(town)
+    [row] = work.submit(by=actor(town.secretary, SEED.at))
+    confirm_log_row(row=row, by=actor(town.street_officer, SEED.at))
+    correct_log_row(
+        row=row, given=LogInput(row.on, {"words": "十四户"}), because="漏填", by=actor(town.secretary, SEED.at)
+    )
+    work.send_back(because=BECAUSE, by=actor(town.street_officer, SEED.at))
+    client = browser_of(town.secretary)
+    [address] = open_page(client, work.address).xpath("//*[@data-returned]//a/@href")
+    client.post(address, read_inputs(client.get(address).text) | {"because": "已核实"})
+    assert LogRow.objects.waiting().get().values == {"words": "十四户"}
