@@ -24,9 +24,9 @@ from tests import databases
 from tests.harness.file_readers import run_directly
 from tests.harness.repeatable import clock_at, seeded_randomness
 from tests.settings import REAL_CACHES
-from tests.years.checks import balances, indicators, locks, storage, visibility, waiting
+from tests.years.checks import balances, indicators, locks, pages, storage, visibility, waiting
 from tests.years.district import District, NoSubject
-from tests.years.events import load_events
+from tests.years.events import UNDOING, load_events
 from tests.years.founding import found_district
 from tests.years.model import ONE_DAY, list_days
 from tests.years.script import Script
@@ -119,13 +119,16 @@ def _let_happen(name: str, district: District, outcome: Outcome) -> tuple:
     """Run an event, and return the checks that follow it."""
     with outcome.catch(name):
         try:
-            load_events()[name].happen(district)
+            page = load_events()[name].happen(district)
         except NoSubject:
             return ()
         except Refused as refusal:
             outcome.refused[name, refusal.code] += 1
         else:
             outcome.happened[name] += 1
+            assert page or not name.startswith(UNDOING), "The event does not name the page that it has affected."
+            if page:
+                pages.open_as_both_sides(district, page)
     return AFTER_EACH_EVENT
 
 

@@ -28,7 +28,11 @@ from tests.years.script import Step, draw_tour
 
 pytestmark = pytest.mark.slow
 # These events do not succeed on the days that the tour draws.
-ADDED_STEPS = (Step("2019-03-31 21:10", "admit"), Step("2019-03-31 21:20", "plan_gathering"))
+ADDED_STEPS = (
+    Step("2019-02-12 21:10", "lock_results"),  # The tour has unlocked the year.
+    Step("2019-03-31 21:10", "admit"),
+    Step("2019-03-31 21:20", "plan_gathering"),
+)
 EARLIER_GROUPINGS = ("children", "month")
 
 
@@ -131,7 +135,7 @@ def test_the_rules_hold_and_every_indicator_equals_its_naive_count_when_most_kin
     checks = [check_catalogue, check_details_and_rates, check_outlets_in_turn, check_laws_in_turn]
     outcome = live(script, more_checks=checks)
     assert not outcome.failures, "\n".join(map(str, outcome.failures))
-    assert all(outcome.happened[event] for event in ("lock_results", *(step.event for step in ADDED_STEPS)))
+    assert all(outcome.happened[step.event] for step in ADDED_STEPS)
     assert len(outcome.happened) > len(load_events()) * 2 / 3  # The others find no subject within four months.
 
 

@@ -2,6 +2,7 @@
 
 An event chooses its subject, acts as the user who would, and then notes the result in the model. It may raise
 `NoSubject` or be refused, and then counts as not having happened. A failed assertion is a failure of the product.
+One whose name begins with a verb of `UNDOING` returns the page that it has affected.
 """
 
 import pkgutil
@@ -12,7 +13,19 @@ from importlib import import_module
 
 from tests.years.district import District
 
-Happen = Callable[[District], None]
+UNDOING = ("cancel", "recall", "remove", "reopen", "return", "reverse", "revoke", "undo", "unlock", "withdraw")
+
+
+@dataclass(frozen=True)
+class Affected:
+    """The page of what was returned, withdrawn or undone, the code of the other side, and a return's reason."""
+
+    address: str
+    organization: str
+    because: str = ""
+
+
+Happen = Callable[[District], Affected | None]
 
 
 @dataclass(frozen=True)

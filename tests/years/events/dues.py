@@ -4,6 +4,7 @@ from collections.abc import Iterable
 from decimal import Decimal
 
 from django.core.files.uploadedfile import SimpleUploadedFile
+from django.urls import reverse
 
 from taizhang.core.actor import Actor
 from taizhang.domain.orgs.models import ImportRun
@@ -14,7 +15,7 @@ from taizhang.modules.dues.actions import assessments, payments, reliefs, remitt
 from taizhang.modules.dues.members import load_members
 from taizhang.modules.dues.models import Assessment, Collection, Payment, Relief, Remittance, State
 from tests.years.district import STREETS, District, NoSubject, load_organization
-from tests.years.events import event
+from tests.years.events import Affected, event
 from tests.years.model import ONE_DAY, Member, Span, calculate_dues
 from tests.years.users import write_csv
 
@@ -43,6 +44,7 @@ def withdraw_assessment(district):
     standing = Assessment.objects.standing().filter(person=member.pk)
     district.secretary(member.branch).submit(f"/dues/assessments/{standing.last().pk}/withdrawal/")
     member.dues = dict(standing.values_list("starts_on", "amount"))
+    return Affected(f"/dues/accounts/{member.branch}/", member.branch)
 
 
 @event(4)
@@ -116,6 +118,7 @@ def withdraw_payment(district):
     payment = district.choose(Payment.objects.standing())
     payments.withdraw_payment(payment=payment, by=district.secretary(payment.organization.code).by)
     _note_withdrawn(district, [payment])
+    return _name_list(payment, "collections")
 
 
 @event(1)
@@ -124,6 +127,7 @@ def withdraw_collection(district):
     rows = list(collection.payments.standing())
     payments.withdraw_collection(collection=collection, by=district.secretary(collection.organization.code).by)
     _note_withdrawn(district, rows)
+    return _name_list(collection, "collections")
 
 
 @event(3, then="leave decide_relief withdraw_relief")
@@ -143,6 +147,7 @@ def decide_relief(district):
     if accept:
         member.reliefs[relief.pk] = Span(relief.first_month, relief.last_month)
     assert relief.first_month <= member.stays[-1].last, "Relief was decided for months after the membership."
+    return _name_list(relief, "reliefs")
 
 
 @event(1)
@@ -150,6 +155,7 @@ def reopen_relief(district):
     relief = district.choose(Relief.objects.standing().exclude(state=State.WAITING))
     reliefs.reopen_relief(relief=relief, by=district.office(relief.office.code).by)
     district.members[relief.person_id].reliefs.pop(relief.pk, None)
+    return _name_list(relief, "reliefs")
 
 
 @event(1)
@@ -157,6 +163,7 @@ def withdraw_relief(district):
     relief = district.choose(Relief.objects.standing())
     reliefs.withdraw_relief(relief=relief, by=district.secretary(relief.organization.code).by)
     district.members[relief.person_id].reliefs.pop(relief.pk, None)
+    return _name_list(relief, "reliefs")
 
 
 @event(5, then="decide_remittance")
@@ -175,6 +182,7 @@ def decide_remittance(district):
     accept = district.random.random() < 0.7
     district.office(row.receiver.code).send(f"dues/remittances/{row.pk}/decision", accept=accept, answer="已核对")
     district.cash[row.receiver_id if accept else row.organization_id] += row.amount
+    return _name_list(row, "remittances", "" if accept else "已核对")
 
 
 @event(1.5)
@@ -186,6 +194,7 @@ def reopen_remittance(district):
     sender = district.branches.get(row.organization.code)
     if sender and sender not in district.open_branches:  # It cannot wait again, but can be taken over.
         district.cash[sender.pk] += row.amount
+    return _name_list(row, "remittances")
 
 
 @event(1.5)
@@ -193,6 +202,7 @@ def withdraw_remittance(district):
     row = district.choose(Remittance.objects.standing().filter(state=State.WAITING))
     remittances.withdraw_remittance(remittance=row, by=district.secretary(row.organization.code).by)
     district.cash[row.organization_id] += row.amount
+    return _name_list(row, "remittances")
 
 
 @event(1)
@@ -215,3 +225,7 @@ def _note_withdrawn(district: District, rows: Iterable[Payment]) -> None:
     for payment in rows:
         district.cash[payment.organization_id] -= payment.amount
         district.members[payment.person_id].payments.pop(payment.pk, None)
+
+
+def _name_list(row: Collection | Payment | Relief | Remittance, name: str, because: str = "") -> Affected:
+    return Affected(reverse(f"dues:{name}", args=[row.organization.code]), row.organization.code, because)

@@ -9,7 +9,7 @@ from taizhang.domain.orgs.actions.people import tell_people_apart
 from taizhang.domain.orgs.models import Exemption, Membership, PastAbsence
 from taizhang.modules.dues.models import Assessment, Relief, State
 from tests.years.district import District
-from tests.years.events import event
+from tests.years.events import Affected, event
 from tests.years.events.members import GROUNDS, end_membership, register_member
 from tests.years.model import ONE_DAY, Member, Span
 from tests.years.users import BECAUSE
@@ -69,6 +69,7 @@ def withdraw_person(district):
     key, _options = _accept_all(district, f"people/{member.pk}/withdrawal")
     district.merged[key] = Merge(key, [district.members.pop(member.pk)], [], district.told_apart)
     district.note_correction(member.stays[0].first)
+    return Affected(f"/organizations/{member.branch}/", member.branch)
 
 
 @event(1)
@@ -84,6 +85,7 @@ def undo_merge(district):
     others = [pair for pair in district.told_apart if pair.isdisjoint(restored)]
     district.told_apart = others + [pair for pair in merge.told_apart if not pair.isdisjoint(restored)]
     district.note_correction(min(member.stays[0].first for member in merge.before))
+    return Affected(f"/people/{merge.before[0].pk}/", merge.before[0].branch)
 
 
 def _register_again(district: District, member: Member) -> Member:

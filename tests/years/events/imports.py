@@ -9,8 +9,8 @@ import openpyxl
 from taizhang.domain.orgs.models import ImportRun, Membership, Placement
 from taizhang.kernel.errors import Refused
 from tests.factories.filling import ROSTER, blank_form
-from tests.years.district import STREETS, TOP, District
-from tests.years.events import event
+from tests.years.district import LASTING_BRANCH, STREETS, TOP, District
+from tests.years.events import Affected, event
 from tests.years.events.members import invent_name
 from tests.years.events.organizations import invent_code, note_new_branch
 from tests.years.model import Member, Span
@@ -34,6 +34,7 @@ def undo_import(district):
         member = district.members.pop(key)
         district.note_correction(member.stays[0].first)
         assert not member.payments, "Undoing the import removed a member who has paid dues."
+    return Affected("/people/", LASTING_BRANCH)
 
 
 @event(1)

@@ -12,8 +12,8 @@ from taizhang.modules.learning.actions import courses, home_lessons, invitations
 from taizhang.modules.learning.entries import CourseEntry, HomeLessonEntry, SessionEntry
 from taizhang.modules.learning.models import Answer, Course, HomeLesson, Invitation, Session
 from tests.factories import exams
-from tests.years.district import TOP, District, load_organization
-from tests.years.events import event
+from tests.years.district import LASTING_BRANCH, TOP, District, load_organization
+from tests.years.events import Affected, event
 from tests.years.model import list_hours
 
 
@@ -42,11 +42,14 @@ def answer_invitation(district):
 def withdraw_invitation(district):
     invitation = district.choose(Invitation.objects.filter(course__in=_find_coming(district)))
     district.office().submit(f"/learning/invitations/{invitation.pk}/withdrawal/")
+    return Affected(f"/learning/courses/{invitation.course_id}/", invitation.organization.code)
 
 
 @event(1)
 def cancel_course(district):
-    courses.cancel_course(course=district.choose(_find_coming(district)), reason="场地维修", by=district.office().by)
+    course = district.choose(_find_coming(district))
+    courses.cancel_course(course=course, reason="场地维修", by=district.office().by)
+    return Affected(f"/learning/courses/{course.pk}/", LASTING_BRANCH)
 
 
 @event(3)
@@ -73,6 +76,7 @@ def remove_home_lesson(district):
     lesson = district.choose(HomeLesson.objects.filter(removed_at=None))
     home_lessons.remove_home_lesson(lesson=lesson, by=district.secretary(lesson.organization.code).by)
     district.withdrawn.add(lesson.pk)
+    return Affected(f"/learning/?organization={lesson.organization.code}", lesson.organization.code)
 
 
 @event(1)
@@ -105,7 +109,9 @@ def sit_exam(district):
 
 @event(0.3)
 def withdraw_exam(district):
-    exam_actions.withdraw_exam(exam=district.choose(Exam.objects.filter(withdrawn_at=None)), by=district.office().by)
+    exam = district.choose(Exam.objects.filter(withdrawn_at=None))
+    exam_actions.withdraw_exam(exam=exam, by=district.office().by)
+    return Affected(f"/exams/{exam.pk}/", LASTING_BRANCH)
 
 
 def _find_coming(district: District):

@@ -7,7 +7,7 @@ from taizhang.domain.orgs.actions.people import update_person
 from taizhang.domain.orgs.models import Membership, Person
 from taizhang.domain.orgs.models.person import Ground, Standing
 from tests.years.district import District, NoSubject
-from tests.years.events import event
+from tests.years.events import Affected, event
 from tests.years.events.dues import assess_members
 from tests.years.model import ONE_DAY, Member, Span
 from tests.years.users import BECAUSE, must_succeed
@@ -111,6 +111,7 @@ def undo_ending(district):
     district.office().change(f"people/{member.pk}", "departure/undoing", because=BECAUSE)
     district.note_correction(member.stays[-1].last + ONE_DAY)
     member.stays[-1] = Span(member.stays[-1].first, branch=member.branch)
+    return Affected(f"/people/{member.pk}/", member.branch)
 
 
 @event(1)

@@ -2,17 +2,21 @@
 
 from datetime import timedelta
 
-from taizhang.domain.burden.actions import submit_answer, withdraw_form
+from taizhang.domain.assignments.actions import answers
+from taizhang.domain.burden.actions import reopen_answers, submit_answer, withdraw_form
 from taizhang.domain.burden.models import Answer, CollectionForm
 from taizhang.domain.cases.actions import cases
 from taizhang.domain.cases.kinds import CaseKind
 from taizhang.domain.cases.models import Case
+from taizhang.domain.duties.models import Duty
 from taizhang.domain.inspections.findings.actions import findings, rectification
+from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.models import Finding, Inspector, Plan, Visit
 from taizhang.domain.inspections.visits.actions import plans, visits
 from taizhang.domain.notices.actions import circulars
 from taizhang.domain.notices.circulars import Audience, CircularEntry
 from taizhang.domain.notices.models import Circular
+from taizhang.domain.registers.actions import steps
 from taizhang.domain.registers.actions.entries import remove_entry
 from taizhang.domain.registers.models import Entry, Register
 from taizhang.domain.reports.actions import handovers, reports
@@ -24,9 +28,9 @@ from taizhang.modules.committees import actions as committees
 from taizhang.modules.committees.entries import MeetingEntry, SheetEntry
 from taizhang.modules.experts import actions as experts
 from taizhang.modules.experts.models import Consultation, Expert
-from tests.factories import burden
-from tests.years.district import STREETS, TOP, load_organization
-from tests.years.events import event
+from tests.factories import assignments, burden
+from tests.years.district import LASTING_BRANCH, STREETS, TOP, load_organization
+from tests.years.events import Affected, event
 from tests.years.users import BECAUSE
 
 PROJECTS = "investment-projects"
@@ -50,10 +54,12 @@ def plan_visit(district):
 
 @event(0.5)
 def cancel_visit(district):
-    visits.cancel_visit(visit=district.choose(Visit.objects.all()), because="防汛值守", by=district.office().by)
+    visit = district.choose(Visit.objects.all())
+    visits.cancel_visit(visit=visit, because="防汛值守", by=district.office().by)
+    return Affected(f"/visits/{visit.pk}/", visit.organization.code)
 
 
-@event(1, then="rectify_finding accept_rectification")
+@event(1, then="rectify_finding return_rectification rectify_finding accept_rectification")
 def raise_finding(district):
     branch = load_organization(district.choose_branch().code)
     day = district.choose_day()
@@ -71,7 +77,7 @@ def raise_finding(district):
 
 @event(1, then="accept_rectification")
 def rectify_finding(district):
-    finding = district.choose(Finding.objects.filter(withdrawn_at=None, rectification__submission=None))
+    finding = district.choose(Finding.objects.in_state(*OPEN_STATES))
     code = finding.organization.code
     by = district.secretary(code).by
     plan = rectification.RectificationPlan(
@@ -79,6 +85,13 @@ def rectify_finding(district):
     )
     rectification.plan_rectification(finding=finding, entry=plan, by=by)
     rectification.submit_rectification(finding=finding, words="已全部补记", by=by)
+
+
+@event(0.5)
+def return_rectification(district):
+    finding = district.choose(Finding.objects.filter(rectification__submission__state="submitted"))
+    district.office().change(f"findings/{finding.pk}", "return", because=BECAUSE)
+    return Affected(f"/findings/{finding.pk}/", finding.organization.code, BECAUSE)
 
 
 @event(1)
@@ -92,6 +105,7 @@ def accept_rectification(district):
 def withdraw_finding(district):
     finding = district.choose(Finding.objects.filter(withdrawn_at=None))
     findings.withdraw_finding(finding=finding, because=BECAUSE, by=district.office().by)
+    return Affected(f"/findings/{finding.pk}/", finding.organization.code)
 
 
 @event(1, then="answer_case")
@@ -130,9 +144,10 @@ def diagnose(district):
 def withdraw_consultation(district):
     consultation = district.choose(Consultation.objects.filter(withdrawn_at=None))
     experts.withdraw_consultation(consultation=consultation, by=district.secretary(consultation.organization.code).by)
+    return Affected(f"/consultations/{consultation.pk}/", consultation.organization.code)
 
 
-@event(0.7, then="answer_form withdraw_sent_form")
+@event(0.7, then="answer_form return_form withdraw_sent_form")
 def send_form(district):
     by = district.office().by
     form = burden.collection_form(by, title=f"摸底表{district.today}", expires_on=district.today + timedelta(days=60))
@@ -146,9 +161,19 @@ def answer_form(district):
     submit_answer(answer=answer, typed=typed, by=district.secretary(answer.organization.code).by)
 
 
+@event(0)
+def return_form(district):
+    answer = district.choose(Answer.objects.exclude(submitted_at=None))
+    reopen_answers(sending=answer.sending, answer=answer, because=BECAUSE, by=district.office().by)
+    return Affected(f"/forms/answers/{answer.pk}/copy/", answer.organization.code, BECAUSE)
+
+
 @event(0.3)
 def withdraw_sent_form(district):
-    withdraw_form(form=district.choose(CollectionForm.objects.all()), because=BECAUSE, by=district.office().by)
+    form = district.choose(CollectionForm.objects.all())
+    withdraw_form(form=form, because=BECAUSE, by=district.office().by)
+    answer = Answer.objects.get(sending__form=form, organization__code=LASTING_BRANCH)
+    return Affected(f"/forms/answers/{answer.pk}/copy/", LASTING_BRANCH)
 
 
 @event(1, then="recall_circular")
@@ -161,14 +186,22 @@ def issue_circular(district):
 def recall_circular(district):
     circular = district.choose(Circular.objects.all())
     circulars.recall_circular(circular=circular, because="日期有误", by=district.office().by)
+    return Affected(f"/circulars/{circular.pk}/", LASTING_BRANCH)
 
 
-@event(0.5, then="sign_report")
+@event(0.5, then="return_report sign_report")
 def draft_report(district):
     by = district.office().by
     period = Period.containing(district.today, Kind.MONTH).previous
     report = reports.draft_report(kind="monthly-report", office=load_organization(TOP), period=period, by=by)
     handovers.pass_report(report=report, person_id=district.office(colleague=1).by.person_id, by=by)
+
+
+@event(0)
+def return_report(district):
+    report = district.choose(Report.objects.filter(state="draft").exclude(passed_to_id=None))
+    reports.return_report(report=report, because=BECAUSE, by=district.office(colleague=1).by)
+    return Affected(f"/reports/{report.pk}/", TOP, BECAUSE)
 
 
 @event(0)
@@ -212,11 +245,40 @@ def take_step(district):
 
 
 @event(0.5)
+def return_step(district):
+    """Take a project as far as its reviewed step, and send that back."""
+    entry = district.choose(Entry.objects.filter(register_code=PROJECTS, removed_at=None))
+    by = district.office(entry.organization.code).by
+    order = ["", "signed", "planned", "land", "started"]
+    for code in order[order.index(entry.step) + 1 :]:
+        taken = steps.take_step(entry=entry, step=code, on=district.today, words="见档案", by=by)
+    steps.return_step(step=taken, because=BECAUSE, by=district.office().by)
+    return Affected(f"/registers/entries/{entry.pk}/", entry.organization.code, BECAUSE)
+
+
+@event(0.5)
 def remove_project(district):
     entry = district.choose(Entry.objects.filter(register_code=PROJECTS, removed_at=None))
     remove_entry(entry=entry, because=BECAUSE, by=district.office(entry.organization.code).by)
+    return Affected(f"/registers/entries/{entry.pk}/", entry.organization.code)
 
 
 @event(0.5)
 def print_birthday_cards(district):
     district.secretary(district.choose_branch().code).open("/birthdays/cards/")
+
+
+@event(0.7, then="return_answer")
+def answer_assignment(district):
+    branch = load_organization(district.choose_branch().code)
+    by = district.secretary(branch.code).by
+    due_on = district.today + timedelta(days=2)
+    given = assignments.assignment(load_organization(TOP), branch, due_on=due_on, by=district.office().by)
+    answers.answer_assignment(duty=assignments.duty_of(given, branch), by=by)
+
+
+@event(0)
+def return_answer(district):
+    duty = district.choose(Duty.objects.met().exclude(recipient=None))
+    answers.return_answer(duty=duty, because=BECAUSE, by=district.office().by)
+    return Affected(f"/duties/{duty.pk}/", duty.organization.code, BECAUSE)

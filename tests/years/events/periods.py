@@ -15,8 +15,8 @@ from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, add_months
 from tests.factories import duties
 from tests.years.checks.locks import note_lock, note_unlocking
-from tests.years.district import TOP, District, NoSubject, load_organization
-from tests.years.events import event
+from tests.years.district import LASTING_BRANCH, TOP, District, NoSubject, load_organization
+from tests.years.events import Affected, event
 from tests.years.users import BECAUSE, must_succeed
 
 NIGHTLY_JOBS = (
@@ -123,6 +123,7 @@ def confirm_unlocking(district):
     with must_succeed():
         overrides.confirm_override(override=override, by=district.office(colleague=1).by)
     note_unlocking(district, Period.parse(override.assessment.period))
+    return Affected(f"/scores/?period={override.assessment.period}", LASTING_BRANCH)
 
 
 @event(0)
@@ -139,6 +140,7 @@ def unlock_year(district):
         raise NoSubject
     years.unlock_year(office=load_organization(TOP), year=period.first.year, by=district.office().by)
     note_unlocking(district, period)
+    return Affected(f"/ledger/?period={period}", LASTING_BRANCH)
 
 
 @event(0)

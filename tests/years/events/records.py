@@ -13,7 +13,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions import decisions, records, reviews
 from taizhang.domain.records.models import Activity
 from tests.years.district import STREETS, District, NoSubject
-from tests.years.events import event
+from tests.years.events import Affected, event
 from tests.years.model import list_hours
 from tests.years.users import BECAUSE, must_succeed
 
@@ -61,12 +61,14 @@ def return_record(district):
     activity = district.choose(Activity.objects.waiting())
     district.office().change(f"submissions/{activity.submission_id}", "return", because="请补充记录")
     district.withdrawn.add(activity.pk)
+    return Affected(f"/records/{activity.pk}/", activity.organization.code, "请补充记录")
 
 
 @event(2)
 def reverse_approval(district):
     activity = district.choose(Activity.objects.approved())
     district.office().change(f"submissions/{activity.submission_id}", "reversal", because=BECAUSE)
+    return Affected(f"/records/{activity.pk}/", activity.organization.code, BECAUSE)
 
 
 @event(1.5, then="withdraw_verdict")
@@ -77,6 +79,9 @@ def give_verdict(district):
     second_looks.give_verdict(activity=activity, entry=entry, by=district.office().by)
     if verdict == Verdict.OVERTURNED:
         district.withdrawn.add(activity.pk)
+    return Affected(
+        f"/records/{activity.pk}/", activity.organization.code, BECAUSE if verdict == Verdict.OVERTURNED else ""
+    )
 
 
 @event(0.5)
@@ -85,6 +90,7 @@ def withdraw_verdict(district):
     second_looks.withdraw_verdict(look=look, by=district.office().by)
     if Activity.objects.standing().filter(pk=look.activity_id).exists():
         district.withdrawn.discard(look.activity_id)
+    return Affected(f"/records/{look.activity_id}/", look.activity.organization.code)
 
 
 @event(2)
@@ -92,6 +98,7 @@ def withdraw_record(district):
     activity = district.choose(Activity.objects.filter(submission__state__in=("submitted", "returned")))
     records.withdraw_record(activity=activity, because=BECAUSE, by=district.secretary(activity.organization.code).by)
     district.withdrawn.add(activity.pk)
+    return Affected(f"/records/{activity.pk}/", activity.organization.code)
 
 
 @event(1.5)
@@ -119,6 +126,7 @@ def waive_duty(district):
 def withdraw_waiver(district):
     waiver = district.choose(Waiver.objects.all())
     district.office().change(f"duties/{waiver.duty_id}", "waiver/withdrawal", because=BECAUSE)
+    return Affected(f"/duties/{waiver.duty_id}/", waiver.duty.organization.code)
 
 
 @event(2, then="answer_explanation")
@@ -134,6 +142,7 @@ def answer_explanation(district):
     waivers.answer_explanations(
         duties=[explanation.duty_id], words="已了解", noted=district.random.random() < 0.5, by=by
     )
+    return Affected(f"/duties/{explanation.duty_id}/", explanation.duty.organization.code)
 
 
 @event(1.5)
@@ -146,6 +155,7 @@ def award_points(district):
 def reverse_points(district):
     entry = district.choose(PointEntry.objects.standing().filter(person=None))
     district.office().change(f"points/entries/{entry.pk}", "reversal", because=BECAUSE)
+    return Affected(f"/points/?organization={entry.organization.code}", entry.organization.code)
 
 
 def _choose_duty(district: District) -> Duty:

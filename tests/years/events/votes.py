@@ -12,7 +12,7 @@ from taizhang.modules.surveys.models import Survey
 from tests.factories import surveys
 from tests.factories.elections import Meeting
 from tests.years.district import NoSubject, load_organization
-from tests.years.events import event
+from tests.years.events import Affected, event
 from tests.years.users import BECAUSE
 
 SECRET_OF_A_TALK = "家里有难言的困难"
@@ -47,7 +47,7 @@ def confirm_election(district):
     district.note_correction(election.held_on)
 
 
-@event(0.5, then="fill_vacancies")
+@event(0.5, then="return_election fill_vacancies")
 def revoke_election(district):
     """Revoke a confirmation. Few seeds get as far as one, so hold a whole election first if there is none."""
     if not Election.objects.exclude(confirmed_on=None).exists():
@@ -56,12 +56,21 @@ def revoke_election(district):
     election = district.choose(Election.objects.exclude(confirmed_on=None))
     confirmation.revoke_confirmation(election=election, because=BECAUSE, by=district.office().by)
     district.note_correction(election.held_on)
+    return Affected(f"/elections/{election.pk}/", election.organization.code, BECAUSE)
+
+
+@event(0.5)
+def return_election(district):
+    election = district.choose(Election.objects.filter(activity__submission__state="submitted"))
+    confirmation.return_election(election=election, because=BECAUSE, by=district.office().by)
+    return Affected(f"/elections/{election.pk}/", election.organization.code, BECAUSE)
 
 
 @event(2)
 def cancel_election(district):
     election = district.choose(Election.objects.filter(cancelled_on=None, confirmed_on=None))
     district.secretary(election.organization.code).submit(f"/elections/{election.pk}/cancellation/")
+    return Affected(f"/elections/{election.pk}/", election.organization.code)
 
 
 @event(1.2, then="announce_grades announce_grades correct_grade")
