@@ -169,7 +169,7 @@ def test_the_record_is_changed_only_through_its_election_and_keeps_its_files(
         with refused("records.has-source"):
             action(entry=RecordEntry.of(record), by=held.by)
     read(secretary, at("election", held))
-    with django_assert_max_num_queries(15):
+    with django_assert_max_num_queries(16):  # One finds the last day for the correction.
         assert "计票单.docx" in read(secretary, at("election", held))
     secretary.post(at("submission", held))
     assert (held.now.election.stage, held.now.election.activity.expected) == ("submitted", 20)
