@@ -92,6 +92,7 @@ def test_a_street_does_not_repeat_its_waiver_that_the_district_withdrew(town):
     with refused(ABOVE):
         waivers.waive_duty(duty=duty, because="防汛", by=street)
     assert waivers.waive_duties(duty_ids=[duty.pk], because="防汛", by=street).possible == ()
+    assert list_offers(town, "duties:duty", "duties:waiver", duty.pk) == [False, True]
     waivers.waive_duty(duty=duty, because="防汛", by=district)
 
 

@@ -7,11 +7,9 @@ from uuid import UUID
 from django.db.models import Q, QuerySet
 
 from taizhang.domain.access import policy
-from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.orgs.models import Membership, Placement
 from taizhang.kernel.errors import N_, Refused
-from taizhang.modules.dues import deciders
 from taizhang.modules.dues.members import Member, find_with_predecessors, load_member, load_members
 from taizhang.modules.dues.models import Assessment, Relief, Remittance, Withdrawable
 from taizhang.web.orgs.context import has_permission_over, may_act_on
@@ -75,11 +73,6 @@ def find_incoming(request: PageRequest, key: UUID) -> Remittance:
     """Find a remittance to an organisation within reach; else 404."""
     reach = policy.reached(request.account, REMIT, on=request.today)
     return first_or_refuse(Remittance.objects.filter(pk=key, receiver__in=reach), refuse_unknown())
-
-
-def is_on_receiving_side(request: PageRequest, remittance: Remittance) -> bool:
-    """Check whether a reader who reaches the receiver may answer for it."""
-    return deciders.is_on_receiving_side(remittance, Authority(request.by, REMIT, request.account))
 
 
 def find_last_day(request: PageRequest, year: int) -> date:

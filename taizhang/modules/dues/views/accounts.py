@@ -11,6 +11,7 @@ from django.urls import reverse
 from django.utils.translation import gettext
 
 from taizhang.domain.access import policy
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.orgs.names import REVIEWING
@@ -24,6 +25,7 @@ from taizhang.modules.dues.accounts import (
     select_name,
 )
 from taizhang.modules.dues.actions import remittances
+from taizhang.modules.dues.deciders import is_on_receiving_side
 from taizhang.modules.dues.entries import RemittanceEntry
 from taizhang.modules.dues.forms import RemittanceForm, ReturnForm
 from taizhang.modules.dues.lookups import (
@@ -33,7 +35,6 @@ from taizhang.modules.dues.lookups import (
     find_entry,
     find_incoming,
     find_last_day,
-    is_on_receiving_side,
     may,
     refuse_unknown,
 )
@@ -199,7 +200,8 @@ def _list_left_over(lower: list[tuple[Placement, Account]], on: date) -> list[tu
 def _find_incoming(request: PageRequest, place: Placement) -> list[Remittance]:
     rows = find_remittances_to_confirm(place.organization_id, request.account.person_id, request.today)
     named = rows.annotate(sender_name=select_name("organization", request.today)).order_by("sent_on", "id")
-    return [row for row in named[:MAX_WAITING] if is_on_receiving_side(request, row)]
+    authority = Authority(request.by, REMIT, request.account)
+    return [row for row in named[:MAX_WAITING] if is_on_receiving_side(row, authority)]
 
 
 def _find_requests(request: PageRequest, place: Placement) -> list[Relief]:

@@ -1,20 +1,25 @@
 """The rows behind the sums of an account."""
 
 import re
+from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Count, Q, QuerySet, Sum
 from django.http import HttpResponseBase
 from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.orgs.models import Person, Placement
 from taizhang.kernel.dues.amounts import ZERO
+from taizhang.kernel.errors import Refused
 from taizhang.modules.dues.accounts import find_remittances, select_name
+from taizhang.modules.dues.deciders import find_relief_obstacles, find_remittance_obstacles
 from taizhang.modules.dues.labels import describe_months, describe_payment, describe_state
-from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, is_on_receiving_side, may
+from taizhang.modules.dues.lookups import APPROVE, COLLECT, REMIT, VIEW, may
 from taizhang.modules.dues.models import Collection, Payment, Relief
 from taizhang.modules.dues.views.context import build_context
 from taizhang.modules.dues.waiting import find_disputed, with_lapse
@@ -219,7 +224,7 @@ def _render(
         "subject": name,
         "disputed": find_disputed(place.organization_id) if name == "remittances" else (),
         "approves": may(request, APPROVE, place),
-        "is_on_receiving_side": partial(is_on_receiving_side, request),
+        "find_obstacles": partial(_find_obstacles, request, name),
     }
     options = {
         "year": [(label, label) for _year, label, _url in list_years(request.today)],
@@ -228,3 +233,12 @@ def _render(
         "paid_for": [(label, label) for _year, label, _url in list_years(request.today)],
     }
     return render_list(request, listing, kind.from_query(request.GET), rows, options=options, context=context)
+
+
+def _find_obstacles(request: PageRequest, name: str, rows: Iterable[Any]) -> dict[UUID, Refused]:
+    """Say, for the rows of one page, why the reader cannot undo their decisions."""
+    if name == "reliefs":
+        return find_relief_obstacles(rows, Authority(request.by, APPROVE, request.account))
+    if name == "remittances":
+        return find_remittance_obstacles(rows, Authority(request.by, REMIT, request.account))
+    return {}
