@@ -149,11 +149,6 @@ class EntryState:
         return any(self.definition.steps[code].closes for code in self.taken if code in self.definition.steps)
 
     @property
-    def public_name(self) -> str:
-        """Its name on pages that others read too, such as a calendar; an entry with personal details has its number."""
-        return f"{self.definition.title.zh} {self.entry.number}" if self.definition.sensitive else self.entry.name
-
-    @property
     def next_steps(self) -> list[StepDefinition]:
         """The steps that can be taken now."""
         return find_next_steps(self)

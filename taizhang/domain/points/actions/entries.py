@@ -22,7 +22,7 @@ from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
 from taizhang.domain.duties.models import Duty, Pack, Standard
-from taizhang.domain.duties.packs import load_rules
+from taizhang.domain.duties.packs import find_pack, load_rules
 from taizhang.domain.notices.actions.notifications import notify
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.orgs.models import Membership, Placement
@@ -118,7 +118,9 @@ def _build_counter_entry(entry: PointEntry, because: str, by: Actor) -> PointEnt
 def _notify(entry: PointEntry, because: str, by: Actor) -> None:
     """Notify the person whose points they were, or those who record for the organisation."""
     people = [entry.person_id] if entry.person_id else _recorders(entry.organization_id, by)
-    about = About("pointentry", entry.pk, f"{entry.institution} {entry.happened_on}".strip())
+    pack = find_pack(entry.happened_on)
+    names = {rule.code: rule.name.zh for rule in pack.institutions} if pack else {}
+    about = About("pointentry", entry.pk, f"{names.get(entry.institution, '')} {entry.happened_on}".strip())
     values = {"amount": entry.amount, "because": because}
     link = f"/points/{entry.pk}/" if entry.person_id is None else "/me/"
     notify(people=people, kind=Kind.POINTS_REVERSED, about=about, link=link, values=values, by=by)
