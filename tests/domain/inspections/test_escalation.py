@@ -25,7 +25,7 @@ from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.periods import Period
 from tests.domain.inspections.supervision import AFTER, LAST, by, handed_in, raised, undertaken
 from tests.domain.refusals import refused
-from tests.factories import duties
+from tests.factories import duties, inspections
 
 pytestmark = pytest.mark.slow
 
@@ -183,3 +183,15 @@ def test_a_finding_that_is_taken_back_gives_the_points_back_and_its_letters_hold
     assert not PointEntry.objects.standing().exists()
     assert not organization_balance(ruled.first.pk, 2018).parts
     assert not Letter.objects.standing().exists()
+
+
+def test_a_street_undoes_neither_a_deduction_nor_a_letter_of_the_district(ruled):
+    finding = inspections.finding(inspections.visited(ruled.first), due_on=LAST)
+    inspections.undertaken(finding, ruled.secretary.person)
+    street = by(ruled.street_officer, AFTER)
+    deduct_points(finding=finding, clause="finding", by=by(ruled.district_officer))
+    with refused("access.decided-above"):
+        withdraw_finding(finding=finding, because="不属实", by=street)
+    letter = sent(ruled, finding, 1, AFTER)
+    with refused("access.decided-above"):
+        recall_letter(letter=letter, because="不属实", by=street)

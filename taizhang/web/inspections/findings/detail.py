@@ -12,14 +12,18 @@ from django.utils.translation import gettext, pgettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
 from taizhang.core.language import active_language
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.inspections.findings.actions.escalation import DEDUCTION_KINDS
 from taizhang.domain.inspections.findings.escalation import find_next_letter, may_deduct, needs_help_first
 from taizhang.domain.inspections.findings.models import OPEN_STATES
+from taizhang.domain.inspections.findings.withdrawal import find_withdrawal_obstacle
 from taizhang.domain.inspections.models import Finding, FindingState, Progress
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, find_manual_rules
 from taizhang.domain.reports.documents import letter_heading
+from taizhang.domain.reviews.rules import find_review_obstacle
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.workflow import Move
 from taizhang.web.inspections.findings.forms import UndertakingForm
@@ -73,12 +77,16 @@ def _find_periods(on: date) -> tuple[int, int]:
 
 
 def _build_office_forms(request: PageRequest, finding: Finding) -> dict[str, Any]:
+    submission = finding.rectification.submission
+    authority = Authority(request.by, Permission.FINDINGS_RAISE, request.account)
     rechecked = hasattr(finding.rectification, "recheck")
     help_first = finding.state in OPEN_STATES and needs_help_first(finding, request.today)
     return {
         "usual_day": suggest_due_date(request.today),
         "recheck_day": suggest_recheck_date(request.today),
         "may_recheck": finding.state is FindingState.CLOSED and not rechecked,
+        "may_undo": submission is not None and find_review_obstacle(submission, authority) is None,
+        "may_withdraw": find_withdrawal_obstacle(finding, authority) is None,
         "help_first": help_first,
         "rules": [] if help_first else _list_deductions(request, finding),
         **({} if help_first else _build_letter_form(request, finding)),

@@ -11,6 +11,8 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series, next_serial
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.packfile.sections import format_letter
 from taizhang.domain.inspections.findings.escalation import (
@@ -115,6 +117,7 @@ def recall_letter(*, letter: Letter, because: str, by: Actor) -> Letter:
     because = require_reason(because)
     lock_finding(letter.finding, *FindingState)  # first, in the same order as issuing the next letter
     letter = _lock_letter(letter)
+    Authority(by, Permission.FINDINGS_RAISE).require(letter.organization_id, letter.issued_by_id, letter.issued_at)
     if letter.finding.letters.standing().filter(rung__gt=letter.rung).exists():
         raise Refused(
             N_("There is a later letter based on this one."),

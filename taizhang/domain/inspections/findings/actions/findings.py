@@ -12,6 +12,8 @@ from taizhang.core.actor import Actor
 from taizhang.core.bulk import lock_series, next_serial
 from taizhang.core.reasons import require_reason
 from taizhang.core.repetition import require_same
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.cases.models import Case
 from taizhang.domain.cases.texts import clean_text
 from taizhang.domain.duties.packs import pack_in_force
@@ -25,6 +27,7 @@ from taizhang.domain.inspections.findings.responsible_office import (
     reload_finding,
     require_future_due_date,
 )
+from taizhang.domain.inspections.findings.withdrawal import find_withdrawal_obstacle
 from taizhang.domain.inspections.models import (
     CameToLight,
     Finding,
@@ -128,6 +131,8 @@ def withdraw_finding(*, finding: Finding, because: str, by: Actor) -> Finding:
     """Take a finding back, with a reason: points that were taken off for it come back, its letters hold no longer."""
     because = require_reason(because)
     finding = lock_finding(finding, *(state for state in FindingState if state is not FindingState.WITHDRAWN))
+    if obstacle := find_withdrawal_obstacle(finding, Authority(by, Permission.FINDINGS_RAISE)):
+        raise obstacle
     if finding.state in (FindingState.HANDED_IN, FindingState.RETURNED):
         move_submission(finding, Move.WITHDRAW, by)
     reverse_sources(source_ids=[finding.pk], because=because, by=by)
@@ -375,6 +380,7 @@ def undo_recheck(*, finding: Finding, because: str, by: Actor) -> Finding:
     recheck = Recheck.objects.filter(rectification=finding.rectification).first()
     if recheck is None:
         return finding
+    Authority(by, Permission.FINDINGS_RAISE).require(finding.organization_id, recheck.by_id, recheck.at)
     for each in finding.came_back.standing().filter(came_to_light=CameToLight.RECHECK):
         withdraw_finding(finding=each, because=because, by=by)
     recheck.delete()

@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.urls import reverse
 from django.utils.translation import gettext
 
+from taizhang.domain.access.authority import Authority
 from taizhang.domain.inspections.findings.actions.escalation import (
     LetterEntry,
     answer_letter,
@@ -74,8 +75,10 @@ def letter(request: PageRequest, key: UUID) -> HttpResponse:
     found = find_letter(request, key)
     context: dict[str, Any] = {"letter": found, "heading": letter_heading(found), "finding": found.finding}
     context |= {"left": labels.describe_time_left(found.due_on, request.today)}
+    authority = Authority(request.by, RAISE, request.account)
     context |= {
-        "dealing": is_responsible_office(request, found.finding),
+        "dealing": is_responsible_office(request, found.finding)
+        and not authority.find_obstacle(found.organization_id, found.issued_by_id, found.issued_at),
         "answering": may_rectify(request, found.finding),
     }
     return render_page(request, "inspections/findings/letter.html", context)
