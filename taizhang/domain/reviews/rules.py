@@ -5,7 +5,7 @@ from django.utils import timezone
 from taizhang.core.reasons import REVIEW_REASON, require_reason
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.reviews.models import Submission
-from taizhang.kernel.errors import N_, Refused
+from taizhang.kernel.errors import N_, Refused, Word
 from taizhang.kernel.review_workflow import REVIEW
 from taizhang.kernel.workflow import Move, State
 
@@ -21,6 +21,13 @@ def find_next_state(submission: Submission, move: Move, because: str, authority:
     """Return the state to which a move leads; refuse one that is not allowed, or not for this person."""
     state = State(submission.state)
     _refuse_decided(submission, state, move)
+    if move in OF_THE_REVIEWER and move not in REVIEW.moves_from(state):  # The submitter's moves would be no remedy.
+        raise Refused(
+            N_("This is not possible, because the current status is “{state}”."),
+            N_("Open the page again."),
+            code="workflow.impossible",
+            state=Word(state.value),
+        )
     to = REVIEW.after(state, move)
     if move in OF_THE_REVIEWER and (obstacle := find_review_obstacle(submission, authority)):
         raise obstacle

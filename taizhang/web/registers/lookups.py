@@ -152,8 +152,9 @@ def get_waiting_step(request: PageRequest, key: UUID) -> StepTaken:
     """Find a step that waits for the office of a person, or for one below it; refuse another."""
     step = get_step(request, key, REVIEW)
     if not _find_waiting_steps(request).filter(pk=key).exists():
+        is_decided = step.confirmed or step.removed_at is not None
         raise Refused(
-            N_("Another office confirms this step."),
+            N_("This step no longer waits for a decision.") if is_decided else N_("Another office confirms this step."),
             N_("The review queue shows what is waiting for you."),
             code="registers.reviewer",
         )
