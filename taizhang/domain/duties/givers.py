@@ -32,7 +32,29 @@ def find_waiver_obstacles(duties: Collection[Duty], by: Actor) -> dict[UUID, Ref
     authority = Authority(by, Permission.DUTIES_WAIVE)
     ordinary = [duty for duty in duties if duty.pk not in offices]
     own = {duty.pk: own_matter_error() for duty in ordinary if authority.is_own(duty.organization_id)}
-    return obstacles | find_overruled_waivers(ordinary, authority) | own
+    required = find_required_rows([duty.pk for duty in ordinary], authority)
+    return obstacles | required | find_overruled_waivers(ordinary, authority) | own
+
+
+def find_required_rows(keys: Collection[UUID], authority: Authority) -> dict[UUID, Refused]:
+    """Refuse, by row, to drop a duty or a finding that the document of a higher office still asks for.
+
+    Its requirement would otherwise end as done, although nothing was done.
+    """
+    if not authority.has_office_above:
+        return {}
+    on = authority.by.on
+    scope = policy.Scope(tuple(grant.part for grant in authority.grants))
+    owed = Duty.objects.filter(waiver=None, closes_on__gte=on).exclude(
+        recipient__assignment__organization__in=policy.standing_in(scope, on=on)
+    )
+    rows = owed.filter(fulfilment=None, recipient__rows__row_id__in=keys, recipient__rows__is_open=True)
+    refusal = Refused(
+        N_("A document of a higher office requires this, so only that office can waive or withdraw it."),
+        N_("Ask that office."),
+        code="duties.assigned-by-others",
+    )
+    return dict.fromkeys(rows.values_list("recipient__rows__row_id", flat=True), refusal)
 
 
 def find_overruled_waivers(duties: Collection[Duty], authority: Authority) -> dict[UUID, Refused]:

@@ -24,8 +24,8 @@ from taizhang.domain.records.actions.reviews import approve_records, undo_approv
 from tests.factories import inspections, orgs
 from tests.factories.assignments import requirement
 from tests.factories.orgs import DAY, FOUNDED, NOW, SEED
-from tests.modules.attempts import attempt
-from tests.web.district import actor, district, gathering
+from tests.modules.attempts import ACCEPTED, attempt
+from tests.web.district import actor, browser_of, district, gathering
 
 pytestmark = pytest.mark.slow
 
@@ -108,6 +108,22 @@ def test_a_review_lies_with_its_reviewer_which_may_be_the_office_itself(cast):
     assert [list_owing(assignment) for assignment in given] == [set(), set()]
     undo_approvals(submission_ids=[record.submission_id], because="点错了", by=reviewer)
     assert list_owing(given[0]) == {cast.street}
+
+
+def test_a_street_cannot_end_the_districts_requirement_by_dropping_its_rows(cast, settings):
+    settings.TODAY = DAY
+    finding = inspections.finding(inspections.visited(cast.first))
+    requirement(cast.district, "findings", [finding])
+    requirement(cast.district, "duties", [theme_day(cast.first)])
+    requirement(cast.street, "duties", [theme_day(cast.second)])
+    page = browser_of(cast.street_officer).get(f"/duties/{theme_day(cast.first).pk}/").text
+    assert "已列入上级文件的工作要求" in page and "/waiver/" not in page
+    for account, outcome in ((cast.street_officer, "duties.assigned-by-others"), (cast.district_officer, ACCEPTED)):
+        values = {"because": "不再办理", "by": actor(account, NOW)}
+        assert attempt(waive_duty, duty=theme_day(cast.first), **values) == outcome
+        assert attempt(withdraw_finding, finding=finding, **values) == outcome
+    by = actor(cast.street_officer, NOW)
+    assert attempt(waive_duty, duty=theme_day(cast.second), because="整体外出", by=by) == ACCEPTED
 
 
 def test_a_finding_is_dealt_with_while_its_correction_is_submitted_or_once_it_is_withdrawn(db):

@@ -1,16 +1,17 @@
 """Decide who may withdraw a finding, and with it its letters and its deduction."""
 
 from taizhang.domain.access.authority import Authority
+from taizhang.domain.duties.givers import find_required_rows
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.points.models import PointEntry
 from taizhang.kernel.errors import Refused
 
 
 def find_withdrawal_obstacle(finding: Finding, authority: Authority) -> Refused | None:
-    """Return the refusal for an office below one that raised a finding, sent a letter or deducted points for it."""
+    """Return the refusal for an office below one that raised a finding, escalated it or requires its correction."""
     deductions = PointEntry.objects.standing().filter(source_id=finding.pk).values_list("posted_by_id", "posted_at")
     letters = finding.letters.standing().values_list("issued_by_id", "issued_at")
     for person_id, at in ((finding.raised_by_id, finding.raised_at), *deductions.order_by().union(letters.order_by())):
         if obstacle := authority.find_obstacle(finding.organization_id, person_id, at):
             return obstacle
-    return None
+    return find_required_rows([finding.pk], authority).get(finding.pk)

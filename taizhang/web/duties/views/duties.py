@@ -8,7 +8,7 @@ from django.http import HttpResponse
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
-from taizhang.domain.duties.givers import find_overruled_waivers, is_giver
+from taizhang.domain.duties.givers import find_overruled_waivers, find_required_rows, is_giver
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.obligations import find_not_applicable
 from taizhang.domain.duties.packs import find_pack, find_rules_of
@@ -57,7 +57,7 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "waiver": standing.waiver,
         "explaining": build_explanation_panel(request, found, rules, asks=may_record and detail.state == "overdue"),
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
-        "may_waive": _may_waive(request, found, standing.waiver),
+        **_describe_waiving(request, found, standing.waiver, is_met=standing.fulfilment is not None),
         "may_record": may_record,
         "deadline": deadline,
         "may_open": deadline is not None and find_readable_entries(request).filter(pk=deadline.entry_id).exists(),
@@ -67,9 +67,6 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
     }
     if hasattr(found, "recipient"):
         return render_page(request, "duties/assignment.html", context | _describe_assignment(request, found))
-    authority = Authority(request.by, Permission.DUTIES_WAIVE, request.account)
-    is_open = not (standing.fulfilment or standing.waiver)
-    context["is_of_other_office"] = is_open and bool(find_overruled_waivers([found], authority))
     return render_page(request, "duties/duty.html", context)
 
 
@@ -131,13 +128,17 @@ def _describe_fulfilment(found: Duty, fulfilment: Fulfilment | None) -> dict[str
     }
 
 
-def _may_waive(request: PageRequest, duty: Duty, waiver: Waiver | None) -> bool:
-    """Check whether the user may waive a duty and answer its explanation, or withdraw its waiver."""
+def _describe_waiving(request: PageRequest, duty: Duty, waiver: Waiver | None, *, is_met: bool) -> dict[str, object]:
+    """Say whether the user decides about a duty's explanation and waiver, and why an office cannot."""
     if not _is_permitted(request, Permission.DUTIES_WAIVE, duty):
-        return False
+        return {"may_waive": False, "is_of_other_office": False, "waiver_obstacle": None}
     authority = Authority(request.by, Permission.DUTIES_WAIVE, request.account)
     decided = (waiver.by_person_id, waiver.at) if waiver else (None, None)
-    return authority.find_obstacle(duty.organization_id, *decided) is None
+    obstacle = authority.find_obstacle(duty.organization_id, *decided)
+    may_waive = obstacle is None
+    if may_waive and not (is_met or waiver or hasattr(duty, "recipient")):
+        obstacle = (find_required_rows([duty.pk], authority) | find_overruled_waivers([duty], authority)).get(duty.pk)
+    return {"may_waive": may_waive, "is_of_other_office": obstacle is not None, "waiver_obstacle": obstacle}
 
 
 def _is_permitted(request: PageRequest, permission: Permission, found: Duty) -> bool:

@@ -86,7 +86,7 @@ def _build_office_forms(request: PageRequest, finding: Finding) -> dict[str, Any
         "recheck_day": suggest_recheck_date(request.today),
         "may_recheck": finding.state is FindingState.CLOSED and not rechecked,
         "may_undo": submission is not None and find_review_obstacle(submission, authority) is None,
-        "may_withdraw": find_withdrawal_obstacle(finding, authority) is None,
+        "withdrawal_obstacle": find_withdrawal_obstacle(finding, authority),
         "help_first": help_first,
         "rules": [] if help_first else _list_deductions(request, finding),
         **({} if help_first else _build_letter_form(request, finding)),
