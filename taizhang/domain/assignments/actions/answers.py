@@ -5,6 +5,8 @@ from datetime import date
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.reasons import ASSIGNMENT_REASON, require_reason
+from taizhang.domain.access.authority import Authority
+from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.actions.assignments import require_standing
 from taizhang.domain.assignments.models import Assignment, Recipient
 from taizhang.domain.assignments.notifications import notify_recipients, withdraw_unread
@@ -37,9 +39,19 @@ def answer_assignment(
 def withdraw_answer(*, duty: Duty, by: Actor) -> None:
     """Withdraw an answer; the duty is owed again, by the assignment's present last day."""
     assignment = _lock_assignment(duty)
-    reopen_decision(duty=duty, by=by)
-    if duty.due_on < assignment.due_on:
-        postpone_duties(duties=[duty], due_on=assignment.due_on, by=by)
+    fulfilment = Fulfilment.objects.filter(duty=duty).first()
+    if fulfilment and not may_withdraw_answer(duty, fulfilment, Authority(by, Permission.ASSIGNMENTS_ANSWER)):
+        raise Refused(
+            N_("Only the organisation itself can withdraw its answer."),
+            N_("The office that gave the assignment can send it back, with a reason."),
+            code="assignments.others-answer",
+        )
+    _reopen(duty, assignment, by)
+
+
+def may_withdraw_answer(duty: Duty, fulfilment: Fulfilment, authority: Authority) -> bool:
+    """Check whether an actor gave an answer, or acts for its organisation. Others follow the rule for returned work."""
+    return fulfilment.by_person_id == authority.by.person_id or authority.speaks_for(duty.organization_id)
 
 
 @action
@@ -50,13 +62,19 @@ def return_answer(*, duty: Duty, because: str, by: Actor) -> None:
     require_giver(assignment.organization_id, by)
     duty.refresh_from_db(fields=["due_on"])
     done_on = Fulfilment.objects.filter(duty=duty).values_list("held_on", flat=True).first()
-    withdraw_answer(duty=duty, by=by)
+    _reopen(duty, assignment, by)
     deadline = find_correction_deadline(duty.due_on, done_on or by.on, by.on)
     if deadline > duty.due_on:
         postpone_duties(duties=[duty], due_on=deadline, by=by)
     Recipient.objects.filter(duty=duty).update(returned_because=because)
     notify_recipients(Kind.ASSIGNMENT_RETURNED, assignment, [duty], by, because)
     note(Note("assignments.return", duty, by, details={"because": because}))
+
+
+def _reopen(duty: Duty, assignment: Assignment, by: Actor) -> None:
+    reopen_decision(duty=duty, by=by)
+    if duty.due_on < assignment.due_on:
+        postpone_duties(duties=[duty], due_on=assignment.due_on, by=by)
 
 
 def _lock_assignment(duty: Duty) -> Assignment:

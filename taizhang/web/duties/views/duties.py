@@ -8,6 +8,7 @@ from django.http import HttpResponse
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
+from taizhang.domain.assignments.actions.answers import may_withdraw_answer
 from taizhang.domain.duties.givers import find_overruled_waivers, find_required_rows, is_giver
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.obligations import find_not_applicable
@@ -66,7 +67,8 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         "is_in_scope": policy.may(request.account, VIEW, found.organization_id, on=request.today),
     }
     if hasattr(found, "recipient"):
-        return render_page(request, "duties/assignment.html", context | _describe_assignment(request, found))
+        context |= _describe_assignment(request, found, standing.fulfilment)
+        return render_page(request, "duties/assignment.html", context)
     return render_page(request, "duties/duty.html", context)
 
 
@@ -81,9 +83,10 @@ def unowed(request: PageRequest) -> HttpResponse:
     return render_page(request, "duties/not_applicable.html", {"place": place, "found": found, "rules": find_pack(day)})
 
 
-def _describe_assignment(request: PageRequest, duty: Duty) -> dict[str, object]:
+def _describe_assignment(request: PageRequest, duty: Duty, fulfilment: Fulfilment | None) -> dict[str, object]:
     assignment = duty.recipient.assignment
     office_id = assignment.organization_id
+    authority = Authority(request.by, Permission.ASSIGNMENTS_ANSWER, request.account)
     return {
         "assignment": assignment,
         "office": find_last_places([office_id], request.today)[office_id].short_name,
@@ -91,6 +94,7 @@ def _describe_assignment(request: PageRequest, duty: Duty) -> dict[str, object]:
         "sees_office": policy.may(request.account, VIEW, office_id, on=request.today),
         "is_of_other_office": not is_giver(request.account, office_id, request.today),
         "may_answer": _is_permitted(request, Permission.ASSIGNMENTS_ANSWER, duty),
+        "may_withdraw": fulfilment is not None and may_withdraw_answer(duty, fulfilment, authority),
     }
 
 
