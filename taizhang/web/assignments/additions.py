@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Exists, F, OuterRef, QuerySet, TextField
+from django.db.models import Exists, F, OuterRef, QuerySet, Subquery, TextField
 from django.db.models.functions import Cast, Coalesce
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -19,7 +19,7 @@ from taizhang.core.statements import prepare
 from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.access.staffing import count_columns
-from taizhang.domain.assignments.models import Assignment, Origin, WatchedRow
+from taizhang.domain.assignments.models import Assignment, Origin, Recipient, WatchedRow
 from taizhang.domain.assignments.watches import WATCHES
 from taizhang.domain.duties.explanations import accounted_for
 from taizhang.domain.duties.models import Duty
@@ -131,7 +131,7 @@ class OwedAssignment:
 class GivenAssignment:
     """An assignment of the reader's office that somebody else has yet to do."""
 
-    due_on: date
+    next_day: date  # A returned answer may have more time than the assignment gave.
 
 
 @dataclass(frozen=True, slots=True)
@@ -210,7 +210,9 @@ def _select_owed(organization_id: UUID, today: date) -> QuerySet[Any, Any]:
 
 
 def _select_given(office_id: UUID, today: date) -> QuerySet[Any, Any]:
-    return Assignment.objects.filter(is_awaited(today), organization=office_id).order_by()
+    owing = Recipient.objects.owing(today).filter(assignment=OuterRef("pk")).order_by("duty__due_on")
+    assignments = Assignment.objects.filter(is_awaited(today), organization=office_id).order_by()
+    return assignments.annotate(next_day=Subquery(owing.values("duty__due_on")[:1]))
 
 
 def _describe_owed(today: date, duties: list[OwedAssignment]) -> Iterator[ToDo]:
@@ -250,7 +252,7 @@ def _write_note(duty: OwedAssignment) -> str:
 
 def _describe_given(assignments: list[GivenAssignment]) -> Iterator[ToDo]:
     if assignments:
-        first = min(assignment.due_on for assignment in assignments)
+        first = min(assignment.next_day for assignment in assignments)
         what = gettext("Our assignments that others have yet to do: {count}").format(count=len(assignments))
         note = gettext("The first is due on %(day)s.") % {"day": format_day(first, "short")}
         yield ToDo(what, note, reverse("assignments:list", query={"side": "awaited"}), "flag", due_on=first)

@@ -72,6 +72,8 @@ def test_both_sides_open_a_returned_answer_which_can_be_corrected_in_time(town, 
         page = client.get(f"/duties/{duty.pk}/").text
         assert "还差&lt;两&gt;户" in page and "请于6月15日前修改" in page
         assert str(given.pk) not in client.get("/assignments/?state=overdue&side=all").text
+        assert "6月15日 星期五前" in page
+    assert "最早的一项6月15日到期" in client.get("/inbox/").text
     answer_assignment(duty=duty, by=SEED.later(JUNE_8.replace(day=15)))
     assert read_timeliness(duty) == "on_time"
 
