@@ -104,6 +104,7 @@ def test_the_submitter_is_told_and_both_sides_read_the_reason_on_top_until_it_is
     notice = Notice.objects.get(person=course.submitter.person)
     to_do = read_to_do(client)
     assert work.address in to_do or notice.link in to_do or str(notice.pk) in to_do
+    assert "还差" in to_do or kind not in (kinds.record, kinds.assignment, kinds.rectification, kinds.report)
     page = open_page(client, work.address)
     assert BECAUSE in read_return(page)
     assert ("6月7日" in read_return(page)) or kind not in TIMED

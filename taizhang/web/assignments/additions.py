@@ -43,7 +43,7 @@ from taizhang.web.assignments.lists import is_awaited
 from taizhang.web.assignments.lookups import ANSWER, GIVE
 from taizhang.web.reports.lookups import visible_reports
 from taizhang.web.ui.desk import Desk, View
-from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
 LINE_LENGTH = 60  # characters of an assignment on the to-do list
@@ -246,7 +246,7 @@ def _write_note(duty: OwedAssignment) -> str:
     if duty.open_rows:
         parts.append(gettext("Matters still open: {count}").format(count=duty.open_rows))
     if duty.returned_because:
-        parts.append(gettext("Sent back: %(because)s") % {"because": duty.returned_because})
+        parts.append(gettext("Sent back: %(because)s") % {"because": shorten_reason(duty.returned_because)})
     return " · ".join(filter(None, parts))
 
 

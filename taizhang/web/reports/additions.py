@@ -20,7 +20,7 @@ from taizhang.domain.reports.states import ReportMove, ReportState
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.reports.lookups import SIGN, WRITE
 from taizhang.web.ui.desk import Desk
-from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest, within
 
 MOST_REPORTS = 20
@@ -93,7 +93,9 @@ def _describe_step(report: WaitingReport) -> tuple[str, str]:
     if report.state is ReportState.CHECKED:
         return gettext("Checked, waiting for a signature"), gettext("Sign")
     if report.passed_to_id is None and report.because:
-        return gettext("Sent back: %(because)s") % {"because": report.because}, gettext("Open the draft")
+        return gettext("Sent back: %(because)s") % {"because": shorten_reason(report.because)}, gettext(
+            "Open the draft"
+        )
     if report.passed_to_id is None:
         return gettext("Your draft, not passed on yet"), gettext("Open the draft")
     note = gettext("Written by %(name)s, waiting for you to check it") % {"name": report.written_by_name}

@@ -12,6 +12,7 @@ from typing import Any
 
 from django.conf import settings
 from django.utils import formats, timezone
+from django.utils.text import Truncator
 from django.utils.translation import get_language, gettext, pgettext, pgettext_lazy
 from django_stubs_ext import StrPromise
 
@@ -21,6 +22,7 @@ from taizhang.kernel.periods import Period
 from taizhang.kernel.tables.values import KnownDay
 from taizhang.web.ui import clock
 
+REASON_IN_LINE = 50  # characters
 NOTHING = "—"
 MINUS = "\u2212"
 CENT = Decimal("0.01")
@@ -221,3 +223,8 @@ def is_unbreakable(value: Any) -> bool:
 def format_refusal(refused: Refused) -> str:
     """Return the rule and the remedy of a refusal in the reader's language."""
     return refused.sentence(gettext)
+
+
+def shorten_reason(because: str) -> str:
+    """Return as much of a reason as fits a line of the to-do list; its page shows all of it."""
+    return Truncator(because).chars(REASON_IN_LINE)

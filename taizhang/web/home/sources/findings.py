@@ -8,7 +8,7 @@ from typing import Any
 from urllib.parse import quote
 from uuid import UUID
 
-from django.db.models import Q, QuerySet
+from django.db.models import Case, Q, QuerySet, When
 from django.urls import reverse
 from django.utils.translation import gettext, ngettext, pgettext
 
@@ -17,11 +17,13 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.inspections.findings.models import OPEN_STATES
 from taizhang.domain.inspections.models import Finding
 from taizhang.domain.orgs.waiting import find_ended
+from taizhang.domain.reviews.models import last_return_reason
+from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, ToDo
 from taizhang.web.inspections.findings.labels import describe_time_left
 from taizhang.web.inspections.findings.lookups import count_office_work
 from taizhang.web.ui.desk import Desk, View
-from taizhang.web.ui.formats import format_day
+from taizhang.web.ui.formats import format_day, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
 
@@ -32,6 +34,7 @@ class OpenFinding:
     pk: UUID
     words: str
     rectification__due_on: date
+    because: str | None  # why its correction was sent back
 
 
 @dataclass(frozen=True, slots=True)
@@ -52,15 +55,22 @@ def list_findings(request: PageRequest, desk: Desk) -> Iterator[Addition]:
         yield Lookup(prepare(_select_orphaned, key, request.on), OpenFinding, _describe_orphaned)
 
 
+def _select_unanswered() -> QuerySet[Any, Any]:
+    returned = When(
+        rectification__submission__state=State.RETURNED, then=last_return_reason("rectification__submission")
+    )
+    return Finding.objects.in_state(*OPEN_STATES).annotate(because=Case(returned))
+
+
 def _select_open(organization_id: UUID) -> QuerySet[Any, Any]:
-    return Finding.objects.in_state(*OPEN_STATES).filter(organization=organization_id).order_by("id")
+    return _select_unanswered().filter(organization=organization_id).order_by("id")
 
 
 def _select_orphaned(office_id: UUID, on: date) -> QuerySet[Any, Any]:
     """Select an office's open findings at organisations that have ended, where nobody is left to correct them."""
     ended = find_ended(on)
     is_own = Q(office=office_id) | Q(office__in=ended.filter(parent=office_id))
-    return Finding.objects.in_state(*OPEN_STATES).filter(is_own, organization__in=ended).order_by("id")
+    return _select_unanswered().filter(is_own, organization__in=ended).order_by("id")
 
 
 def _describe_orphaned(findings: list[OpenFinding]) -> Iterator[ToDo]:
@@ -77,6 +87,8 @@ def _describe_open(on: date, findings: list[OpenFinding]) -> Iterator[ToDo]:
             "day": format_day(due_on, "short"),
             "left": describe_time_left(due_on, on),
         }
+        if finding.because:
+            note = gettext("Sent back: %(because)s") % {"because": shorten_reason(finding.because)}
         yield ToDo(finding.words, note, url, "flag", pgettext("inbox", "Correct"), due_on=due_on)
 
 

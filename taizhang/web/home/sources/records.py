@@ -21,7 +21,7 @@ from taizhang.domain.reviews.models import last_return_reason
 from taizhang.kernel.workflow import State
 from taizhang.web.additions import Addition, Lookup, Section, ToDo
 from taizhang.web.ui.desk import Desk, View, may_record
-from taizhang.web.ui.formats import format_day, format_moment
+from taizhang.web.ui.formats import format_day, format_moment, shorten_reason
 from taizhang.web.ui.pages import PageRequest
 
 MOST_DRAFTS = 3
@@ -76,7 +76,7 @@ def _describe_returned(records: list[Returned]) -> Iterator[ToDo]:
             "name": record.submission__decided_by_name,
             "day": format_day(record.submission__decided_at, "short"),
         }
-        why = record.because or record.title
+        why = shorten_reason(record.because or record.title)
         url = f"/records/{record.pk}/revision/"
         yield ToDo(why, note, url, "undo", gettext("Fix it"), urgent=True, section=Section.ALERT, about=record.pk)
 
