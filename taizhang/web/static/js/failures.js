@@ -60,6 +60,7 @@ function askToSignIn(address, canLeave) {
   const link = create("a", { href: address.split("?")[0], target: "_blank", rel: "noreferrer", textContent: getWords().signIn });
   link.dataset.signsIn = "";
   showNotice(getWords().signedOut, link);
+  expectSignIn();
 }
 
 // Signing in replaces the CSRF token, of which this page still holds the earlier one.
@@ -69,6 +70,13 @@ function renewToken() {
   for (const input of document.querySelectorAll("[name=csrfmiddlewaretoken]")) input.value = token;
   document.body.setAttribute("hx-headers", JSON.stringify({ "X-CSRFToken": token }));
 }
+
+// The user may sign in on any tab, not only through the link.
+function expectSignIn() {
+  for (const name of ["focus", "submit", "htmx:confirm"]) window.addEventListener(name, renewToken, { capture: true });
+}
+
+if (document.querySelector("[data-signs-in]")) expectSignIn();
 
 for (const name of FAILURES) document.addEventListener(name, announce);
 
@@ -113,6 +121,5 @@ document.addEventListener("fetch:answered", ({ detail: { response, canLeave } })
 
 document.addEventListener("click", ({ target }) => {
   if (!target.closest("[data-signs-in]")) return;
-  for (const name of ["focus", "submit", "htmx:confirm"]) window.addEventListener(name, renewToken, { capture: true });
   window.addEventListener("focus", hideNotice, { once: true });
 });
