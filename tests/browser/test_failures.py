@@ -48,6 +48,20 @@ def test_a_failed_part_is_announced_and_marked_until_it_arrives(phone: Page):
     assert notice.count() == 0
 
 
+def test_a_pasted_text_is_not_cut_off_silently(phone: Page):
+    shown.serve(phone)
+    shown.visit(phone, "work")
+    phone.locator(".tz-messages").evaluate("part => part.insertAdjacentHTML('afterend', '<input id=why maxlength=6>')")
+    field = phone.locator("#why")
+    notice = phone.locator(".tz-messages [role=alert]")
+    field.fill("材料不全")
+    for keys in ("Control+a", "Control+c", "Control+v"):
+        field.press(keys)
+    assert notice.count() == 0
+    field.press("Control+v")
+    expect(notice).to_contain_text("最多填写6字")
+
+
 def test_a_report_outlasts_a_closed_tab_and_an_ended_sign_in(district, live: str, phone: Page):
     report = draft_april(district)
     enter(phone, live, district.street_officer)

@@ -123,3 +123,11 @@ document.addEventListener("click", ({ target }) => {
   if (!target.closest("[data-signs-in]")) return;
   window.addEventListener("focus", hideNotice, { once: true });
 });
+
+// A browser cuts a pasted text off at the limit of its field without saying so.
+document.addEventListener("paste", ({ target, clipboardData, defaultPrevented }) => {
+  if (defaultPrevented || !(target.maxLength > 0)) return;
+  const kept = target.value.length - (target.selectionEnd - target.selectionStart);
+  const pasted = clipboardData.getData("text/plain").replaceAll("\r\n", "\n").trimEnd();
+  if (kept + pasted.length > target.maxLength) showNotice(getWords().cut.replace("#", target.maxLength));
+});
