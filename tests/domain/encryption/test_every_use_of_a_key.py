@@ -69,6 +69,7 @@ USES = {
         "web/records/views/drafts.py": "django.core.signing",
         "web/ui/editing.py": "django.core.signing salted_hmac",
         "web/ui/form_opening.py": "django.core.signing",
+        "web/ui/repeated_forms.py": "salted_hmac",
     },
 }
 

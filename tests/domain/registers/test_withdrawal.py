@@ -33,7 +33,7 @@ def withdraw(code: str, because: str = "重复发布") -> Register | None:
 
 def test_without_entries_a_register_disappears_and_its_code_is_free():
     register(text=UMBRELLAS)
-    with pytest.raises(Refused, match="Give a reason"):
+    with pytest.raises(Refused, match="Enter a reason"):
         withdraw("lost-umbrellas", " ")
     assert withdraw("lost-umbrellas") is None
     assert (Register.objects.count(), find_free_code("lost-umbrellas")) == (0, "lost-umbrellas")
