@@ -163,9 +163,7 @@ def list_removals(town: District) -> list[Case]:
         call(reliefs.withdraw_relief, relief=town.requests[1]),
         call(reliefs.reopen_relief, relief=town.relief),
         call(remittances.withdraw_remittance, remittance=town.remittances[0]),
-        call(
-            remittances.decide_remittance, remittance=town.remittances[1], accept=False, answer="未到账", by="officer"
-        ),
+        call(remittances.decide_remittance, remittance=town.remittances[1], accept=False, answer="未到账", by="system"),
         call(remittances.reopen_remittance, remittance=town.remittances[2]),
         call(home_lessons.remove_home_lesson, lesson=town.lesson),
         call(sessions.remove_session, session=town.open_sessions[1]),

@@ -202,9 +202,9 @@ def test_a_talk_in_a_locked_year_is_reported_as_a_late_entry(town):
 
 
 def test_a_receipt_that_is_undone_and_declined_returns_the_money_in_the_open_year(town):
-    remittances.reopen_remittance(remittance=town.remittances[2], by=town.officer)
+    remittances.reopen_remittance(remittance=town.remittances[2], by=town.system)
     assert load_total(town.first, LOCKED_ON).in_transit == 81
-    remittances.decide_remittance(remittance=town.remittances[2], accept=False, answer="未到账", by=town.officer)
+    remittances.decide_remittance(remittance=town.remittances[2], accept=False, answer="未到账", by=town.system)
     held = [[load_total(side, day).held for side in (town.first, town.streets[0])] for day in (YEAR.last, LOCKED_ON)]
     assert held == [[479, 47], [526, 0]]
 

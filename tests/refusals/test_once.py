@@ -11,7 +11,7 @@ from taizhang.domain.points.actions.entries import post_missed_duties, reverse_e
 from taizhang.domain.points.balances import organization_balance
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.records.actions.records import revise_record, submit_record
-from taizhang.domain.records.actions.reviews import undo_approvals
+from taizhang.domain.records.actions.reviews import recall_record, send_back_record, undo_approvals
 from taizhang.domain.records.models import Activity, Attendance
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.periods import Period
@@ -80,7 +80,11 @@ def test_what_is_approved_after_its_books_were_closed_costs_nothing(db):
         organization_id=branch.id, institution="L01", first_on__lte=records.DAY, last_on__gte=records.DAY
     )
     deducted = PointEntry.objects.filter(source_id=duty.pk).standing()
+    assert not deducted.exists()  # It waits for the office.
+    send_back_record(submission_id=activity.submission_id, because="缺议题", by=branch.reviewer)
+    post_missed_duties(on=day, by=actor())
     assert deducted.count() == 1
+    recall_record(submission_id=activity.submission_id, by=branch.reviewer)
     branch.approve(activity)
     post_missed_duties(on=day, by=actor())
     assert not deducted.exists()

@@ -52,7 +52,9 @@ def test_a_later_gathering_with_an_unsent_record_is_listed_before_other_work():
 def test_issuing_is_urgent_only_for_the_report_of_the_own_office():
     office = uuid7()
     street = uuid7()
-    signed = [WaitingReport(uuid7(), key, "月报", ReportState.SIGNED, uuid7(), "", MOMENT) for key in (office, street)]
+    signed = [
+        WaitingReport(uuid7(), key, "月报", ReportState.SIGNED, uuid7(), "", MOMENT, None) for key in (office, street)
+    ]
     assert [listed.urgent for listed in _describe(office, signed)] == [True, False]
 
 
