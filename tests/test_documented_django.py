@@ -1,6 +1,7 @@
 """The product uses Django as its documentation describes it, so that a new version of Django breaks nothing unseen."""
 
 import ast
+import re
 from collections.abc import Iterator
 from pathlib import Path
 
@@ -24,6 +25,9 @@ PRIVATE = {
 UNDOCUMENTED = frozenset({"in_atomic_block", "sql_with_params", "get_compiler", "template_context_processors"})
 MODULES = ("django.db.models.sql", "django.db.models.query_utils", "django.utils.translation.trans_real")
 CLASSES = frozenset({"Col", "Ref", "ResolvedOuterRef", "Star"})
+# Only a file with one of these needs to be parsed. The last is an import of a private name.
+SUSPECT_WORDS = PRIVATE | UNDOCUMENTED | CLASSES
+SUSPECT_TEXT = re.compile("|".join((*MODULES, r"\.query\b", r"from django\S* import (\([^)]*|.*)(?<!as )\b_")))
 EXCUSED = {
     "config/counter_cache.py: _cull",  # no setting keeps Django from listing all counters for each new one
     "core/models.py: _raw_delete",  # only refuses; nothing relies on its being called
@@ -32,6 +36,8 @@ EXCUSED = {
 
 def find_uses(source: str) -> Iterator[str]:
     """What a file uses of Django's insides."""
+    if SUSPECT_WORDS.isdisjoint(re.findall(r"\w+", source)) and not SUSPECT_TEXT.search(source):
+        return
     for node in ast.walk(ast.parse(source)):
         match node:
             case ast.Attribute(value=ast.Attribute(attr="query"), attr=name) if name in OF_QUERY:
@@ -53,6 +59,7 @@ def find_uses(source: str) -> Iterator[str]:
         "'org_path' in rows.query.annotations",
         "from django.db.models.expressions import Col",
         "from django.db.models.sql.where import WhereNode",
+        "from django.utils.translation import gettext as _, _trans",
         "rows._result_cache = []",
         "connection.in_atomic_block",
         "class Rows(QuerySet):\n    def _clone(self): ...",

@@ -1,6 +1,5 @@
 """Check that tests/external_assumptions.yaml has a row for everything that the code assumes of other systems."""
 
-import ast
 import re
 import sys
 from collections import defaultdict
@@ -14,6 +13,7 @@ from django.utils import translation
 from taizhang.domain.notices.models.delivery import Door
 
 pytestmark = pytest.mark.slow
+IMPORT = re.compile(r"^ *(?:from|import) (\w[\w.]*)(?= import | as |  #|$)", re.MULTILINE)
 ROOT = Path(__file__).resolve().parents[1]
 PACKAGE = ROOT / "taizhang"
 # Used as their manuals say, on so many pages that whatever they did otherwise would show at once.
@@ -47,13 +47,9 @@ def imports() -> dict[str, set[Path]]:
     """Which files import each module, by its whole name and by its package."""
     found = defaultdict(set)
     for path in PACKAGE.rglob("*.py"):
-        for node in ast.walk(ast.parse(path.read_text("utf-8"))):
-            names = [each.name for each in node.names] if isinstance(node, ast.Import) else []
-            if isinstance(node, ast.ImportFrom) and node.module and not node.level:
-                names = [node.module]
-            for name in names:
-                found[name].add(path)
-                found[name.partition(".")[0]].add(path)
+        for name in IMPORT.findall(path.read_text("utf-8")):
+            found[name].add(path)
+            found[name.partition(".")[0]].add(path)
     return found
 
 

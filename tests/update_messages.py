@@ -35,6 +35,7 @@ KEYWORDS = {
     "pgettext": CONTEXT, "pgettext_lazy": CONTEXT, "npgettext": ((1, "c"), 2, 3),
 }  # fmt: skip
 CALLED = re.compile(r'(?:pgettext\w*\("([^"]+)", |(?:\bN?_|\bgettext\w*)\()"([^"]+)"')  # its context and its English
+HAS_MESSAGE = re.compile(rb"\bN?_\(|gettext|add_argument")
 TEMPLATES = "**/templates/**.html"
 
 
@@ -53,7 +54,8 @@ def extracted() -> Iterator[tuple[str, str, str | tuple[str, ...]]]:
 
 def extract_code(file: IO[bytes], keywords: Container[str], *_more: object, **_options: object) -> Iterator[Found]:
     """Extract the messages of a module, also those in f-strings, which Babel misses, and the help of arguments."""
-    for node in ast.walk(ast.parse(file.read())):
+    source = file.read()
+    for node in ast.walk(ast.parse(source)) if HAS_MESSAGE.search(source) else ():
         if isinstance(node, ast.Call):
             name = node.func.id if isinstance(node.func, ast.Name) else getattr(node.func, "attr", "")
             if name in keywords:
