@@ -170,7 +170,7 @@ def test_what_waits_is_returned_by_the_second_person_or_withdrawn_by_the_first(p
     other = remove_log_row(row=project.pay(200, SEED), because="重复", by=project.first)
     with pytest.raises(Refused, match="can withdraw it"):
         withdraw_log_row(row=one, because="填错", by=project.second)
-    with pytest.raises(Refused, match="Give a reason"):
+    with pytest.raises(Refused, match="Enter a reason"):
         return_log_row(row=one, because=" ", by=project.second)
     return_log_row(row=one, because="缺少凭证", by=project.second)
     withdraw_log_row(row=other, because="不重复", by=project.first)

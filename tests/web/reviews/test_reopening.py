@@ -67,7 +67,7 @@ def test_an_approval_is_taken_back_with_its_reason_and_the_record_waits_again(ca
 
 def test_without_a_reason_and_by_who_does_not_review_nothing_is_taken_back(signed_in, office, approved):
     there = f"/reviews/{approved.submission_id}/reopening/"
-    assert "说明理由" in office.post(there, {"because": " "}, follow=True).content.decode()
+    assert "必须填写理由" in office.post(there, {"because": " "}, follow=True).content.decode()
     for part in ("secretary", "other_secretary", "leader"):
         assert signed_in(part).post(there, BECAUSE).status_code == 403
     assert state(approved) == "approved"
