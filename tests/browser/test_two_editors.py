@@ -51,8 +51,10 @@ def test_the_second_sees_both_values_and_chooses(route, district, live, page, ph
     scene = build_scene(route, district)
     name = scene.name
     _spare, theirs, mine = scene.values
+    # A line break cannot be typed into an input of one line.
+    other = {field: value.replace("\n", "") for field, value in scene.other.items()}
     open_both(live, scene, page, phone)
-    type_in(page, {**scene.always, **scene.other, name: theirs})
+    type_in(page, {**scene.always, **other, name: theirs})
     save(page, name)
     type_in(phone, {**scene.always, name: mine})
     save(phone, name)
@@ -60,7 +62,7 @@ def test_the_second_sees_both_values_and_chooses(route, district, live, page, ph
     phone.get_by_label("采用我填写的内容").check()
     save(phone, name)
     page.goto(live + scene.page)
-    for field, value in {**scene.other, name: mine}.items():
+    for field, value in {**other, name: mine}.items():
         expect(page.locator(f'[name="{field}"]:not([type=radio]), [name="{field}"]:checked')).to_have_value(value)
 
 
