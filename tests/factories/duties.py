@@ -19,6 +19,7 @@ from taizhang.domain.duties.actions.seals import JudgedScope
 from taizhang.domain.duties.actions.seals import seal_duties as close_books
 from taizhang.domain.duties.actions.waivers import explain_duties, waive_duty
 from taizhang.domain.duties.explanations import DutySubmission, Explanation
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import (
     Duty,
     Fulfilment,
@@ -211,3 +212,8 @@ def duty_submission(of: Duty | None = None) -> DutySubmission:
     places = {"organization_id": found.organization_id, "reviewer_id": found.organization_id}
     handed_in = submit(subject_kind="register_step", subject_id=found.pk, **places, by=actor())
     return DutySubmission.objects.create(duty=found, submission=handed_in)
+
+
+def judgement(of: Duty | None = None, kind: JudgementKind = JudgementKind.DOUBTED) -> Judgement:
+    found = of or duty()
+    return Judgement.objects.create(duty=found, kind=kind, source_id=found.pk, at=found.issued_at, by_name="王慧")

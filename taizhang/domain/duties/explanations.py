@@ -13,6 +13,7 @@ from django.db.models.functions import JSONObject, TruncDate
 from taizhang.core.actor import Actor
 from taizhang.core.days import LockedDay, end_of_day
 from taizhang.core.models import BaseModel
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.orgs.waiting import select_addressee_name
 from taizhang.domain.reviews.corrections import TIME_TO_CORRECT, select_correction_end, select_decisive_day
 from taizhang.domain.reviews.models import (
@@ -148,9 +149,9 @@ def handed_in(on: date) -> Q:
 def accounted_for(on: date) -> Q:
     """Return the condition that the next to act on an unmet duty is an office, not its organisation.
 
-    Enough was submitted for it, or the organisation explained why it cannot be met.
+    Enough was submitted for it, the organisation explained why it cannot be met, or its waiver awaits confirmation.
     """
-    return handed_in(on) | explained(on)
+    return handed_in(on) | explained(on) | judged(on, JudgementKind.WAIVER_PENDING)
 
 
 @lru_cache(maxsize=8)

@@ -8,6 +8,7 @@ from django.utils.translation import gettext
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import Explanation
+from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import (
     Duty,
     Fulfilment,
@@ -32,11 +33,12 @@ SEALS = "seals"
 
 declare(
     Reference(N_("Assigned tasks"), Duty, "assignee", seen_by=holders(Permission.DUTIES_VIEW), named_by=("title",)),
-    Actors({Explanation: "by_person_id"}),
+    Actors({Explanation: "by_person_id", Judgement: "by_person_id ended_by_person_id"}),
     Actors(dict.fromkeys((Fulfilment, Waiver), "by_person_id undone_by_person_id")),
     Belongings(PackDraft, once_per=("shipped",)),
 )
 name_no_person({PackDraft: "edits additions", ProgrammeRevision: "content based_on", ProjectLink: "item_id"})
+name_no_person({Judgement: "source_id"})
 name_no_person({Seal: "source_id", Duty: "source_id", Fulfilment: "source_id", Pack: "content", Standard: "rule"})
 
 

@@ -22,6 +22,7 @@ from taizhang.domain.duties.explanations import (
     past_last_day,
     select_correction_day,
 )
+from taizhang.domain.duties.judgements import Judgement as Judgement
 from taizhang.domain.duties.results import select_awaited_result
 from taizhang.domain.duties.revocation import (
     Revocable,
@@ -351,9 +352,9 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
         if on is None:
             return rows
         rows = rows.annotate(awaited=select_awaited_result(on))
-        return rows.with_outcome(on).annotate(last=last_handed_in(on), explained=last_explained(on))
+        return rows.with_progress(on).annotate(last=last_handed_in(on), explained=last_explained(on))
 
-    def with_outcome(self, on: date) -> Self:
+    def with_progress(self, on: date) -> Self:
         """Annotate only `stood`, `submitted` and `correct_by`: whether a duty is still to do, and by when."""
         how = Case(When(waived(on), then=Value("waived")), When(met(on), then=Value("done")), default=Value(""))
         return self.annotate(stood=how, submitted=handed_in(on), correct_by=select_correction_day(on))
@@ -409,7 +410,7 @@ class Duty(BaseModel):
 
     @property
     def last_day(self) -> date:
-        """The day after which it is overdue. A row from `with_outcome` includes the time to correct its record."""
+        """The day after which it is overdue. A row from `with_progress` includes the time to correct its record."""
         return max(self.grace_until, getattr(self, "correct_by", None) or date.min)
 
     @property

@@ -83,7 +83,7 @@ def list_current_duties(organization_id: UUID, on: date) -> list[Duty]:
 
 def find_open_duties(on: date) -> DutyQuerySet:
     """Return all duties that a gathering on a day may meet, with their outcome, soonest due first; to be filtered."""
-    duties = Duty.objects.exclude(is_reminder()).with_outcome(on)
+    duties = Duty.objects.exclude(is_reminder()).with_progress(on)
     return duties.begun(on).within_reach(on).order_by("due_on", "institution", "id")
 
 

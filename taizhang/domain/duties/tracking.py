@@ -8,4 +8,4 @@ from taizhang.kernel.errors import N_
 track(N_("rule pack"), models.Pack, models.ProgrammeItem, models.Standard)
 track(N_("programme"), models.ProgrammeRevision, models.ProjectLink)
 track(N_("duty"), models.Duty, named_by=("organization__code", "institution", "occurrence"))
-track(N_("duty"), models.Waiver, models.Explanation, models.Seal, DutySubmission)
+track(N_("duty"), models.Waiver, models.Explanation, models.Judgement, models.Seal, DutySubmission)

@@ -98,7 +98,7 @@ def build_cards(
 ) -> list[Card]:
     """List the institutions that an organisation of this level and category may record, in pack order.
 
-    `duties` are those open today, with `with_outcome()` of today.
+    `duties` are those open today, with `with_progress()` of today.
     """
     if pack is None:
         return []
@@ -139,7 +139,7 @@ class _Standing:
 
 
 def is_to_do(duty: Duty) -> bool:
-    """Check that a duty with `with_outcome()` of a day is neither met nor waived nor submitted."""
+    """Check that a duty with `with_progress()` of a day is neither met nor waived nor submitted."""
     return not (duty.stood or duty.submitted)  # type: ignore[attr-defined]
 
 

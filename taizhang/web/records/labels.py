@@ -127,7 +127,7 @@ def find_lacking_result(duty: Duty, activity: Activity) -> ResultSource | None:
 
 
 def standing(duty: Duty) -> str:
-    """Say that a current duty, with `with_outcome()` of today, asks nothing more of its organisation: 本季度已完成."""
+    """Say that a current duty, with `with_progress()` of today, asks nothing more of its organisation: 本季度已完成."""
     outcome = "submitted" if duty.submitted else duty.stood  # type: ignore[attr-defined]
     how = {"submitted": gettext("submitted {when}"), "waived": gettext("waived {when}")}.get(
         outcome, gettext("done {when}")

@@ -37,7 +37,7 @@ def file(name: str = "案例.txt", text: str = "楼院服务队") -> ContentFile
 
 
 def read_outcomes(given: Assignment) -> dict:
-    rows = Duty.objects.filter(source_id=given.pk).with_outcome(DAY)
+    rows = Duty.objects.filter(source_id=given.pk).with_progress(DAY)
     return dict(rows.values_list("organization__code", "stood"))
 
 

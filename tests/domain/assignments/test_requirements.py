@@ -179,7 +179,7 @@ def test_a_recall_leaves_what_is_done_and_frees_the_other_rows(cast):
     for _time in range(2):
         withdraw_requirements(report_id=given.source_id, because="数据有误", by=SEED)
     withdraw_record(activity=record, by=actor(cast.secretary, NOW))
-    outcomes = Duty.objects.filter(source_id=given.pk).with_outcome(DAY).values_list("organization", "stood")
+    outcomes = Duty.objects.filter(source_id=given.pk).with_progress(DAY).values_list("organization", "stood")
     assert dict(outcomes) == {cast.street.pk: "done", cast.unit.pk: "waived"}
     assert list_owing(requirement(cast.district, "duties", rows)) == {cast.street, cast.unit}
 

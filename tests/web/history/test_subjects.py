@@ -41,7 +41,7 @@ TOLD_ELSEWHERE = {
     "a person": ("personmerge", "mergeundo", "pastabsence"),
     "an account": ("recovery",),
     "a record": ("step", "claim", "mention", "draft", "checkin", "leave", "secondlook"),
-    "a duty": ("closing", "explanation", "dutysubmission"),
+    "a duty": ("closing", "explanation", "dutysubmission", "judgement"),
     "a pack or a period": ("programmeitem", "standard", "seal", "frozenfacts", "schemedraft", "packdraft", "effort"),
     "the programme": ("programmerevision", "projectlink"),
     "a scheme": ("schemewithdrawal",),

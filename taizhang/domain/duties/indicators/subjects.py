@@ -1,4 +1,4 @@
-"""The duties of requirements that are due in a period. Each that is owed is met, awaits review, or is not recorded."""
+"""The duties of requirements that are due in a period. Each has one outcome."""
 
 from collections.abc import Iterator, Sequence
 from functools import partial
@@ -56,6 +56,19 @@ COUNTS = {
         _("Duties of the period that are due after the running month, and are not met."),
     ),
     "waived": (_("Duties that were waived"), _("Duties that an office has waived.")),
+    "excused": (
+        _("Duties whose lateness is excused"),
+        _("Duties that were met late, and earn full credit because an objection was upheld."),
+    ),
+    "doubted": (_("Duties in doubt"), _("Duties that are not met because their approved records do not show them.")),
+    "false_record": (
+        _("Duties with false records"),
+        _("Duties that are not met because an office has found their records to be false."),
+    ),
+    "waiver_pending": (
+        _("Duties whose waiver awaits confirmation"),
+        _("Duties that remain to be met until the responsible office confirms their waiver."),
+    ),
 }
 RATES = {
     "rate": ("met", _("Completion rate of duties"), _("The duties that are met, as a share of those to be met.")),
@@ -165,7 +178,7 @@ def _match_state(state: str, extent: Extent) -> Q:
             return ~is_due & filters["unmet"]
         case "owed" | "waived" | "recorded":
             return (is_due | met(extent.on)) & filters[state]
-        case "met" | "on_time" | "made_up" | "entered_late":
+        case "met" | "on_time" | "made_up" | "entered_late" | "excused":
             return filters[state]
     return is_due & filters[state]
 

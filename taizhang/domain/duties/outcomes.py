@@ -1,0 +1,98 @@
+"""The one outcome of each duty. The ledger, points, lights, scores and documents add up what is defined here."""
+
+from collections.abc import Mapping
+from datetime import date
+from enum import StrEnum
+from functools import lru_cache
+
+from django.db.models import Case, Q, Value, When
+
+from taizhang.domain.duties.explanations import handed_in
+from taizhang.domain.duties.judgements import JudgementKind, judged
+from taizhang.domain.duties.models import DutyQuerySet, met, waived
+from taizhang.domain.duties.timeliness import Timeliness, build_timeliness_filters, recorded_in_time
+
+
+class Outcome(StrEnum):
+    """What has become of a duty. Each duty has exactly one outcome on each day."""
+
+    ON_TIME = "on_time"  # 按期完成
+    MADE_UP = "made_up"  # 补开
+    ENTERED_LATE = "entered_late"  # 逾期补录
+    EXCUSED = "excused"  # 视同按期: late, but an objection was upheld
+    WAITING = "waiting"  # 待审核
+    DOUBTED = "doubted"  # 存疑
+    FALSE = "false_record"  # 记录失实
+    WAIVED = "waived"  # 免办
+    WAIVER_PENDING = "waiver_pending"  # 免办待确认
+    UNRECORDED = "unrecorded"  # 未登记, with or without an explanation
+
+
+MET_OUTCOMES = (Outcome.ON_TIME, Outcome.MADE_UP, Outcome.ENTERED_LATE, Outcome.EXCUSED)
+# If several judgements apply to an unmet duty, the first of these gives its outcome.
+UNMET_JUDGEMENTS = {
+    JudgementKind.FALSE: Outcome.FALSE,
+    JudgementKind.WAIVER_PENDING: Outcome.WAIVER_PENDING,
+    JudgementKind.DOUBTED: Outcome.DOUBTED,
+}
+
+
+@lru_cache(maxsize=8)  # as those below: building subqueries takes longer than running them
+def build_outcome_filters(on: date) -> Mapping[Outcome, Q]:
+    """Build the condition of each outcome at the end of a day."""
+    owed = ~waived(on)
+    unmet = ~met(on) & owed
+    timeliness = build_timeliness_filters(on)
+    is_excused = judged(on, JudgementKind.EXCUSED)
+    filters = {
+        Outcome.WAIVED: waived(on),
+        Outcome.ON_TIME: timeliness[Timeliness.ON_TIME] & owed,
+        Outcome.EXCUSED: is_excused & met(on) & ~timeliness[Timeliness.ON_TIME] & owed,
+        Outcome.MADE_UP: timeliness[Timeliness.MADE_UP] & owed & ~is_excused,
+        Outcome.ENTERED_LATE: timeliness[Timeliness.ENTERED_LATE] & owed & ~is_excused,
+        Outcome.WAITING: unmet & handed_in(on),
+        Outcome.UNRECORDED: unmet & ~handed_in(on) & ~judged(on, *UNMET_JUDGEMENTS),
+    }
+    remaining = unmet & ~handed_in(on)
+    for kind, outcome in UNMET_JUDGEMENTS.items():
+        filters[outcome] = judged(on, kind) & remaining
+        remaining &= ~judged(on, kind)
+    return filters
+
+
+@lru_cache(maxsize=8)
+def select_outcome(on: date) -> Case:
+    """Select the same as a code. The first condition that holds decides, so none has to exclude the others."""
+    timeliness = build_timeliness_filters(on)
+    conditions = {
+        Outcome.WAIVED: waived(on),
+        Outcome.ON_TIME: timeliness[Timeliness.ON_TIME],
+        Outcome.EXCUSED: judged(on, JudgementKind.EXCUSED) & met(on),
+        Outcome.ENTERED_LATE: timeliness[Timeliness.ENTERED_LATE],
+        Outcome.MADE_UP: met(on),
+        Outcome.WAITING: handed_in(on),
+        **{outcome: judged(on, kind) for kind, outcome in UNMET_JUDGEMENTS.items()},
+    }
+    cases = (When(condition, then=Value(outcome.value)) for outcome, condition in conditions.items())
+    return Case(*cases, default=Value(Outcome.UNRECORDED.value))
+
+
+def with_outcome(duties: DutyQuerySet, on: date) -> DutyQuerySet:
+    """Annotate duties with that code, as `outcome`."""
+    return duties.annotate(outcome=select_outcome(on))
+
+
+@lru_cache(maxsize=8)
+def earns_credit(on: date) -> Q:
+    """Return the condition that a duty earns anything in a score: that it is met.
+
+    Stored formats up to 18 met doubted duties in the ledger without scoring them. Their locked periods and past days
+    keep both numbers, and are the only place where a duty is both met and doubted.
+    """
+    return met(on) & ~judged(on, JudgementKind.DOUBTED)
+
+
+@lru_cache(maxsize=8)
+def earns_full_credit(on: date) -> Q:
+    """Return the condition that a duty earns credit, and was held within grace and recorded in time, or is excused."""
+    return earns_credit(on) & (recorded_in_time(on) | judged(on, JudgementKind.EXCUSED))
