@@ -58,14 +58,13 @@ from taizhang.domain.assessments.facts.visits import HELD_ON, fill_marks_from_vi
 from taizhang.domain.assessments.models import Mark
 from taizhang.domain.assessments.review_meetings import ReviewVotes, find_review_votes
 from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, held_in_grace, met
+from taizhang.domain.duties.outcomes import earns_credit, earns_full_credit
 from taizhang.domain.duties.packs import find_validities
-from taizhang.domain.duties.timeliness import recorded_in_time
 from taizhang.domain.inspections.models import Recount
 from taizhang.domain.inspections.visits.recounts import CONFIRMED_PEOPLE
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Holder, load_book
-from taizhang.domain.records.claims import met_by_doubted_claim
 from taizhang.domain.records.queries import find_gatherings
 from taizhang.domain.reviews.models import LATE_AFTER, Step
 from taizhang.kernel import trees
@@ -182,7 +181,7 @@ def load_duties(asked: FactQuery, keys: tuple[UUID, ...]) -> dict[str, tuple[Dut
 
 def load_layers(duties: DutyQuerySet, keys: tuple[UUID, ...], on: date) -> dict[str, tuple[DutyLayer, ...]]:
     """Load some duties of one year as the layers of each institution; those of other organisations are left out."""
-    conditions = (met(on), held_in_grace(on), met_by_doubted_claim(on), recorded_in_time(on))
+    conditions = (met(on), held_in_grace(on), earns_credit(on), earns_full_credit(on))
     groups = duties.order_by().values_list("institution", "due_on", *map(_as_number, conditions))
     organizations = Aggregate("organization_id", template=_PACKED_KEYS, output_field=BinaryField())
     place_of = {key.bytes: place for place, key in enumerate(keys)}
@@ -190,10 +189,9 @@ def load_layers(duties: DutyQuerySet, keys: tuple[UUID, ...], on: date) -> dict[
         lambda: {state: np.zeros((len(keys), 12), np.uint8) for state in LAYER_COLUMNS}
     )
     rows = groups.annotate(organizations=organizations)
-    for code, due_on, is_met, is_on_time, is_doubted, is_recorded, packed in rows:
+    for code, due_on, is_met, is_on_time, has_credit, has_full_credit, packed in rows:
         places = np.array([place_of[key] for key in np.frombuffer(packed, "V16").tolist() if key in place_of], np.intp)
-        is_shown = is_met and not is_doubted
-        states = (True, is_met, is_on_time, is_shown, is_shown and is_recorded)
+        states = (True, is_met, is_on_time or has_full_credit, has_credit, has_full_credit)
         for state, holds in zip(LAYER_COLUMNS, states, strict=True):
             if holds and places.size:
                 np.add.at(tallies[code][state][:, due_on.month - 1], places, np.uint8(1))
