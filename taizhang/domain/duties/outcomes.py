@@ -6,6 +6,8 @@ from enum import StrEnum
 from functools import lru_cache
 
 from django.db.models import Case, Q, Value, When
+from django.utils.translation import gettext_lazy as _
+from django_stubs_ext import StrPromise
 
 from taizhang.domain.duties.explanations import handed_in
 from taizhang.domain.duties.judgements import JudgementKind, judged
@@ -28,6 +30,18 @@ class Outcome(StrEnum):
     UNRECORDED = "unrecorded"  # 未登记, with or without an explanation
 
 
+OUTCOME_LABELS: Mapping[str, StrPromise] = {
+    Outcome.ON_TIME: _("Met on time"),
+    Outcome.MADE_UP: _("Made up for"),
+    Outcome.ENTERED_LATE: _("Recorded after the deadline"),
+    Outcome.EXCUSED: _("Lateness excused"),
+    Outcome.WAITING: _("Waiting for review"),
+    Outcome.DOUBTED: _("In doubt"),
+    Outcome.FALSE: _("False record"),
+    Outcome.WAIVED: _("Waived"),
+    Outcome.WAIVER_PENDING: _("Waiver to be confirmed"),
+    Outcome.UNRECORDED: _("No record yet"),
+}
 MET_OUTCOMES = (Outcome.ON_TIME, Outcome.MADE_UP, Outcome.ENTERED_LATE, Outcome.EXCUSED)
 # If several judgements apply to an unmet duty, the first of these gives its outcome.
 UNMET_JUDGEMENTS = {
