@@ -18,6 +18,7 @@ from taizhang.domain.orgs.merges.rules import (
     name_no_person,
 )
 from taizhang.domain.orgs.merges.topics import Fact, Reader, holders
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.kernel.errors import N_
 
 
@@ -75,6 +76,7 @@ declare(
             models.Picture: "person",
             models.Conclusion: "concluded_by_id",
             models.Finding: "raised_by_id",
+            FalseRecord: "by_id",
             models.Rectification: "accepted_by_id",
             models.Progress: "by_id",
             models.Recheck: "by_id",
@@ -92,6 +94,7 @@ leave_unchanged(  # append-only
     }
 )
 name_no_person({models.Observation: "replaces", models.Conclusion: "rests_on", models.Finding: "observations"})
+name_no_person({FalseRecord: "finding_id"})
 
 
 @after_merge

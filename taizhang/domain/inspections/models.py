@@ -4,6 +4,7 @@ from taizhang.domain.inspections.draws.models import Draw, DrawResult, Omission
 from taizhang.domain.inspections.findings.models import (
     CameToLight,
     Finding,
+    FindingObjection,
     FindingQuerySet,
     Letter,
     LetterQuerySet,
@@ -50,6 +51,7 @@ __all__ = [
     "Draw",
     "DrawResult",
     "Finding",
+    "FindingObjection",
     "FindingQuerySet",
     "FindingState",
     "Inspector",

@@ -16,6 +16,7 @@ from taizhang.core.models import BaseModel
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.seals import Seal
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
+from taizhang.domain.records.false_records import FalseRecord as FalseRecord
 from taizhang.domain.reviews.models import Submission, has_state, select_state
 from taizhang.kernel.ids import uuid7
 from taizhang.kernel.item_numbers import number_items

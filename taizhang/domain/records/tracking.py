@@ -6,3 +6,4 @@ from taizhang.kernel.errors import N_
 
 track(N_("duty"), models.Closing)
 track(N_("planned gathering"), models.GatheringPlan)
+track(N_("finding"), models.FalseRecord)

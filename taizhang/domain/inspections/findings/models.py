@@ -35,6 +35,7 @@ from taizhang.domain.inspections.visits.models import RoundKind, Visit
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet, Placement
 from taizhang.domain.orgs.models.placement import on_day
 from taizhang.domain.orgs.names import REVIEWING
+from taizhang.domain.records.false_records import FalseRecord
 from taizhang.domain.reviews.models import Step, Submission
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import Move, State
@@ -138,6 +139,10 @@ class FindingQuerySet(PlacedQuerySet[PlacedFinding]):
         due = self.in_state(FindingState.CLOSED).filter(rectification__recheck_on__lte=on)
         return due.filter(rectification__recheck__isnull=True)
 
+    def awaiting_records(self) -> Self:
+        """Filter those about false records whose office has not yet said which records they are."""
+        return self.standing().filter(shortfall=Shortfall.NOT_TRUE, records_named_at=None)
+
     def escalated(self) -> Self:
         """Filter those with a letter that was not recalled."""
         return self.filter(letters__rung=1, letters__recalled_at__isnull=True)  # the first letter is recalled last
@@ -194,6 +199,7 @@ class Finding(BaseModel):
     raised_at = models.DateTimeField()
     raised_by_id = models.UUIDField(null=True)
     raised_by_name = models.CharField(max_length=120)
+    records_named_at = models.DateTimeField(null=True)  # when its office last said which records are false, if any
     withdrawn_at = models.DateTimeField(null=True)
     withdrawn_by_name = models.CharField(max_length=120, blank=True)
     withdrawn_because = models.CharField(max_length=200, blank=True)
@@ -312,6 +318,39 @@ class Recheck(BaseModel):
 
     def __str__(self) -> str:
         return f"{self.checked_on} {self.holds}"
+
+
+class FindingObjectionQuerySet(PlacedQuerySet["FindingObjection"]):
+    """Sets of objections to findings."""
+
+    organization_field = "finding__organization"
+
+    def waiting(self) -> Self:
+        """Filter those that are neither answered nor withdrawn, and whose finding still names a record."""
+        named = FalseRecord.objects.standing().values("finding_id")
+        return self.filter(answered_at=None, withdrawn_at=None, finding__in=named)
+
+
+class FindingObjection(BaseModel):
+    """An organisation denies that its records are false. The district's office answers."""
+
+    finding = models.ForeignKey(Finding, models.PROTECT, related_name="objections")
+    words = models.CharField(max_length=1000)
+    at = models.DateTimeField()
+    by_name = models.CharField(max_length=120)
+    withdrawn_at = models.DateTimeField(null=True)
+    upheld = models.BooleanField(null=True)
+    answer = models.CharField(max_length=200, blank=True)
+    answered_at = models.DateTimeField(null=True)
+    answered_by_name = models.CharField(max_length=120, blank=True)
+
+    objects = FindingObjectionQuerySet.as_manager()
+
+    class Meta:
+        ordering = ("at", "id")
+
+    def __str__(self) -> str:
+        return self.words
 
 
 class LetterQuerySet(PlacedQuerySet["Letter"]):
