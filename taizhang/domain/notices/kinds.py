@@ -9,6 +9,7 @@ class Kind(StrEnum):
     """What a notice is about."""
 
     RETURNED = "returned"
+    DOUBTED = "doubted"
     APPROVAL_REVOKED = "approval-revoked"
     WAIVED = "waived"
     UNWAIVED = "unwaived"

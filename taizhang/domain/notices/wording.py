@@ -7,6 +7,10 @@ from taizhang.kernel.errors import N_
 
 RULES: Mapping[Kind, Rule] = {
     Kind.RETURNED: Rule(N_("Record returned"), N_("The record “{about}” was returned: {because}")),
+    Kind.DOUBTED: Rule(
+        N_("Record in doubt"),
+        N_("“{about}” leaves duties in doubt, which do not count as met: {because}. Open it to see what is needed."),
+    ),
     Kind.APPROVAL_REVOKED: Rule(N_("Approval revoked"), N_("The approval of “{about}” was revoked: {because}")),
     Kind.WAIVED: Rule(N_("Duty waived"), N_("The duty “{about}” has been waived. You do not need to do it: {because}")),
     Kind.UNWAIVED: Rule(

@@ -1,31 +1,44 @@
-"""Count the approved claims on duties again, and find the duties that only a doubted claim meets."""
+"""Find the approved claims that count for duties. A claim in doubt or of a false record does not."""
 
 from bisect import insort
-from collections import Counter, defaultdict
-from collections.abc import Collection
+from collections import defaultdict
+from collections.abc import Collection, Iterable, Iterator
 from datetime import date, datetime
+from typing import Any, NamedTuple
 from uuid import UUID
 
-from django.db.models import Count, Exists, F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.functions import Coalesce
 from django.utils import timezone
 
 from taizhang.core.actor import Actor
 from taizhang.core.days import end_of_day
+from taizhang.core.statements import Keys, bind_keys, prepare
 from taizhang.domain.duties.actions.fulfil import Claimed
-from taizhang.domain.duties.models import Fulfilment
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
+from taizhang.domain.duties.models import met
 from taizhang.domain.points.rules import ACTIVITY_SOURCE
 from taizhang.domain.records.models import Claim
 from taizhang.kernel.workflow import State
 
 IN_DOUBT = Q(doubted=True, confirmed_at=None)  # of claims
-# A claim meets its duty, or may be one of several that do.
-MAY_COUNT = Q(duty__fulfilment__source_id=F("activity_id")) | Q(duty__needed__gt=1)
-FIRST_STATED_AT = Coalesce("activity__completed_at", "activity__recorded_at")
-CLAIM_COLUMNS = (
-    *("duty_id", "duty__needed", "activity_id", "activity__submission__decided_at"),
-    *("activity__held_on", FIRST_STATED_AT, "activity__submission__submitted_at"),
-)
+MAY_COUNT = Q(duty__fulfilment=None) | Q(duty__fulfilment__source_id=F("activity_id"))  # Nothing else meets its duty.
+_FALSE_JUDGEMENTS = Judgement.objects.standing().filter(kind=JudgementKind.FALSE, duty=OuterRef("duty"))
+IS_FALSE = Q(Exists(_FALSE_JUDGEMENTS.filter(source_id=OuterRef("activity_id"))))
+
+
+class ApprovedClaim(NamedTuple):
+    """A claim that the approval of its record has accepted, and that no finding names as false."""
+
+    duty_id: UUID
+    needed: int
+    activity_id: UUID
+    in_doubt: bool
+    reviewer_id: UUID | None
+    reviewer_name: str
+    held_on: date
+    first_submitted_at: datetime
+    last_submitted_at: datetime
 
 
 def find_recorded_day(held_on: date, first_submitted_at: datetime, last_submitted_at: datetime) -> date:
@@ -37,24 +50,25 @@ def find_recorded_day(held_on: date, first_submitted_at: datetime, last_submitte
     return first_day if first_day >= held_on else max(held_on, timezone.localdate(last_submitted_at))
 
 
-def list_approved_claims(
-    duty_ids: Collection[UUID], by: Actor, *, without: Collection[UUID] = (), shown_only: bool = False
-) -> list[Claimed]:
-    """List the approved claims on some duties in the order of their days, without those of some gatherings.
+def load_approved_claims(duty_ids: Collection[UUID]) -> list[ApprovedClaim]:
+    """Load the approved claims on some duties, in the order of their days."""
+    rows = prepare(_select_approved, bind_keys(duty_ids)).fetch_tuples() if duty_ids else ()
+    return [ApprovedClaim(*row) for row in rows]
 
-    A claim in doubt is left out if its duty has enough other claims, and always if they are to be `shown_only`.
-    """
-    claims = Claim.objects.filter(duty_id__in=duty_ids, activity__submission__state=State.APPROVED, declined=False)
-    claims = claims.exclude(activity_id__in=without).order_by("activity__held_on", "activity_id")
-    rows = claims.exclude(IN_DOUBT if shown_only else Q(pk__in=_list_superseded(claims)))
+
+def number_claims(approved: Iterable[ApprovedClaim], by: Actor) -> Iterator[Claimed]:
+    """Yield those that are not in doubt, numbered for each duty. They keep their days of recording."""
     recorded_days: dict[UUID, list[date]] = defaultdict(list)
-    approved = []
-    for duty, needed, activity, decided_at, held_on, *moments in rows.values_list(*CLAIM_COLUMNS):
-        days = recorded_days[duty]
-        insort(days, find_recorded_day(held_on, *moments))
-        recorded_on = days[:needed][-1]
-        approved.append(Claimed(duty, len(days), ACTIVITY_SOURCE, activity, held_on, decided_at or by.at, recorded_on))
-    return approved
+    for claim in (claim for claim in approved if not claim.in_doubt):
+        days = recorded_days[claim.duty_id]
+        insort(days, find_recorded_day(claim.held_on, claim.first_submitted_at, claim.last_submitted_at))
+        recorded_on = days[: claim.needed][-1]
+        yield Claimed(claim.duty_id, len(days), ACTIVITY_SOURCE, claim.activity_id, claim.held_on, by.at, recorded_on)
+
+
+def list_shown_claims(duty_ids: Collection[UUID], by: Actor) -> list[Claimed]:
+    """List the claims that count for some duties."""
+    return list(number_claims(load_approved_claims(duty_ids), by))
 
 
 def in_doubt_on(on: date) -> Q:
@@ -63,31 +77,16 @@ def in_doubt_on(on: date) -> Q:
 
 
 def met_by_doubted_claim(on: date) -> Q:
-    """Return the condition that a duty is met at the end of a day, but only by a claim that was in doubt then.
-
-    A duty that needs several gatherings is so while too few of them are shown. The search begins at the few doubted
-    claims, and is made once for all duties.
-    """
-    end = end_of_day(on)
-    in_doubt = in_doubt_on(on)
-    stood = Q(duty=OuterRef("duty")) | Q(was_of=OuterRef("duty"), undone_at__gte=end)
-    fulfilments = Fulfilment.objects.filter(stood, source_kind=ACTIVITY_SOURCE, held_on__lte=on, learnt_at__lt=end)
-    approved = Q(activity__submission__state=State.APPROVED, activity__submission__decided_at__lt=end)
-    shown = Claim.objects.filter(approved, ~in_doubt, duty=OuterRef("duty"), declined=False)
-    number_shown = Coalesce(Subquery(shown.values("duty").annotate(number=Count("pk")).values("number")), 0)
-    is_source = Q(Exists(fulfilments.filter(source_id=OuterRef("activity_id"))))
-    is_needed = Q(duty__needed__gt=1) & Q(Exists(fulfilments)) & Q(duty__needed__gt=number_shown)
-    return Q(pk__in=Claim.objects.filter(in_doubt, is_source | is_needed).values("duty"))
+    """Return the condition that a duty is both met and doubted at the end of a day."""
+    return met(on) & judged(on, JudgementKind.DOUBTED)
 
 
-def _list_superseded(claims: QuerySet[Claim]) -> list[UUID]:
-    """List the claims in doubt that their duties do not need; of several the earliest are needed."""
-    contested = claims.filter(duty__in=Claim.objects.filter(IN_DOUBT).values("duty"))
-    rows = list(contested.annotate(in_doubt=IN_DOUBT).values_list("pk", "duty_id", "duty__needed", "in_doubt"))
-    counts = Counter(duty for _key, duty, _needed, in_doubt in rows if not in_doubt)
-    superseded = []
-    for key, duty, needed, in_doubt in rows:
-        counts[duty] += in_doubt
-        if in_doubt and counts[duty] > needed:
-            superseded.append(key)
-    return superseded
+def _select_approved(duty_ids: Keys) -> QuerySet[Any, Any]:
+    claims = Claim.objects.filter(duty_id__in=duty_ids, activity__submission__state=State.APPROVED, declined=False)
+    stated_at = Coalesce("activity__completed_at", "activity__recorded_at")
+    rows = claims.exclude(IS_FALSE).annotate(in_doubt=IN_DOUBT, stated_at=stated_at)
+    return rows.order_by("activity__held_on", "activity_id").values_list(
+        *("duty_id", "duty__needed", "activity_id", "in_doubt"),
+        *("activity__submission__decided_by_id", "activity__submission__decided_by_name"),
+        *("activity__held_on", "stated_at", "activity__submission__submitted_at"),
+    )

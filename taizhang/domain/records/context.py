@@ -16,7 +16,7 @@ from taizhang.domain.orgs.kinds import DistrictWord
 from taizhang.domain.orgs.merges.survivors import find_current_records
 from taizhang.domain.orgs.models import Organization
 from taizhang.domain.records.attendance import RecordRequirements, Roll, Rosters, is_committee_meeting
-from taizhang.domain.records.claims import IN_DOUBT
+from taizhang.domain.records.claims import IN_DOUBT, IS_FALSE
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.models import STANDING_STATES, Claim, Evidence
 from taizhang.domain.records.submitted_roll import SubmittedRoll
@@ -51,7 +51,7 @@ class ClaimableDuties:
     candidates: dict[tuple[UUID, str], list[CandidateDuty]] = field(default_factory=dict)
     by_id: dict[UUID, CandidateDuty] = field(default_factory=dict)
     taken: dict[UUID, int] = field(default_factory=dict)
-    in_doubt: dict[UUID, int] = field(default_factory=dict)  # of those claims
+    in_doubt: dict[UUID, int] = field(default_factory=dict)  # Such claims are not among the taken ones.
 
     @classmethod
     def of(cls, candidates: Iterable[CandidateDuty]) -> "ClaimableDuties":
@@ -70,8 +70,8 @@ class ClaimableDuties:
         claimable_duties = cls.of(CandidateDuty(*row) for row in rows)
         if rows:
             claims = duties.then(_count_other_claims, bind_keys([entry.id for entry in entries]))
-            for key, taken, in_doubt in claims.fetch_tuples():
-                claimable_duties.taken[key] = taken
+            for key, claimed, in_doubt in claims.fetch_tuples():
+                claimable_duties.taken[key] = claimed - in_doubt
                 claimable_duties.in_doubt[key] = in_doubt
         return claimable_duties
 
@@ -93,12 +93,11 @@ class ClaimableDuties:
         return candidate.fulfilment is None and self.taken.get(candidate.id, 0) < candidate.needed
 
     def is_unshown(self, candidate: CandidateDuty) -> bool:
-        """Return whether a duty has enough claims only with those that are in doubt."""
-        in_doubt = self.in_doubt.get(candidate.id, 0)
-        return in_doubt > 0 and self.taken[candidate.id] - in_doubt < candidate.needed
+        """Return whether a duty still wants a gathering, and has a claim that is in doubt."""
+        return self.in_doubt.get(candidate.id, 0) > 0 and self.wanting(candidate)
 
     def left(self, entry: RecordEntry) -> list[CandidateDuty]:
-        """Return the duties an entry may choose to make up for: unfinished or unshown, open, not chosen by the rule."""
+        """Return the duties an entry may choose to make up for: unfinished, open, not chosen by the rule."""
         chosen = {candidate.id for candidate in self.chosen(entry)}
         of_institutions = (
             candidate
@@ -109,7 +108,7 @@ class ClaimableDuties:
             institution
             for institution in of_institutions
             if institution.id not in chosen and can_count_for(institution, entry.held_on)
-            if self.wanting(institution) or self.is_unshown(institution)
+            if self.wanting(institution)
         ]
 
     def by_rule(self, organization_id: UUID, code: str, held_on: date) -> CandidateDuty | None:
@@ -161,7 +160,7 @@ def _select_candidates(
 
 def _count_other_claims(duties: QuerySet[Duty], record_ids: Keys) -> QuerySet[Any, Any]:
     standing = Claim.objects.filter(duty__in=duties.order_by(), activity__submission__state__in=STANDING_STATES)
-    others = standing.filter(declined=False).exclude(activity_id__in=record_ids)
+    others = standing.filter(~IS_FALSE, declined=False).exclude(activity_id__in=record_ids)
     return others.order_by().values_list("duty_id").annotate(taken=Count("id"), in_doubt=Count("id", filter=IN_DOUBT))
 
 

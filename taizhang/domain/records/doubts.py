@@ -15,6 +15,7 @@ from django.db.models.lookups import GreaterThan
 from django.utils.text import capfirst
 from django.utils.translation import gettext
 
+from taizhang.core.language import in_site_language
 from taizhang.core.statements import bind_keys, prepare_all
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packs import PackRules, find_pack
@@ -39,6 +40,7 @@ LONGEST = timedelta(hours=12)  # An outing with its journeys fits, whereas 7:30 
 NO_CONTENT = "records.no-content"
 NO_AMOUNT = "records.dues"
 COMBINATION = "records.combination"
+UNSHOWN = (NO_CONTENT, NO_AMOUNT, COMBINATION)  # the doubts that keep a record from meeting duties
 DECISION = ""  # A duty that follows from a decision has no requirement.
 # Only the codes are stored with an approved record, whose page shows the details.
 STORED_CLAUSES = {
@@ -143,6 +145,11 @@ def describe_doubts(doubts: Sequence[Refused]) -> str:
         return ""
     clauses = gettext("; ").join(doubt.sentence(gettext) for doubt in doubts)
     return gettext("%(clauses)s.") % {"clauses": capfirst(clauses)}
+
+
+def describe_unshown(doubts: Collection[str]) -> str:
+    """Say in the site's language why a record with the codes of some doubts leaves duties in doubt."""
+    return in_site_language("; ").join(in_site_language(STORED_CLAUSES[code]) for code in doubts if code in UNSHOWN)
 
 
 def describe_answer(activity: Activity) -> str:

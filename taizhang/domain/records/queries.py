@@ -1,9 +1,9 @@
 """Find records with everything that their approval brings, and possible duplicates."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections import Counter
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass, field
-from datetime import date, datetime
-from typing import NamedTuple
+from datetime import date
 from uuid import UUID
 
 from django.db import connection
@@ -16,14 +16,13 @@ from taizhang.core.statements import Statement, as_statement, bind_keys, prepare
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.decisions import Decided
-from taizhang.domain.duties.actions.fulfil import Claimed
 from taizhang.domain.duties.models import Duty
 from taizhang.domain.duties.packs import PackRules, find_validities, list_published_rules
 from taizhang.domain.orgs.kinds import PostKind
 from taizhang.domain.orgs.models import Post
-from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award, PointSource, calculate_awards
+from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.domain.records.attendance import GROUND_BY_CODE
-from taizhang.domain.records.claims import find_recorded_day
+from taizhang.domain.records.claims import find_recorded_day, list_shown_claims
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import RecordEntry
 from taizhang.domain.records.measures import NOT_GATHERED
@@ -51,12 +50,6 @@ FROM records_activity a JOIN reviews_submission s ON s.id = a.submission_id
 WHERE a.submission_id = ANY(%s::uuid[])
 ORDER BY a.held_on, a.id
 """
-_CLAIMS = "SELECT duty_id, activity_id FROM records_claim WHERE duty_id = ANY(%s::uuid[]) AND NOT declined"
-_APPROVED = """
-SELECT a.id, a.held_on, coalesce(a.completed_at, a.recorded_at), s.submitted_at
-FROM records_activity a JOIN reviews_submission s ON s.id = a.submission_id
-WHERE a.id = ANY(%s::uuid[]) AND s.state = 'approved'
-"""
 RECORDED_STATES = (
     *STANDING_STATES,
     State.RETURNED,
@@ -79,13 +72,6 @@ SELECT a.id, encode(sha256(convert_to((jsonb_build_array(
 FROM records_activity a WHERE a.id = ANY(%s::uuid[])
 """
 CHAIRS = (PostKind.SECRETARY, PostKind.DEPUTY_SECRETARY, PostKind.FULLTIME_DEPUTY)
-
-
-class Days(NamedTuple):
-    """When a gathering was held, and when it was first submitted."""
-
-    held_on: date
-    recorded_on: date
 
 
 @dataclass(frozen=True)
@@ -135,43 +121,6 @@ def award_gatherings(gatherings: Iterable[SubmittedGathering], packs: PacksByDay
     """Yield the gatherings' points, by the rules of their days."""
     for gathering in gatherings:
         yield from calculate_awards(packs.ruling(gathering.held_on), gathering.source)
-
-
-def find_approved_claims(duty_ids: Iterable[UUID], without: Sequence[SubmittedGathering]) -> Mapping[UUID, list[Days]]:
-    """Find the days of the other approved gatherings that count for each duty."""
-    excluded = {each.id for each in without}
-    with connection.cursor() as cursor:
-        cursor.execute(_CLAIMS, [uuid_array(duty_ids)])
-        others = [(duty, activity) for duty, activity in cursor.fetchall() if activity not in excluded]
-        if not others:
-            return {}
-        cursor.execute(_APPROVED, [uuid_array({activity for _duty, activity in others})])
-        approved = {key: Days(day, find_recorded_day(day, *moments)) for key, day, *moments in cursor.fetchall()}
-    days: dict[UUID, list[Days]] = {}
-    for duty, activity in others:
-        if activity in approved:
-            days.setdefault(duty, []).append(approved[activity])
-    return days
-
-
-def build_claims(
-    gatherings: Iterable[SubmittedGathering], before: Mapping[UUID, list[Days]], learnt_at: datetime
-) -> list[Claimed]:
-    """Build the claims that approval confirms, counted on from approved ones.
-
-    A duty that needs several is met on the last of their days, and recorded when the last of them was submitted, in
-    whatever order they are approved.
-    """
-    days = {duty: list(known) for duty, known in before.items()}
-    claims = []
-    for gathering in gatherings:
-        for duty in gathering.duties:
-            counted = days.setdefault(duty, [])
-            counted.append(Days(gathering.held_on, gathering.recorded_on))
-            held_on = max(day.held_on for day in counted)
-            recorded_on = max(day.recorded_on for day in counted)
-            claims.append(Claimed(duty, len(counted), ACTIVITY_SOURCE, gathering.id, held_on, learnt_at, recorded_on))
-    return claims
 
 
 def _present(people: Iterable[UUID], why_not: Iterable[str]) -> dict[UUID, str]:
@@ -319,10 +268,8 @@ def _find_newly_met(gatherings: list[SubmittedGathering], by: Actor) -> tuple[Du
     duty_ids = {duty for gathering in gatherings for duty in gathering.duties}
     if not duty_ids:
         return ()
-    claims = build_claims(gatherings, find_approved_claims(duty_ids, gatherings), by.at)
-    counts: dict[UUID, int] = {}
-    for claim in claims:
-        counts[claim.duty_id] = max(claim.approved, counts.get(claim.duty_id, 0))
+    counts = Counter(claim.duty_id for claim in list_shown_claims(duty_ids, by))
+    counts.update(duty for gathering in gatherings for duty in gathering.duties)
     duties = Duty.objects.filter(pk__in=duty_ids).unfinished().known()
     return tuple(duty for duty in duties if counts[duty.pk] >= duty.needed)
 

@@ -42,7 +42,6 @@ from taizhang.domain.records.attendance import (
     load_full_roll,
     load_roll,
 )
-from taizhang.domain.records.claims import met_by_doubted_claim
 from taizhang.domain.records.context import takes_precedence
 from taizhang.domain.records.entry import REASON_FOR_ABSENCE, RecordEntry, Shares, find_shares
 from taizhang.domain.records.models import Activity, Ballot, Claim, Decision, Draft, Evidence, Mention
@@ -446,13 +445,13 @@ def form_from_record(activity: Activity) -> FormData:
 
 
 def find_wanted_duty(sheet: FormPage) -> Duty | None:
-    """Find the duty a recorder came from, if it is still open or only a doubted record meets it."""
+    """Find the duty a recorder came from, if it is still open."""
     key = next(parse_identifiers([sheet.request.GET.get("duty", "")]), None)
     if key is None:
         return None
     owed = next((duty for duty in sheet.owed if duty.pk == key), None)
     named = Duty.objects.filter(pk=key, organization_id=sheet.place.organization_id).owed()
-    return owed or named.filter(~met() | met_by_doubted_claim(sheet.request.today)).first()
+    return owed or named.filter(~met()).first()
 
 
 def _roll(activity: Activity) -> dict[str, Sequence[Any]]:

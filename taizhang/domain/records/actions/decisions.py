@@ -12,6 +12,7 @@ from taizhang.domain.duties.late_changes import (
 )
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.signals import duty_closing
+from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.evidence import Upload, hash_upload, keep
 from taizhang.domain.records.models import Closing
 from taizhang.kernel.errors import N_, Refused
@@ -41,6 +42,7 @@ def close_decision(
     evidence = keep(upload=upload, organization=duty.organization, draft_id=None, by=by) if upload else None
     closing: Closing = Closing.objects.create(duty=duty, words=words, evidence=evidence)
     fulfil(claims=[Claimed(duty.pk, duty.needed, CLOSING_SOURCE, closing.pk, done_on, by.at)], by=by)
+    count_claims(duty_ids=[duty.pk], by=by)
     note(_note("duties.close", duty, by, words=words, done_on=done_on.isoformat()))
     return closing
 
@@ -57,6 +59,7 @@ def reopen_decision(*, duty: Duty, by: Actor) -> Duty:
             code="duties.not-closed",
         )
     unfulfil(source_ids=[fulfilment.source_id], by=by)
+    count_claims(duty_ids=[duty.pk], by=by)
     note(_note("duties.reopen", duty, by))
     return duty
 

@@ -8,14 +8,10 @@ from django.db.models import Case, F, Value, When
 
 from taizhang.core.actions import action
 from taizhang.core.actor import Actor
-from taizhang.core.statements import Keys, bind_keys, prepare
-from taizhang.domain.duties.actions.fulfil import unfulfil
 from taizhang.domain.duties.models import Duty, DutyQuerySet
 from taizhang.domain.duties.results import result_recorded
-from taizhang.domain.duties.seals import leave_out_sealed
-from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
-from taizhang.domain.points.rules import ACTIVITY_SOURCE
-from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT, list_approved_claims
+from taizhang.domain.records.actions.claims import count_claims
+from taizhang.domain.records.claims import IN_DOUBT
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.doubts import find_doubtful_records, find_stored_unshown_kinds
 from taizhang.domain.records.models import Activity, Claim
@@ -76,7 +72,10 @@ def mark_claims(activities: Mapping[UUID, Activity], packs: PacksByDay, by: Acto
 @action
 def confirm_by_results(*, duties: DutyQuerySet, by: Actor) -> None:
     """Confirm the claims in doubt on those of some duties whose result is recorded, because it shows the work."""
-    Claim.objects.filter(IN_DOUBT, duty__in=duties.filter(result_recorded(None))).update(confirmed_at=by.at)
+    claims = Claim.objects.filter(IN_DOUBT, duty__in=duties.filter(result_recorded(None)))
+    if duty_ids := set(claims.values_list("duty_id", flat=True)):
+        claims.update(confirmed_at=by.at)
+        count_claims(duty_ids=duty_ids, by=by)
 
 
 def clear_doubts(activity_ids: Collection[UUID]) -> None:
@@ -84,23 +83,6 @@ def clear_doubts(activity_ids: Collection[UUID]) -> None:
     marked = Activity.objects.filter(pk__in=activity_ids).exclude(doubts=[])
     if marked.update(doubts=[], doubt_answer="", declined_institutions=[]):
         Claim.objects.filter(activity__in=activity_ids).update(doubted=False, confirmed_at=None, declined=False)
-
-
-def prefer_shown_claims(duty_ids: Collection[UUID], by: Actor) -> None:
-    """Let records that show some duties take the place of claims in doubt, unless locked results rest on these."""
-    duties = prepare(_select_met_in_doubt, bind_keys(duty_ids)).fetch()
-    if not duties:
-        return
-    wait_for_lock(Lock.SEALS, shared=True)
-    needed = {duty.pk: duty.needed for duty in leave_out_sealed(duties)}
-    shown = list_approved_claims(needed, by, shown_only=True)
-    if sufficient := [claim for claim in shown if claim.approved >= needed[claim.duty_id]]:
-        unfulfil(source_ids=(), remaining=sufficient, by=by)
-
-
-def _select_met_in_doubt(duty_ids: Keys) -> DutyQuerySet:
-    in_doubt = Claim.objects.filter(IN_DOUBT, MAY_COUNT, duty__in=duty_ids)
-    return Duty.objects.filter(pk__in=in_doubt.values("duty"), fulfilment__source_kind=ACTIVITY_SOURCE)
 
 
 def _require_text(answer: DoubtAnswer) -> str:

@@ -15,6 +15,7 @@ from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.core.language import in_site_language
 from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, hold, unfulfil
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Standard
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.duties.timeliness import find_recording_deadline, select_recording_deadline
@@ -22,12 +23,12 @@ from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.points.actions.post import post
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award, PointSource, calculate_awards
+from taizhang.domain.points.rules import Award, PointSource, calculate_awards
+from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.results import follow_results
-from taizhang.domain.records.claims import IN_DOUBT, MAY_COUNT, list_approved_claims
+from taizhang.domain.records.claims import list_shown_claims
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.facts import FACTS_SOURCE, FactSource, list_sources
-from taizhang.domain.records.models import Claim
 from taizhang.kernel.errors import N_
 
 MET_BY_FACTS = Q(fulfilment__source_kind__startswith=FACTS_SOURCE)
@@ -71,24 +72,24 @@ def yield_to_gatherings(duty_ids: Collection[UUID], by: Actor) -> None:
 
 
 def return_to_facts(duty_ids: Collection[UUID], by: Actor) -> None:
-    """Let facts meet duties, and earn their points again, after the approval of a gathering was undone."""
-    claimed = {claim.duty_id for claim in list_approved_claims(duty_ids, by)}
-    duties = Duty.objects.filter(pk__in=set(duty_ids) - claimed)
-    post(awards=list(_calculate_awards(duties.filter(MET_BY_FACTS))), by=by)
+    """Let facts meet duties that no approved record shows, and earn the points that a gathering had taken."""
+    duties = Duty.objects.filter(pk__in=duty_ids)
+    posted = PointEntry.objects.standing().filter(source_kind=FACTS_SOURCE, source_id__in=duty_ids)
+    post(awards=list(_calculate_awards(duties.filter(MET_BY_FACTS).exclude(pk__in=posted.values("source_id")))), by=by)
     follow_duties(duties=duties, by=by)
 
 
 def reopen_duties(duty_ids: Collection[UUID], because: str, by: Actor) -> None:
     """Revoke what facts had met, with its points. A duty stays met if a gathering was approved for it meanwhile."""
-    unfulfil(source_ids=duty_ids, remaining=list_approved_claims(duty_ids, by), by=by)
+    unfulfil(source_ids=duty_ids, by=by)
+    count_claims(duty_ids=duty_ids, by=by)
     reverse_sources(source_ids=duty_ids, kind=FACTS_SOURCE, because=because, by=by)
 
 
 def _follow(evidence: str, duties: DutyQuerySet, by: Actor) -> int:
     """Meet and reopen those of some duties that ask for a kind of evidence."""
     asking = Standard.objects.filter(rule__evidence__contains=[{"type": evidence}])
-    met_in_doubt = Q(pk__in=Claim.objects.filter(IN_DOUBT, MAY_COUNT).values("duty"))
-    may_change = Q(fulfilment=None) | MET_BY_FACTS | met_in_doubt
+    may_change = Q(fulfilment=None) | MET_BY_FACTS
     duties = duties.owed().begun(by.on).filter(may_change, standard__in=asking, needed=1)
     candidates: list[Duty] = list(duties.select_related("fulfilment").order_by("organization", "due_on", "id"))
     claims: dict[UUID, Claimed] = {}
@@ -102,10 +103,8 @@ def _follow(evidence: str, duties: DutyQuerySet, by: Actor) -> int:
 
 
 def _has_changed(duty: Duty, claim: Claimed | None) -> bool:
-    """Check whether the facts now give another outcome: not met, met in time, met late, or no longer in doubt."""
+    """Check whether the facts now give another outcome: not met, met in time, or met late."""
     fulfilment: Fulfilment | None = getattr(duty, "fulfilment", None)
-    if fulfilment is not None and fulfilment.source_kind == ACTIVITY_SOURCE:
-        return claim is not None
     if claim is None or fulfilment is None:
         return (claim is None) != (fulfilment is None)
     return (claim.held_on <= duty.grace_until) != (fulfilment.held_on <= duty.grace_until)
@@ -124,6 +123,8 @@ def _apply_claims(*, duties: Sequence[Duty], claims: Mapping[UUID, Claimed], by:
     met = fulfil(claims=list(_date_entries({duty: claims[duty.pk] for duty in duties if duty.pk in claims})), by=by)
     post(awards=list(_calculate_awards(Duty.objects.filter(pk__in=met - redated))), by=by)
     _prefer_punctual_gatherings(redated, by)
+    doubts = Judgement.objects.filter(kind=JudgementKind.DOUBTED, duty__in=met).standing()
+    count_claims(duty_ids=set(doubts.values_list("duty_id", flat=True)), by=by)
     for duty in duties:
         if duty.pk in met or duty.pk in reopened:
             note(_build_note(duty, claims.get(duty.pk), by))
@@ -134,7 +135,7 @@ def _prefer_punctual_gatherings(duty_ids: Collection[UUID], by: Actor) -> None:
     """Let an approved gathering meet a duty in place of what was held or recorded later than it should have been."""
     met_late = Duty.objects.filter(MET_LATE, pk__in=duty_ids).select_related("fulfilment")
     duties = {duty.pk: duty for duty in leave_out_sealed(list(met_late))}
-    shown = list_approved_claims(duties, by, shown_only=True)
+    shown = list_shown_claims(duties, by)
     punctual = [claim for claim in shown if _is_more_punctual(claim, duties[claim.duty_id])]
     if punctual:
         unfulfil(source_ids={claim.duty_id for claim in punctual}, remaining=punctual, by=by)

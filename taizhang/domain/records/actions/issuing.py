@@ -12,7 +12,6 @@ from taizhang.core.bulk import insert_many
 from taizhang.core.language import in_site_language
 from taizhang.core.trusted_day import require_plausible_day
 from taizhang.domain.duties.actions.begun_periods import apply_choice, revoke_choice
-from taizhang.domain.duties.actions.fulfil import fulfil
 from taizhang.domain.duties.actions.issue import IssueResult, issue_duties, issue_open_duties
 from taizhang.domain.duties.begun_periods import BegunChoice, Treatment, find_choice, select_begun_duties
 from taizhang.domain.duties.models import Duty, DutyQuerySet
@@ -25,15 +24,13 @@ from taizhang.domain.duties.months import (
 )
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.orgs.models import Placement
-from taizhang.domain.records.actions.doubts import mark_claims, prefer_shown_claims
+from taizhang.domain.records.actions.claims import count_claims
+from taizhang.domain.records.actions.doubts import mark_claims
 from taizhang.domain.records.actions.facts import follow_duties
-from taizhang.domain.records.claims import list_approved_claims
 from taizhang.domain.records.context import CandidateDuty, ClaimableDuties, PacksByDay
 from taizhang.domain.records.models import Activity, Claim
-from taizhang.domain.records.queries import build_claims, find_approved_claims, load_gatherings
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.periods import Period
-from taizhang.kernel.workflow import State
 
 
 @action
@@ -81,7 +78,7 @@ def settle_begun_periods(*, treatment: Treatment, recorded: Collection[str] = ()
         )
     if earlier:
         reopened = revoke_choice(earlier, by)
-        fulfil(claims=list_approved_claims(list(reopened.values_list("pk", flat=True)), by), by=by)
+        count_claims(duty_ids=list(reopened.values_list("pk", flat=True)), by=by)
         _count_earlier_entries(reopened, by)
     because = earlier.because if earlier else in_site_language(N_("Its period began before this system came into use."))
     codes = [] if treatment is Treatment.RECORDS else sorted(recorded)
@@ -122,7 +119,7 @@ def _count_earlier_records(duties: DutyQuerySet, by: Actor) -> None:
     insert_many(Claim, claims)
     if doubtful := {claim.activity.pk: claim.activity for claim in claims if claim.activity.doubts}:
         mark_claims(doubtful, PacksByDay.load(), by)
-    _fulfil_approved(claims, by)
+    count_claims(duty_ids={claim.duty_id for claim in claims}, by=by)
 
 
 def _build_claims(
@@ -135,14 +132,3 @@ def _build_claims(
             if duty is not None and (activity.pk, code) not in claimed:
                 candidates.take([] if code in activity.declined_institutions else [duty])
                 yield Claim(activity=activity, duty_id=duty.id)
-
-
-def _fulfil_approved(claims: Sequence[Claim], by: Actor) -> None:
-    submissions = {claim.activity.submission for claim in claims}
-    gatherings = load_gatherings(submission.pk for submission in submissions if submission.state == State.APPROVED)
-    if not gatherings:
-        return
-    duty_ids = {claim.duty_id for claim in claims}
-    approved = build_claims(gatherings, find_approved_claims(duty_ids, gatherings), by.at)
-    fulfil(claims=[claim for claim in approved if claim.duty_id in duty_ids], by=by)
-    prefer_shown_claims(duty_ids, by)

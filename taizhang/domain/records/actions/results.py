@@ -1,22 +1,20 @@
 """Meet duties whose approved record has got its result, and open them again when the result is withdrawn.
 
-The points belong to the record and do not change. Duties on which locked results rest are never reopened.
+Duties on which locked results rest are never reopened.
 """
 
 from collections.abc import Sequence
-from dataclasses import replace
 from uuid import UUID
 
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
-from taizhang.domain.duties.actions.fulfil import fulfil, hold
+from taizhang.domain.duties.actions.fulfil import hold
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment
 from taizhang.domain.duties.results import RECORD_KIND, has_own_result, select_lacking_result
 from taizhang.domain.duties.seals import leave_out_sealed
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
+from taizhang.domain.records.actions.claims import count_claims
 from taizhang.domain.records.actions.doubts import confirm_by_results
-from taizhang.domain.records.claims import list_approved_claims
-from taizhang.domain.reviews.models import Submission
 
 
 def follow_results(duties: DutyQuerySet, by: Actor) -> int:
@@ -28,23 +26,19 @@ def follow_results(duties: DutyQuerySet, by: Actor) -> int:
     if not keys:
         return 0
     hold(keys)  # An approval at the same moment either sees the result or is seen here.
-    confirm_by_results(duties=Duty.objects.filter(pk__in=keys), by=by)
     held = Duty.objects.filter(pk__in=keys).alias(lacking=select_lacking_result())
-    complete = list(held.filter(fulfilment=None, lacking=None))
+    complete = list(held.filter(fulfilment=None, lacking=None).values_list("pk", flat=True))
+    confirm_by_results(duties=Duty.objects.filter(pk__in=keys), by=by)
     incomplete = list(held.filter(fulfilment__source_kind=RECORD_KIND, lacking__isnull=False))
     return _meet(complete, by) + _reopen(duties=incomplete, by=by)
 
 
-def _meet(duties: Sequence[Duty], by: Actor) -> int:
-    """Meet each duty from now on by its first approved record, in the name of that record's reviewer."""
-    by_id = {duty.pk: duty for duty in duties}
-    met: set[UUID] = set()
-    for claim in list_approved_claims(by_id, by):
-        if claim.duty_id not in met:
-            approval = Submission.objects.get(activity=claim.source_id)
-            reviewer = replace(by, name=approval.decided_by_name, person_id=approval.decided_by_id)
-            met |= fulfil(claims=[replace(claim, learnt_at=by.at)], by=reviewer)
-            note(Note("duties.met_by_facts", by_id[claim.duty_id], by, details={"on": claim.held_on.isoformat()}))
+def _meet(duty_ids: Sequence[UUID], by: Actor) -> int:
+    """Count the claims on duties that were unmet before their results, and note those that are met now."""
+    count_claims(duty_ids=duty_ids, by=by)
+    met = Duty.objects.filter(pk__in=duty_ids).met().select_related("fulfilment")
+    for duty in met:
+        note(Note("duties.met_by_facts", duty, by, details={"on": duty.fulfilment.held_on.isoformat()}))
     return len(met)
 
 

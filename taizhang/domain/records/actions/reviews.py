@@ -10,26 +10,25 @@ from uuid import UUID
 from taizhang.core.actions import Note, action, note
 from taizhang.core.actor import Actor
 from taizhang.domain.duties.actions.decisions import drop_decisions, from_decisions
-from taizhang.domain.duties.actions.fulfil import fulfil, hold, unfulfil
+from taizhang.domain.duties.actions.fulfil import hold, unfulfil
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
+from taizhang.domain.duties.seals import require_unsealed
 from taizhang.domain.notices.actions.notifications import Notification, notify, notify_many, withdraw_notices
 from taizhang.domain.notices.kinds import About, Kind
 from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.points.actions.post import post
 from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award
-from taizhang.domain.records.actions.doubts import DoubtAnswer, clear_doubts, prefer_shown_claims, store_doubts
-from taizhang.domain.records.actions.facts import return_to_facts, yield_to_gatherings
-from taizhang.domain.records.claims import list_approved_claims
+from taizhang.domain.records.actions.doubts import DoubtAnswer, clear_doubts, store_doubts
+from taizhang.domain.records.actions.outcomes import settle_duties
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.doubts import find_doubtful_submissions
 from taizhang.domain.records.models import Activity, Draft
 from taizhang.domain.records.queries import (
     SubmittedGathering,
     award_gatherings,
-    build_claims,
-    find_approved_claims,
     find_unread_duplicates,
     load_gatherings,
 )
@@ -67,7 +66,7 @@ def approve_records(*, submission_ids: Iterable[UUID], answer: DoubtAnswer | Non
     gatherings = load_gatherings(submission.pk for submission in moved.done)
     _refuse_others(moved.done)
     report_late_entries(*((gathering.organization_id, gathering.held_on) for gathering in gatherings))
-    fulfilled = _fulfil_duties(gatherings, by)
+    fulfilled = len(settle_duties({duty for gathering in gatherings for duty in gathering.duties}, by))
     tally = _Tally()
     posted = post(awards=tally.watch(award_gatherings(gatherings, packs)), by=by) if gatherings else 0
     decisions = [decision for gathering in gatherings for decision in gathering.decisions]
@@ -97,19 +96,6 @@ def _refuse_others(submissions: Iterable[Submission]) -> None:
             N_("Choose records only."),
             code="records.not-a-record",
         )
-
-
-def _fulfil_duties(gatherings: Sequence[SubmittedGathering], by: Actor) -> int:
-    """Fulfil what the gatherings claim, one approval at a time for each duty; answers how many are newly met."""
-    duties = {duty for gathering in gatherings for duty in gathering.duties}
-    if not duties:
-        return 0
-    hold(duties)
-    met = fulfil(claims=build_claims(gatherings, find_approved_claims(duties, gatherings), by.at), by=by)
-    if duties - met:
-        yield_to_gatherings(duties - met, by)
-    prefer_shown_claims(duties, by)
-    return len(met)
 
 
 class _Tally:
@@ -242,8 +228,11 @@ def _reopen_duties(gatherings: Sequence[SubmittedGathering], sources: list[UUID]
     duties = {duty for gathering in gatherings for duty in gathering.duties}
     if duties:
         hold(duties)
-        unfulfil(source_ids=sources, remaining=list_approved_claims(duties, by, without=sources), by=by)
-        return_to_facts(duties, by)
+        unfulfil(source_ids=sources, by=by)
+        doubts = Judgement.objects.standing().filter(kind=JudgementKind.DOUBTED, source_id__in=sources)
+        for doubt in doubts.select_related("duty"):
+            require_unsealed([doubt.duty], doubt.at)
+        settle_duties(duties, by)
 
 
 def _undo_note(each: SubmittedGathering, because: str, by: Actor) -> Note:

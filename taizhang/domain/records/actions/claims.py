@@ -1,0 +1,106 @@
+"""Derive fulfilments and doubts from approved claims. These rows belong to another action, which notes the change."""
+
+from collections import defaultdict
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.core.statements import Keys, bind_keys, prepare
+from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, hold
+from taizhang.domain.duties.actions.judgements import end_judgements, judge_duties
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
+from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment
+from taizhang.domain.points.rules import ACTIVITY_SOURCE
+from taizhang.domain.records.claims import ApprovedClaim, load_approved_claims, number_claims
+from taizhang.domain.records.doubts import describe_unshown
+from taizhang.domain.records.models import Activity
+from taizhang.domain.records.notifications import notify_doubted, withdraw_doubted_notices
+
+
+@dataclass(frozen=True, slots=True)
+class ClaimCount:
+    """The duties that have just been met, and all those that an approved record shows."""
+
+    met: set[UUID]
+    shown: set[UUID]
+
+
+@action
+def count_claims(*, duty_ids: Collection[UUID], by: Actor) -> ClaimCount:
+    """Meet the duties that enough records show, reopen those that lost such a record, and judge those in doubt.
+
+    Everything takes effect from now on, so that past days and locked periods keep their numbers.
+    """
+    if not duty_ids:
+        return ClaimCount(set(), set())
+    hold(duty_ids)
+    duties = prepare(_select_duties, bind_keys(duty_ids)).select_related("fulfilment").fetch()
+    needed = {duty.pk: duty.needed for duty in duties}
+    approved = load_approved_claims(duty_ids)
+    shown: dict[UUID, list[Claimed]] = defaultdict(list)
+    for claim in number_claims(approved, by):
+        shown[claim.duty_id].append(claim)
+    fulfilled = [duty for duty in duties if hasattr(duty, "fulfilment")]
+    kept = {duty.pk for duty in fulfilled if _is_supported(duty, shown.get(duty.pk, ()))}
+    if reopened := [duty for duty in fulfilled if duty.pk not in kept]:
+        Fulfilment.objects.filter(duty__in=reopened).take_back(by)
+    last = {key: claims[needed[key] - 1] for key, claims in shown.items() if len(claims) >= needed[key]}
+    met = _meet({key: claim for key, claim in last.items() if key not in kept}, approved, by)
+    lacking = needed.keys() - kept - last.keys()
+    doubted = {(claim.duty_id, claim.activity_id) for claim in approved if claim.in_doubt and claim.duty_id in lacking}
+    if doubted or any(duty.is_doubted for duty in duties):
+        _judge(duty_ids, doubted, by)
+    return ClaimCount(met, set(shown))
+
+
+def _select_duties(duty_ids: Keys) -> DutyQuerySet:
+    doubts = Judgement.objects.standing().filter(kind=JudgementKind.DOUBTED, duty=OuterRef("pk"))
+    return Duty.objects.filter(pk__in=duty_ids).annotate(is_doubted=Exists(doubts)).order_by()
+
+
+def _is_supported(duty: Duty, shown: Sequence[Claimed]) -> bool:
+    """Check whether a fulfilment may stay: it is not by a record, or the records still give it its days."""
+    fulfilment = duty.fulfilment
+    if fulfilment.source_kind != ACTIVITY_SOURCE:
+        return True
+    if all(claim.source_id != fulfilment.source_id for claim in shown):
+        return False
+    return duty.needed == 1 or any(
+        claim.held_on <= fulfilment.held_on and (claim.recorded_on or claim.held_on) <= fulfilment.recorded_on
+        for claim in shown[duty.needed - 1 :]
+    )
+
+
+def _meet(completing: Mapping[UUID, Claimed], approved: Sequence[ApprovedClaim], by: Actor) -> set[UUID]:
+    """Meet each duty by the claim that completes it, in the name of that record's reviewer."""
+    reviewers = {claim.activity_id: (claim.reviewer_id, claim.reviewer_name) for claim in approved}
+    groups = defaultdict(list)
+    for claim in completing.values():
+        groups[reviewers[claim.source_id]].append(claim)
+    met: set[UUID] = set()
+    for (person_id, name), claims in groups.items():
+        met |= fulfil(claims=claims, by=replace(by, person_id=person_id, name=name))
+    return met
+
+
+def _judge(duty_ids: Collection[UUID], doubted: set[tuple[UUID, UUID]], by: Actor) -> None:
+    """Leave some duties with exactly the doubts that the pairs of a duty and a record name, and tell the branches."""
+    rows = Judgement.objects.standing().filter(kind=JudgementKind.DOUBTED, duty__in=duty_ids)
+    standing = {(row.duty_id, row.source_id): row.pk for row in rows}
+    if ended := standing.keys() - doubted:
+        end_judgements(judgements=Judgement.objects.filter(pk__in=[standing[pair] for pair in ended]), by=by)
+        withdraw_doubted_notices({record for _duty, record in ended})
+    added = defaultdict(list)
+    for duty, record in doubted.difference(standing):
+        added[record].append(duty)
+    reasons = {activity: describe_unshown(activity.doubts) for activity in Activity.objects.filter(pk__in=added)}
+    for activity, because in reasons.items():
+        judge_duties(
+            duty_ids=added[activity.pk], kind=JudgementKind.DOUBTED, source_id=activity.pk, because=because, by=by
+        )
+    if reasons:
+        notify_doubted(reasons, by)

@@ -1,0 +1,22 @@
+"""Settle the outcomes of duties after an office has decided something about their records."""
+
+from collections.abc import Collection
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.records.actions.claims import count_claims
+from taizhang.domain.records.actions.facts import return_to_facts, yield_to_gatherings
+
+
+def settle_duties(duty_ids: Collection[UUID], by: Actor) -> set[UUID]:
+    """Bring some duties into line with their approved claims, and then with other entries; return those newly met.
+
+    Call it within the action that changed the claims or judged their records. It is safe to repeat.
+    """
+    keys = set(duty_ids)
+    count = count_claims(duty_ids=keys, by=by)
+    if shown := count.shown - count.met:
+        yield_to_gatherings(shown, by)
+    if unshown := keys - count.shown:
+        return_to_facts(unshown, by)
+    return count.met

@@ -1,0 +1,36 @@
+"""Tell organisations that an approved record leaves duties in doubt."""
+
+from collections.abc import Mapping
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.access.roles import Permission
+from taizhang.domain.duties.judgements import Judgement, JudgementKind
+from taizhang.domain.notices.actions.notifications import Notification, notify_many, withdraw_notices
+from taizhang.domain.notices.kinds import About, Kind
+from taizhang.domain.records.models import Activity
+from taizhang.kernel import trees
+
+
+def notify_doubted(reasons: Mapping[Activity, str], by: Actor) -> None:
+    """Notify those who record for the organisations, once for each record."""
+    organizations = {activity.organization_id for activity in reasons}
+    people = holders_below(Permission.RECORDS_WRITE, path=trees.ROOT, on=by.on, among=organizations)
+    tellings = [
+        Notification(
+            people.get(activity.organization_id, ()),
+            About("activity", activity.pk, activity.title),
+            f"/records/{activity.pk}/",
+            {"because": because},
+        )
+        for activity, because in reasons.items()
+    ]
+    notify_many(kind=Kind.DOUBTED, tellings=tellings, by=by)
+
+
+def withdraw_doubted_notices(activity_ids: set[UUID]) -> None:
+    """Withdraw the unread notices about those of some records that no longer leave any duty in doubt."""
+    standing = Judgement.objects.standing().filter(kind=JudgementKind.DOUBTED, source_id__in=activity_ids)
+    settled = activity_ids.difference(standing.values_list("source_id", flat=True))
+    withdraw_notices(kind=Kind.DOUBTED, about_ids=list(settled))
