@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping
 from datetime import date, datetime, timedelta
-from typing import Any, Self, TypeAlias
+from typing import Any, Self, TypeAlias, cast
+from uuid import UUID
 
 from django.db import models
 from django.db.models import OuterRef, Q, Subquery
@@ -18,6 +19,8 @@ from taizhang.domain.orgs.calendar import load_calendar
 from taizhang.domain.orgs.models import Organization, PlaceColumns, PlacedQuerySet
 from taizhang.domain.orgs.secrets import SecretField
 from taizhang.domain.records.models import Activity
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
 
 LOOK_AHEAD = timedelta(days=120)  # longer than thirty working days with every holiday between
 PlacedCase: TypeAlias = "WithAnnotations[Case, CaseColumns]"
@@ -333,6 +336,12 @@ class Verdict(models.TextChoices):
     OVERTURNED = "overturned", "overturned"
 
 
+def stood_on(day: date) -> Q:
+    """Build the condition that a verdict stood at the end of a day."""
+    end = end_of_day(day)
+    return Q(Q(withdrawn_at=None) | Q(withdrawn_at__gte=end), at__lt=end)
+
+
 class SecondLookQuerySet(PlacedQuerySet["SecondLook"]):
     """Sets of verdicts; their place in the tree is that of their record."""
 
@@ -345,8 +354,7 @@ class SecondLookQuerySet(PlacedQuerySet["SecondLook"]):
 
     def standing_on(self, day: date) -> Self:
         """Return the verdicts that stood at the end of a day."""
-        end = end_of_day(day)
-        return self.filter(Q(withdrawn_at=None) | Q(withdrawn_at__gte=end), at__lt=end)
+        return self.filter(stood_on(day))
 
 
 class SecondLook(BaseModel):
@@ -377,3 +385,82 @@ class SecondLook(BaseModel):
 
     def __str__(self) -> str:
         return f"{self.verdict} {self.at:%Y-%m-%d}"
+
+    @property
+    def organization_id(self) -> UUID:
+        """The organisation whose record was judged."""
+        return self.activity.organization_id
+
+
+class QuarterLookQuerySet(PlacedQuerySet["QuarterLook"]):
+    """Sets of verdicts on quarters."""
+
+    own_day = "first_on"
+
+
+class QuarterLook(BaseModel):
+    """The district office's verdict on a quarter that an organisation entered in its last days."""
+
+    organization = models.ForeignKey(Organization, models.PROTECT, related_name="quarter_looks")
+    first_on = models.DateField()
+    reviewer = models.ForeignKey(Organization, models.PROTECT, related_name="+")  # the office above it
+    verdict = models.CharField(max_length=10, choices=Verdict.choices)
+    reason = models.CharField(max_length=400)
+    by_person_id = models.UUIDField(null=True)
+    by_name = models.CharField(max_length=120)
+    at = models.DateTimeField()
+    withdrawn_at = models.DateTimeField(null=True)
+
+    objects = QuarterLookQuerySet.as_manager()
+
+    class Meta:
+        ordering = ("at", "id")
+        constraints = [
+            models.UniqueConstraint(
+                fields=["organization", "first_on"], condition=Q(withdrawn_at=None), name="a_quarter_has_one_verdict"
+            )
+        ]
+
+    def __str__(self) -> str:
+        return f"{self.quarter} {self.verdict}"
+
+    @property
+    def quarter(self) -> Period:
+        """The quarter that was judged."""
+        return Period.containing(self.first_on, Kind.QUARTER)
+
+
+class VerdictObjection(BaseModel):
+    """An objection of a branch, or of the office that approved, to a verdict or to its withdrawal."""
+
+    second_look = models.ForeignKey(SecondLook, models.PROTECT, null=True, related_name="objections")
+    quarter_look = models.ForeignKey(QuarterLook, models.PROTECT, null=True, related_name="objections")
+    organization = models.ForeignKey(Organization, models.PROTECT, related_name="+")  # that objects
+    words = models.CharField(max_length=400)
+    by_person_id = models.UUIDField(null=True)
+    by_name = models.CharField(max_length=120)
+    at = models.DateTimeField()
+    ended_at = models.DateTimeField(null=True)
+    ended_by_name = models.CharField(max_length=120, blank=True)
+    upheld = models.BooleanField(null=True)  # null while it waits, and if it was withdrawn
+    answer = models.CharField(max_length=400, blank=True)
+
+    objects = PlacedQuerySet.as_manager()
+
+    class Meta:
+        ordering = ("at", "id")
+        constraints = [
+            models.CheckConstraint(
+                condition=Q(second_look=None, quarter_look__isnull=False)
+                | Q(second_look__isnull=False, quarter_look=None),
+                name="an_objection_is_to_one_verdict",
+            )
+        ]
+
+    def __str__(self) -> str:
+        return self.words
+
+    @property
+    def look(self) -> SecondLook | QuarterLook:
+        """The verdict that it is about."""
+        return self.second_look or cast(QuarterLook, self.quarter_look)

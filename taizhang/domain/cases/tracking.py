@@ -1,7 +1,9 @@
 """Name the tables of this app whose rows `taizhang verify` compares with their hashes."""
 
 from taizhang.core.tracking import track
-from taizhang.domain.cases.models import SecondLook
+from taizhang.domain.cases.models import QuarterLook, SecondLook, VerdictObjection
 from taizhang.kernel.errors import N_
 
 track(N_("second look"), SecondLook, named_by=("reviewer__code", "verdict"))
+track(N_("second look at a quarter"), QuarterLook, named_by=("organization__code", "verdict"))
+track(N_("objection to a second look"), VerdictObjection, named_by=("organization__code",))

@@ -1,0 +1,83 @@
+"""Find the quarters that an organisation entered in their last days or afterwards, which need a second look.
+
+Most duties fall due at the end of a quarter, so honest organisations also enter much then. A quarter is listed only if
+its earlier work was kept back beyond the recording deadline. That deadline allows for a village that brings its paper
+records once a month, and for a district that has just begun.
+"""
+
+from collections.abc import Sequence
+from datetime import date, timedelta
+from functools import reduce
+from operator import or_
+from typing import Any
+from uuid import UUID
+
+from django.db.models import Case, Count, Exists, F, Max, OuterRef, Q, QuerySet, Value, When
+
+from taizhang.core.days import end_of_day
+from taizhang.domain.cases.models import QuarterLook, Verdict, stood_on
+from taizhang.domain.duties.judgements import JudgementKind, judged
+from taizhang.domain.duties.models import Duty, DutyQuerySet, met_by
+from taizhang.domain.duties.seals import Seal
+from taizhang.domain.duties.timeliness import select_recording_deadline
+from taizhang.domain.points.rules import ACTIVITY_SOURCE
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+
+LAST_DAYS = timedelta(days=14)
+FEWEST_DUTIES = 3
+
+
+def list_recent_quarters(on: date) -> tuple[Period, Period]:
+    """List the two latest quarters whose last days have begun."""
+    latest = Period.containing(on + LAST_DAYS, Kind.QUARTER).previous
+    return latest.previous, latest
+
+
+def find_unchecked(quarter: Period, on: date) -> set[UUID]:
+    """Find the organisations with such a quarter that no verdict upheld at the end of a day."""
+    upheld = QuarterLook.objects.filter(stood_on(on), first_on=quarter.first, verdict=Verdict.UPHELD)
+    duties = Duty.objects.exclude(organization__in=upheld.values("organization"))
+    return {row["organization"] for row in _group(duties, [quarter], on)}
+
+
+def find_waiting_quarters(quarters: Sequence[Period], on: date) -> QuerySet[Any, Any]:
+    """Find such quarters that have no verdict and are not locked.
+
+    Each row has `organization`, `first_on`, the `total` of the duties that records met, the `count` of those entered
+    in the last days, and the moment `since` which it waits.
+    """
+    looks = QuarterLook.objects.filter(stood_on(on), organization=OuterRef("organization"))
+    seals = Seal.objects.on(on).of(OuterRef("organization"))
+    is_locked = Exists(seals.filter(first_on__lte=OuterRef("first_on"), last_on__gte=OuterRef("due_on")))
+    has_verdict = Exists(looks.filter(first_on=OuterRef("first_on")))
+    groups = _group(Duty.objects.all(), quarters, on).filter(~has_verdict, ~is_locked)
+    waiting: QuerySet[Any, Any] = groups.annotate(since=Max("fulfilment__learnt_at", default=end_of_day(on)))
+    return waiting
+
+
+def _group(duties: DutyQuerySet, quarters: Sequence[Period], on: date) -> QuerySet[Any, Any]:
+    is_last = reduce(or_, (_is_due_in(quarter) & _is_entered_last(quarter, on) for quarter in quarters))
+    is_late = met_by(on, lambda duty: {"recorded_on__gt": select_recording_deadline(duty)})
+    first_on = Case(*(When(_is_due_in(quarter), then=Value(quarter.first)) for quarter in quarters))
+    recorded: QuerySet[Any, Any] = duties.filter(
+        reduce(or_, map(_is_due_in, quarters)),
+        met_by(on, lambda _duty: {"source_kind": ACTIVITY_SOURCE}),
+        standard__isnull=False,
+    )
+    groups: QuerySet[Any, Any] = recorded.order_by().values("organization", first_on=first_on)
+    groups = groups.annotate(
+        total=Count("pk"),
+        count=Count("pk", filter=is_last),
+        late=Count("pk", filter=is_last & is_late & ~judged(on, JudgementKind.EXCUSED)),
+    )
+    earlier = F("total") - F("count")
+    return groups.filter(count__gte=FEWEST_DUTIES, count__gt=earlier, late__gt=0, late__gte=earlier)
+
+
+def _is_due_in(quarter: Period) -> Q:
+    return Q(due_on__range=(quarter.first, quarter.last))
+
+
+def _is_entered_last(quarter: Period, on: date) -> Q:
+    return met_by(on, lambda _duty: {"recorded_on__gt": quarter.last - LAST_DAYS})
