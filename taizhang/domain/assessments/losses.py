@@ -1,14 +1,27 @@
-"""Find where the organisations with low grades lost most points, from the frozen facts of their results."""
+"""Find the main cause of each low grade of an assessment."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from functools import lru_cache
+from typing import NamedTuple
 from uuid import UUID
 
+from taizhang.domain.assessments.causes.cause import FEW_POINTS, Cause
+from taizhang.domain.assessments.causes.finding import CauseFinder
 from taizhang.domain.assessments.coverage import find_frozen_calculation
 from taizhang.domain.assessments.models import Assessment
-from taizhang.kernel.scoring import FULL, Band, Effect, Least, Node, Scheme, Score, ceiling, evaluate
+from taizhang.domain.assessments.scores import open_result
+from taizhang.kernel import trees
+from taizhang.kernel.scoring import Band, Scheme, Score
+from taizhang.kernel.scoring.losses import list_losses
+
+
+class GreatestLoss(NamedTuple):
+    """The first cause on the page of a result, and the code of its costliest part, by which stored documents count."""
+
+    cause: Cause
+    part: str
 
 
 def list_low_bands(scheme: Scheme) -> Sequence[Band]:
@@ -16,48 +29,32 @@ def list_low_bands(scheme: Scheme) -> Sequence[Band]:
     return scheme.bands[(len(scheme.bands) + 1) // 2 :]
 
 
-def find_greatest_losses(assessment: Assessment) -> Mapping[UUID, Node]:
-    """Find the part of the scheme that cost each such result most. A tie, or a score that people set, has none."""
+def find_greatest_losses(assessment: Assessment) -> Mapping[UUID, GreatestLoss]:
+    """Find one for every result with such a grade."""
     return _find_greatest_losses(assessment, assessment.revision)
 
 
 @lru_cache(maxsize=16)
-def _find_greatest_losses(assessment: Assessment, revision: int) -> Mapping[UUID, Node]:
+def _find_greatest_losses(assessment: Assessment, revision: int) -> Mapping[UUID, GreatestLoss]:
     """Calculate them once, since a revision never changes."""
     calculation = find_frozen_calculation(assessment)
     if calculation is None:
         return {}
-    table = calculation.facts
     low = [band.code for band in list_low_bands(calculation.scheme)]
-    parts = {}
-    for result in assessment.results.filter(revision=revision, grade__in=low):
-        if tree := calculation.scheme.find_tree(result.category, result.kind):
-            score = evaluate(tree, table.facts(table.places[result.organization_id]), calculation.period)
-            if score.units == result.units and (part := _find_greatest(score)):
-                parts[result.pk] = part
-    return parts
+    results = assessment.results.filter(revision=revision, grade__in=low)
+    finder = CauseFinder(trees.ROOT, [result.organization_id for result in results])
+    losses = {}
+    for result in results:
+        score = open_result(result)
+        causes = finder.find(result.path, score) or [Cause(FEW_POINTS, score.period, score.on)]
+        is_calculated = score.score is not None and score.score.units == result.units
+        losses[result.pk] = GreatestLoss(causes[0], _find_part(score.score) if score.score and is_calculated else "")
+    return losses
 
 
-def _find_greatest(score: Score) -> Node | None:
-    """Add up the losses of each part over the months or quarters in which it was read."""
-    nodes = {}
+def _find_part(score: Score) -> str:
     losses = defaultdict[str, Fraction](Fraction)
-    for node, loss in _list_losses(score, Fraction(1)):
-        nodes[node.code] = node
-        losses[node.code] += loss
-    most = max(losses.values(), default=0)
-    greatest = [code for code, loss in losses.items() if loss == most > 0]
-    return nodes[greatest[0]] if len(greatest) == 1 else None
-
-
-def _list_losses(score: Score, share: Fraction) -> Iterator[tuple[Node, Fraction]]:
-    if score.units is None or score.effect is Effect.BONUS:
-        return
-    if score.effect is Effect.DEDUCTION:
-        yield score.node, share * score.units
-    elif not score.parts or isinstance(score.node, Least):
-        yield score.node, share * max(0, min(ceiling(score.node), FULL) - score.units)
-    else:
-        for part in score.parts:
-            if part.units is not None:
-                yield from _list_losses(part, share * score.share_of(part))
+    for leaf, lost in list_losses(score):
+        losses[leaf.node.code] += lost
+    greatest = [code for code, lost in losses.items() if lost == max(losses.values())]
+    return greatest[0] if len(greatest) == 1 else ""

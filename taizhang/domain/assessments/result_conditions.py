@@ -17,7 +17,7 @@ from taizhang.domain.orgs.kind_rules import BRANCHES
 COMMITTEES = Condition("above_branches", _("above the level of branches"), ~Q(kind__in=BRANCHES))
 LEVEL = replace(BRANCH_LEVEL, build={COMMITTEES.code: COMMITTEES}.get)
 UNDER = re.compile(r"under:([\w-]+)")  # with the label of an office
-LOSS = re.compile(r"loss:([0-9a-f]{32}):(.+)")  # with an assessment and a part of its scheme
+LOSS = re.compile(r"loss:([0-9a-f]{32}):(.+)")  # with an assessment, and a cause or a part of its scheme
 EARLIER = re.compile(r"earlier:([0-9a-f]{32}):(.+)")  # with an assessment and a grade of its scheme
 RESULT_DIMENSIONS = (
     Dimension("under", _("directly below the office"), (), build=lambda code: _parse_under(code)),
@@ -39,7 +39,7 @@ def _parse_loss(code: str) -> Condition | None:
     def select(_extent: Extent) -> Q:
         assessment = Assessment.objects.filter(pk=UUID(match[1])).exclude(published_at=None).first()
         losses = find_greatest_losses(assessment) if assessment else {}
-        return Q(pk__in=[key for key, part in losses.items() if part.code == match[2]])
+        return Q(pk__in=[key for key, loss in losses.items() if match[2] in (loss.cause.code, loss.part)])
 
     return Condition(code, _("with the same greatest loss"), select)
 

@@ -9,22 +9,28 @@ from operator import or_
 from typing import Any
 from uuid import UUID
 
+from django.conf import settings
 from django.db.models import CharField, OuterRef, Q, Subquery
 from django.db.models.functions import Cast
 from django.utils.formats import date_format
-from django.utils.translation import gettext
+from django.utils.translation import gettext, override
 
 from taizhang.core.days import end_of_day
 from taizhang.core.models import AuditEntry
+from taizhang.domain.assessments.causes.cause import join_causes
+from taizhang.domain.assessments.causes.finding import list_causes
 from taizhang.domain.assessments.models import ReviewGrade, ReviewMeeting, ReviewReport, ReviewStage
+from taizhang.domain.assessments.scores import find_score
 from taizhang.domain.ballots.models import BallotStage, Count, Entitlement
 from taizhang.domain.duties.indicators.programme import list_requirements
+from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.extents import Viewer
 from taizhang.domain.indicators.private_conditions import narrow_subject
 from taizhang.domain.indicators.terms import Term
 from taizhang.domain.orgs.models import Organization, Placement
+from taizhang.domain.orgs.past_places import find_nearest_place
 from taizhang.kernel.errors import N_
 from taizhang.kernel.periods import Period, Span
 
@@ -36,14 +42,22 @@ SENTENCE_TEXTS: Mapping[str, str] = {
     "duties": N_("Of {owed} duties due from {first} to {last}, {met} were completed, {on_time} of them on time."),
     "made_up": N_("{made_up} of the completed duties were made up for after their due day."),
     "entered_late": N_("{entered_late} of the completed duties were recorded after the deadline."),
+    "excused": N_("{excused} of the completed duties count as on time after an objection."),
+    "false_record": N_("{false_record} duties do not count as completed, because their records were found false."),
+    "doubted": N_("{doubted} duties do not count as completed, because their records are in doubt."),
+    "unrecorded": N_("{unrecorded} duties have not been recorded."),
+    "waiting": N_("{waiting} duties are recorded and await review."),
+    "waiver_pending": N_("The waivers of {waiver_pending} duties await confirmation."),
     "waived": N_("{waived} duties were waived and are not included in the number due."),
     "gatherings": N_("Gatherings recorded and approved: {gatherings}."),
     "attendance": N_("Expected attendances: {expected}. Actual attendances: {present}."),
     "points": N_("Organisation points for the year: {points}."),
     "left": N_("{institution}: {missing} of {owed} not completed."),
     "nothing_left": N_("All duties that were due are complete."),
+    "causes": N_("The main causes that lower the yearly assessment: {causes}."),
 }
-EXCEPTIONS = ("made_up", "entered_late", "waived")  # states of duties that are mentioned only if they occur
+EXCEPTIONS = tuple(outcome.value for outcome in Outcome if outcome != Outcome.ON_TIME)  # mentioned only if they occur
+MOST_CAUSES = 4
 DAY_FIELDS = ("first", "last")
 MOST_LEFT = 6  # institutions named as left; the ledger names all
 
@@ -177,6 +191,7 @@ def draw_self_report(organization: Organization, year: int, on: date) -> SelfRep
     sentences = [*_describe_duties(catalogue, calculation, days), *_describe_gatherings(catalogue, calculation, days)]
     if sentences:
         sentences += _describe_points(catalogue, viewer, place, days)
+        sentences += _describe_causes(organization, Period.of_year(year), on)
     order = list(SENTENCE_TEXTS)
     return SelfReport(year, on, tuple(sorted(sentences, key=lambda sentence: order.index(sentence.code))))
 
@@ -225,6 +240,16 @@ def _describe_points(catalogue: Catalogue, viewer: Viewer, place: Placement, day
     number = calculation.read(catalogue.parse("points.organizations"), days, replace(calculation.area, is_own=True))
     if number.value is not None:
         yield ReportSentence("points", {"points": number.value})
+
+
+def _describe_causes(organization: Organization, year: Period, on: date) -> Iterator[ReportSentence]:
+    """Yield the first causes of the year's score. They are stored, and therefore in the language of the site."""
+    place = find_nearest_place(organization.pk, min(on, year.last))
+    score = find_score(place, year, on)
+    if score and score.score and (causes := list_causes(place, score)):
+        with override(settings.LANGUAGE_CODE):
+            text = join_causes(causes[:MOST_CAUSES])
+        yield ReportSentence("causes", {"causes": text})
 
 
 def _count(terms: Mapping[str, Term], calculation: Calculation, days: Span) -> dict[str, int]:

@@ -11,7 +11,7 @@ phrases:
   committees: {zh: 党委、党总支, en: committees and general branches}
   branches: {zh: 党支部, en: branches}
   graded_as: {zh: "{grade}{count}个", en: "{grade}: {count}"}
-  lost_on: {zh: "{count}个在“{name}”一项失分最多", en: "{count} lost most on “{name}”"}
+  lost_on: {zh: "{name}的{count}个", en: "{name} in {count}"}
   names_left_out: {zh: 名单从略, en: The names are left out}
   and_the_rest: {zh: "{names}，以及其他{count}个{unit}", en: "{names}, and {count} other {unit}"}
 
@@ -56,10 +56,10 @@ kinds:
     heading: {zh: "{some}等次靠后", en: "{some} have low grades"}
     brief: 部分党组织等次靠后
     text:
-      zh: "有{count}个{level}评为{grade}[，其中评为{worst_grade}的{worst}个][。{by_scores}，{items}]。"
-      en: "{count} {level} have {grade}[, {worst} of them {worst_grade}][. {by_scores}, {items}]."
+      zh: "有{count}个{level}评为{grade}[，其中评为{worst_grade}的{worst}个][，主要原因是{cause}][。{by_scores}，{items}]。"
+      en: "{count} {level} have {grade}[, {worst} of them {worst_grade}][, mainly because of {cause}][. {by_scores}, {items}]."
     words:
-      by_scores: {zh: 从得分构成看, en: By their scores}
+      by_scores: {zh: 从主要原因看, en: By their main cause}
   were_lowest:
     text:
       zh: "{previous}评为{grade}的党组织中，本次评定等次的有{count}个[，{risen}个提升了等次][，{still}个仍为{grade}]。"

@@ -27,6 +27,7 @@ from taizhang.web.ui.pages import PageRequest, page
 
 COMMITMENTS = "secretary-talks"  # the code of the supplied register
 OWN_HEADINGS = ("主要做法和成效", "存在的问题和原因", "下一步工作打算")
+SHORTCOMINGS = ("left", "causes")  # the sentences of the second paragraph
 ROOM = (Paragraph(("＿" * 25,)),) * 5  # lines to write on
 
 
@@ -69,8 +70,8 @@ def _compose(request: PageRequest, report: Any, text: str) -> Document:
 
 
 def _describe_facts(facts: Sequence[ReportSentence]) -> list[Block]:
-    done = "".join(sentence.words() for sentence in facts if sentence.code != "left")
-    return _write([done, "".join(sentence.words() for sentence in facts if sentence.code == "left")])
+    done = "".join(sentence.words() for sentence in facts if sentence.code not in SHORTCOMINGS)
+    return _write([done, "".join(sentence.words() for sentence in facts if sentence.code in SHORTCOMINGS)])
 
 
 def _describe_commitments(request: PageRequest, report: Any) -> Iterator[Block]:

@@ -126,5 +126,5 @@ def test_a_circular_names_the_parts_without_data_and_those_that_cost_most(cast, 
     assessment = quarter.second(cast, close_period(office=cast.district, period=quarter.Q1, by=by))
     publish_results(assessment=assessment, by=quarter.by(cast.district_officer, quarter.AFTER))
     text = read(draft(cast.district))
-    assert sentence in text and "在“台账”一项失分最多" in text
-    assert ("1个在“实地督查”一项失分最多" in text) == bool(visits)
+    assert sentence in text and ("任务未登记的" if visits else "主要原因是任务未登记") in text
+    assert ("“实地督查”失分的1个" in text) == bool(visits)

@@ -30,7 +30,6 @@ from taizhang.kernel.scoring import Band
 
 LEVELS = {"committees": COMMITTEES.code, "branches": "branches"}  # the condition of each
 WEAK_BRANCHES = "register.weak-branches"
-MOST_LOSSES = 2
 PRAISED_PART = 3  # At most one unit in so many is praised.
 GRADE_WEIGHT = 1_000_000  # The grades come before any problem of the duties.
 LONGEST_TERM = timedelta(days=120)
@@ -204,7 +203,7 @@ def _select_praised(results: Results, candidates: Sequence[str], most: int) -> l
 
 
 def find_low_grades(survey: Survey) -> Iterator[Insight]:
-    """Yield the committees and the branches with low grades, and the parts that cost most of them most."""
+    """Yield the committees and the branches with low grades, each counted under its main cause."""
     for results in Results.find(survey):
         for level, condition in LEVELS.items():
             if bands := [band for band in results.low_bands if results.count(condition, results.match(band))]:
@@ -219,15 +218,19 @@ def _describe_low(results: Results, level: str, bands: Sequence[Band]) -> Insigh
     if len(bands) > 1:
         cells["worst"] = results.find_cell(LEVELS[level], results.match(bands[-1]))
         words["worst_grade"] = name_grades(bands[-1:])
-    parts = {part.code: part.name for part in find_greatest_losses(results.assessment).values()}
-    by_part = {code: results.find_cell(*conditions, f"loss:{results.assessment.pk.hex}:{code}") for code in parts}
+    causes = {loss.cause.code: loss.cause for loss in find_greatest_losses(results.assessment).values()}
+    by_cause = {code: results.find_cell(*conditions, f"loss:{results.assessment.pk.hex}:{code}") for code in causes}
     counter = results.survey.counter
-    counter.load(by_part.values())
+    counter.load(by_cause.values())
     losses = Enumeration()
-    often = sorted(by_part, key=lambda code: -counter.count(by_part[code]))
-    for position, code in enumerate(often[:MOST_LOSSES]):
-        if counter.count(by_part[code]):
-            losses.add("lost_on", str(position), name=in_words(parts[code]), count=by_part[code])
+    often = sorted(
+        (code for code in causes if counter.count(by_cause[code])), key=lambda code: -counter.count(by_cause[code])
+    )
+    for position, code in enumerate(often):
+        if len(often) == 1:
+            words["cause"] = causes[code].heading
+        else:
+            losses.add("lost_on", str(position), name=causes[code].heading, count=by_cause[code])
     if losses:
         words["by_scores"] = get_patterns()["low_grades"].say("by_scores")
     weight = GRADE_WEIGHT + 1 if level == "committees" else GRADE_WEIGHT

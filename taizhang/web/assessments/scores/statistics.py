@@ -1,9 +1,8 @@
-"""Compare a score with earlier periods and its group, count grades and find the largest gaps."""
+"""Compare a score with earlier periods and its group, and count grades."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
-from fractions import Fraction
 from math import ceil
 from typing import Any, NamedTuple
 
@@ -24,9 +23,8 @@ from taizhang.domain.assessments.scores import (
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import UNCAPPED, Least, Scheme, Score, ceiling, evaluate, rounded
+from taizhang.kernel.scoring import Scheme, Score, evaluate
 from taizhang.kernel.scoring.comparing import MarkPair, pair_parts, quartiles
-from taizhang.kernel.scoring.nodes import Adjusted
 from taizhang.kernel.scoring.telling.sentences import quoted
 from taizhang.web.assessments.scores import labels
 from taizhang.web.assessments.scores.labels import unscored_label
@@ -35,7 +33,6 @@ from taizhang.web.ui.formats import format_period as written
 
 MOST_PARTS = 3  # parts that changed most
 Trend = Sequence[tuple[Period, int | None]]
-MOST_GAPS = 5
 
 
 @dataclass(frozen=True, slots=True)
@@ -194,13 +191,6 @@ class GradeLine(NamedTuple):
     here: bool
 
 
-class PointGap(NamedTuple):
-    """A leaf at which points were left, and how many they are at the top of the tree."""
-
-    score: Score
-    lost: int
-
-
 def grade_lines(scheme: Scheme, grade: str) -> list[GradeLine]:
     """List the grades from the best to the worst, one of them marked."""
     return [
@@ -212,26 +202,3 @@ def grade_lines(scheme: Scheme, grade: str) -> list[GradeLine]:
         )
         for band in scheme.bands
     ]
-
-
-def largest_gaps(score: Score) -> list[PointGap]:
-    """List the leaves that cost most, largest first."""
-    gaps = sorted(_point_gaps(score, Fraction(1)), key=lambda gap: -gap.lost)
-    return [gap for gap in gaps if gap.lost > 0][:MOST_GAPS]
-
-
-def _point_gaps(score: Score, share: Fraction) -> list[PointGap]:
-    """List every leaf with what it lacks, when so much of its mark reaches the top; one without a cap lacks nothing."""
-    if not score.parts:
-        most = ceiling(score.node)
-        return (
-            [] if score.units is None or most == UNCAPPED else [PointGap(score, rounded(share * (most - score.units)))]
-        )
-    parts = [part for part in score.parts if part.units is not None]
-    if isinstance(score.node, Adjusted):
-        deducted = [part for part in parts if any(part.node is leaf for leaf in score.node.deductions)]
-        deductions = [PointGap(part, rounded(share * (part.units or 0))) for part in deducted]
-        return [*_point_gaps(score.parts[0], share * score.share_of(score.parts[0])), *deductions]
-    if isinstance(score.node, Least):
-        parts = [part for part in parts if part.units == score.units][:1]
-    return [gap for part in parts for gap in _point_gaps(part, share * score.share_of(part))]

@@ -13,7 +13,19 @@ from taizhang.domain.duties.models import Duty
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.measures import Measure
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import Adjusted, ByCount, ByRate, Leaf, Outcome, Scheme, Score, Weighted, shown, walk
+from taizhang.kernel.scoring import (
+    Adjusted,
+    ByCount,
+    ByRate,
+    Effect,
+    Leaf,
+    Outcome,
+    Scheme,
+    Score,
+    Weighted,
+    shown,
+    walk,
+)
 from taizhang.kernel.scoring.scheme import DUTIES_BELOW, REVIEWING, WAIVED
 from taizhang.kernel.scoring.telling import summarize
 from taizhang.web.assessments.scores.labels import mark
@@ -125,7 +137,7 @@ class RowBuilder:
     has_links: bool = True  # false for a reader who may no longer open the organisation's rows
 
     def row(self, score: Score, above: Score | None = None) -> ScoreRow:
-        """Build the row of a score with those below it."""
+        """Build the row of a score with those below it, except bonuses and deductions that come to nothing."""
         bonus = above is not None and isinstance(above.node, Adjusted) and score is not above.parts[0]
         note, state = ("", "") if bonus else _note(score)
         other = above is not None and score.period != above.period
@@ -143,7 +155,7 @@ class RowBuilder:
             openings=self._openings(score),
             idle=isinstance(score.node, Leaf) and score.outcome is Outcome.NOT_APPLICABLE,
             ahead=isinstance(score.node, Leaf) and score.outcome is Outcome.NOT_DUE,
-            parts=tuple(self.row(part, score) for part in score.parts),
+            parts=tuple(self.row(part, score) for part in score.parts if part.effect is Effect.MARK or part.units),
         )
 
     def _openings(self, score: Score) -> tuple[EvidenceLink, ...]:
@@ -170,7 +182,7 @@ def _share(score: Score, above: Score | None) -> str:
 
 def _contribution(score: Score, above: Score | None) -> str:
     """Return what a weighted part adds to the mark above it."""
-    if above is None or score.units is None or score.weight is None:
+    if above is None or not score.units or score.weight is None:
         return ""
     return "" if above.units is None else "+" + shown(above.added_by(score))
 

@@ -13,8 +13,8 @@ from taizhang.kernel.scoring import POINT, UNCAPPED, ceiling, evaluate
 from taizhang.kernel.scoring.changing import Rescoring, duty, most_gained
 from taizhang.kernel.scoring.comparing import since
 from taizhang.kernel.scoring.grading import alone
+from taizhang.kernel.scoring.losses import list_losses
 from taizhang.kernel.scoring.telling import sentence
-from taizhang.web.assessments.scores.statistics import largest_gaps
 from tests.kernel.scoring.strategies import facts_of, tree_of, unbound
 
 YEAR = Period.of_year(2018)
@@ -84,7 +84,7 @@ def test_what_does_not_apply_leaves_the_denominator_of_a_mean_and_adds_nothing_t
 
 def test_lost_points_and_changes_are_counted_in_the_points_of_the_scheme():
     scheme = read(f"{WEIGHED}, out_of: 110")
-    assert [gap.lost for gap in largest_gaps(score(scheme))] == [2 * POINT, POINT]
+    assert [lost for _leaf, lost in list_losses(score(scheme))] == [2 * POINT, POINT]
     assert since(score(scheme), score(scheme, **{"mark:visit": Measure(90, 100)}))[0].moved == 8 * POINT
 
 

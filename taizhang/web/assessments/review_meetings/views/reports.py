@@ -22,6 +22,7 @@ from taizhang.domain.assessments.actions.review_reports import (
 )
 from taizhang.domain.assessments.models import ReviewStage
 from taizhang.domain.assessments.review_meetings import (
+    EXCEPTIONS,
     ReportSentence,
     count_votes,
     draw_self_report,
@@ -51,8 +52,6 @@ from taizhang.web.ui.shortcuts import catch_refusal, render_form
 
 STATES = {
     "duties": "owed",
-    "made_up": "made_up",
-    "entered_late": "entered_late",
     "waived": "waived",
     "left": "unfinished",
     "nothing_left": "unfinished",
@@ -64,10 +63,12 @@ def source_url(sentence: ReportSentence, code: str, year: int, on: date) -> str:
     """Link to the list behind a sentence about an organisation, as known on a day."""
     period = Period.of_year(year)
     until = min(on, Period.of_year(year).last)
-    if sentence.code in STATES:
-        query = {"organization": code, "since": period.first, "until": until, "also": "decided"}
-        query |= {"view": "duties", **STATE_CONDITIONS[STATES[sentence.code]]}
+    if sentence.code in STATES or sentence.code in EXCEPTIONS:
+        query = {"organization": code, "since": period.first, "until": until, "also": "decided", "view": "duties"}
+        query |= STATE_CONDITIONS[STATES[sentence.code]] if sentence.code in STATES else {"outcome": sentence.code}
         return _with("ledger:ledger", {**query, "institution": sentence.institution, "on": on})
+    if sentence.code == "causes":
+        return reverse("scores:tree", args=[code, str(period)], query={"on": on.isoformat()})
     if sentence.code == "points":
         return _with("points:points", {"organization": code, "year": year, "on": on})
     return _with("indicators:rows", {"i": "gatherings.approved", "organization": code, "period": period, "on": on})

@@ -213,23 +213,44 @@ def score_improvements(request: PageRequest) -> HttpResponse:
     period = running_period(request.on, request.GET.get("kind", ""))
     version = find_scheme_version(period, request.GET.get("scheme", ""))
     score = calculate_live_score(version, place, period, request.on) if version else None
-    up = find_improvements(request, place, score) if score and score.score else None
-    return render_page(
-        request,
-        "assessments/scores/ways.html",
-        {"place": place, "period": period, "ways": up, "words": labels},
-        block="ways",
+    context: dict[str, Any] = {"place": place, "period": period, "words": labels, "ways": None, "stake": None}
+    if score and score.score:
+        duties = _open_duties(request, place, period)
+        context["stake"] = _describe_stake(request, place, score, duties)
+        context["ways"] = find_improvements(request, place, score, duties)
+    return render_page(request, "assessments/scores/ways.html", context, block="ways")
+
+
+def _describe_stake(
+    request: PageRequest, place: Placement, found: OrganizationScore, open_duties: Sequence[Duty]
+) -> ImprovementStep | None:
+    """Say what today's score would lose if the duties that are not due yet were never recorded."""
+    ahead = [row for row in open_duties if row.due_on > request.on and not getattr(row, "submitted", False)]
+    tree = found.scheme.find_tree(place.category, place.kind) or found.scheme.trees[place.category]
+    facts = Gained(found.facts, [gain for row in ahead for gain in _missed_gains(row)])
+    units = evaluate(tree, facts, found.period).units
+    now = found.score.units if found.score else None
+    if not ahead or units is None or now is None or units >= now:
+        return None
+    first = min(ahead, key=lambda row: row.due_on)
+    step = _duty_step(request, find_pack(request.on), [(first, 0)])
+    words = gettext("Duties not due yet: {count}. If none is met, the score falls by {lost} to {mark}")
+    return replace(
+        step,
+        words=words.format(count=len(ahead), lost=labels.mark(now - units), mark=labels.mark(units)),
+        note=gettext("Next due: {institution}, by {day}.").format(institution=step.words, day=format_day(first.due_on)),
     )
 
 
-def find_improvements(request: PageRequest, place: Placement, found: OrganizationScore) -> ImprovementPlan | None:
+def find_improvements(
+    request: PageRequest, place: Placement, found: OrganizationScore, open_: Sequence[Duty]
+) -> ImprovementPlan | None:
     """Find how open duties can lift or keep the grade of today; None when nothing open does so.
 
     What counts is how the period will end, so the months to come are included.
     """
     tree = found.scheme.find_tree(place.category, place.kind) or found.scheme.trees[place.category]
     score = evaluate(tree, found.facts, found.period)
-    open_ = _open_duties(request, place, found.period)
     judged = find_open_items(score, request.on)
     facts = Gained(found.facts, [gain for each in open_ if each.due_on > request.on for gain in _missed_gains(each)])
     missed = evaluate(score.node, facts, found.period)

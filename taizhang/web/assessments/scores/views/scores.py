@@ -23,16 +23,19 @@ from taizhang.domain.assessments.scores import (
     include_expected_duties,
     load_scheme,
 )
+from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.domain.orgs.models import Placement
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.period_words import read_period
 from taizhang.kernel.periods import Period
-from taizhang.kernel.scoring import Score
+from taizhang.kernel.scoring import Effect, Score
 from taizhang.kernel.scoring.telling import graded, summarize
 from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.causes import describe_causes
 from taizhang.web.assessments.scores.choice import Choice
 from taizhang.web.assessments.scores.lookups import VIEW, readable_result, standing_results
 from taizhang.web.assessments.scores.navigation import (
+    overlay_code,
     running_quarter,
     scheme_tabs,
     score_url,
@@ -43,12 +46,11 @@ from taizhang.web.assessments.scores.statistics import (
     compare_score,
     find_group_position,
     grade_lines,
-    largest_gaps,
     measures_of_months,
     monthly_marks,
     trend_chart,
 )
-from taizhang.web.assessments.scores.tree import RowBuilder, explain_missing_mark
+from taizhang.web.assessments.scores.tree import RowBuilder, explain_missing_mark, list_leaves
 from taizhang.web.assessments.scores.views.assessments import scheme_title
 from taizhang.web.duties.lookups import find_chosen_or_past
 from taizhang.web.orgs.context import has_permission_over
@@ -95,10 +97,15 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
     calculated = found.graded
     grade = result.grade if result else calculated.grade if calculated else ""
     is_open = has_links and (result is None or result.assessment.stage not in (Stage.PUBLISHED, Stage.LOCKED))
+    is_among_causes = found.live and place.kind in BRANCHES
     day = found.on if found.live else request.on
     return {
-        "unreviewed": describe_unreviewed(place, found.period, found.scheme, day) if is_open else None,
-        "teller": teller,
+        "unreviewed": describe_unreviewed(place, found.period, found.scheme, day)
+        if is_open and not is_among_causes
+        else None,
+        "causes": describe_causes(place, found, request.today, has_links=has_links),
+        "has_bonus": any(leaf.effect is Effect.BONUS and leaf.units for leaf in list_leaves(score)),
+        "ways": _link_ways(request, place, found) if has_links and found.live else "",
         "row": teller.row(score),
         "sentence": explain_missing_mark(place, found) if units is None else summarize(score, active_language()),
         "units": units,
@@ -117,6 +124,16 @@ def score_context(request: PageRequest, place: Placement, found: OrganizationSco
         "ranked": result is not None and may_rank(request),
         **_result_context(request, place, found),
     }
+
+
+def _link_ways(request: PageRequest, place: Placement, score: OrganizationScore) -> str:
+    """Link to what can still be gained or lost, while the period runs."""
+    if request.on not in score.period.span:
+        return ""
+    kind = "" if score.period.kind is Kind.QUARTER else score.period.kind.value
+    query = {"kind": kind, "organization": place.organization.code, "scheme": overlay_code(score.version)}
+    url = reverse("scores:ways", query={name: value for name, value in query.items() if value})
+    return url + keep_day(request, "&")
 
 
 def _result_context(request: PageRequest, place: Placement, score: OrganizationScore) -> dict[str, Any]:
@@ -166,19 +183,10 @@ def describe_own_score(choice: Choice) -> dict[str, Any] | None:
     if found is None or found.score is None:
         return None
     shown = score_context(request, place, found, found.score)
-    teller = shown["teller"]
-    shown["gaps"] = [
-        {"row": teller.row(gap.score), "period": written(gap.score.period), "lost": labels.mark(gap.lost)}
-        for gap in largest_gaps(found.score)
-    ]
     shown["results"] = _latest_results(request, place)
     shown["found"] = found
     shown["url"] = score_url(place.organization.code, found.period, found.version)
     if request.on in found.period.span:
-        kind = "" if found.period.kind is Kind.QUARTER else found.period.kind.value
-        query = {"kind": kind, "organization": place.organization.code, "scheme": choice.scheme}
-        ways = reverse("scores:ways", query={name: value for name, value in query.items() if value})
-        shown["ways"] = ways + keep_day(request, "&")
         shown["chart"] = trend_chart(monthly_marks(place, found, request.on), pgettext("score", "Mark"))
     return shown
 

@@ -1,0 +1,73 @@
+"""Name the duties behind a loss. The facts of the score say how many they are, and their outcomes say why."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from datetime import date
+from fractions import Fraction
+
+from django.db.models import Case, Value, When
+
+from taizhang.domain.assessments.causes.cause import LATE, UNMET, CostlyDuty
+from taizhang.domain.duties.measures import find_counted_duties
+from taizhang.domain.duties.models import due_or_met
+from taizhang.domain.duties.outcomes import MET_OUTCOMES, Outcome, earns_credit, earns_full_credit, select_outcome
+from taizhang.kernel import trees
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import ByRate, Facts, Score
+from taizhang.kernel.scoring.nodes import ON_TIME, RECORDED, SHOWN
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OWN_DUTIES
+
+LATE_OUTCOMES = (Outcome.MADE_UP, Outcome.ENTERED_LATE)
+Candidates = Sequence[tuple[str, CostlyDuty]]  # with their outcomes
+DutyIndex = Mapping[tuple[str, str, Period], Candidates]  # by the label of an organisation, a measure and a month
+
+
+def load_costly_duties(path: str, period: Period, on: date) -> DutyIndex:
+    """Load the duties at or below a path that did not earn full credit on a day; one query."""
+    duties = find_counted_duties(path, period, on=on).filter(due_or_met(on))
+    credit = Case(When(earns_full_credit(on), then=Value(2)), When(earns_credit(on), then=Value(1)), default=Value(0))
+    rows = duties.annotate(credit=credit).filter(credit__lt=2)
+    index = defaultdict[tuple[str, str, Period], list[tuple[str, CostlyDuty]]](list)
+    columns = rows.values_list("pk", "institution", "due_on", "org_path", "credit", select_outcome(on))
+    for key, institution, due_on, place, has_credit, outcome in columns:
+        duty = CostlyDuty(key, institution, Period.containing(due_on, Kind.MONTH))
+        kind = UNMET if outcome in MET_OUTCOMES and not has_credit else outcome
+        readers = [(place, OWN_DUTIES), (place, f"duty:{institution}")]
+        for reader, measure in (*readers, *((above, DUTIES_BELOW) for above in trees.above(place))):
+            index[trees.label(reader), measure, duty.month].append((kind, duty))
+    return index
+
+
+def divide_by_duty(
+    leaf: Score, measure: str, facts: Facts, index: DutyIndex, label: str
+) -> list[tuple[str, CostlyDuty, Fraction]]:
+    """List the kind of cause of each duty that a leaf missed, with its share of the leaf's loss."""
+    base = measure.removesuffix(ON_TIME).removesuffix(SHOWN).removesuffix(RECORDED)
+    late_credit = leaf.node.late if isinstance(leaf.node, ByRate) else None
+    if late_credit is not None:
+        measure = base + RECORDED
+    credited = base + SHOWN if measure.endswith((SHOWN, RECORDED)) else base
+    weighted = []
+    for month in leaf.period.split(Kind.MONTH):
+        unmet = _count_missing(facts, credited, month)
+        late = _count_missing(facts, measure, month) - unmet
+        for fallback, count, weight in ((UNMET, unmet, 100), (LATE, late, 100 - (late_credit or 0))):
+            named = _name_duties(index.get((label, base, month), ()), count, fallback, base, month)
+            weighted += [(kind, duty, weight) for kind, duty in named if weight]
+    total = sum(weight for _kind, _duty, weight in weighted)
+    return [(kind, duty, Fraction(weight, total)) for kind, duty, weight in weighted]
+
+
+def _count_missing(facts: Facts, measure: str, month: Period) -> int:
+    read = facts.read(measure, month)
+    return read.denominator - read.numerator if read else 0
+
+
+def _name_duties(
+    candidates: Candidates, count: int, fallback: str, measure: str, month: Period
+) -> Iterator[tuple[str, CostlyDuty]]:
+    """Yield exactly as many as the facts count, even if some were settled too late to enter them."""
+    fitting = [(kind, duty) for kind, duty in candidates if (kind in LATE_OUTCOMES) == (fallback == LATE)]
+    for position in range(count):
+        yield fitting[position] if position < len(fitting) else (fallback, CostlyDuty((measure, position), "", month))

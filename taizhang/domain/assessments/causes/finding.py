@@ -1,0 +1,183 @@
+"""Find the causes of running scores and of results."""
+
+from collections import Counter, defaultdict
+from collections.abc import Collection, Iterable, Iterator
+from dataclasses import replace
+from datetime import date
+from fractions import Fraction
+from functools import cache, partial
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef
+from django.utils.timezone import localdate
+
+from taizhang.core.cache import cached_as
+from taizhang.core.days import cut_off_after, end_of_day
+from taizhang.domain.assessments.causes import cause as kinds
+from taizhang.domain.assessments.causes.cause import Cause, CostlyDuty
+from taizhang.domain.assessments.causes.duties import divide_by_duty, load_costly_duties
+from taizhang.domain.assessments.models import Assessment, Deviation, FrozenFacts, Override, Result
+from taizhang.domain.assessments.scores import OrganizationScore, open_result
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel import trees
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import Period
+from taizhang.kernel.scoring import ByCount, ByLine, ByRate, Effect, Leaf, Score, ceiling
+from taizhang.kernel.scoring.grading import alone, capped, vetoed
+from taizhang.kernel.scoring.losses import list_losses
+from taizhang.kernel.scoring.nodes import PUBLISHED
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW, OWN_DUTIES, REVIEWING
+
+RATES = {"attendance": kinds.ABSENCES, REVIEWING: kinds.SLOW_REVIEWS, "mark": kinds.LOW_RATE}
+UNCOUNTED = ("mark", "unchecked")  # The numbers of these measures are not events.
+
+
+def list_causes(place: Placement, score: OrganizationScore) -> list[Cause]:
+    """List the causes of one score: what limits its grade, and then the costliest first."""
+    key = ("causes", place.path, score.version.pk, score.period, score.on, score.result and score.result.pk)
+    return cached_as(key, lambda: CauseFinder(place.path, [place.organization_id]).find(place.path, score))
+
+
+class CauseFinder:
+    """Finds the causes of some organisations at or below a path, with the same few queries for one as for all."""
+
+    def __init__(self, path: str, keys: Collection[UUID]) -> None:
+        self._load_duties = cache(partial(load_costly_duties, path))
+        self._load_published = cache(partial(_load_published, keys))
+        self._load_days = cache(partial(_load_known_days, keys))
+        self._load_overrides = cache(_load_overrides)
+
+    def find(self, path: str, score: OrganizationScore) -> list[Cause]:
+        """List the causes of the score of the organisation at a path."""
+        losses = sorted(_merge(self._list_losses(trees.label(path), score)), key=lambda cause: -cause.lost)
+        codes = Counter(cause.code for cause in losses)
+        limits = [limit for limit in self._list_limits(score) if limit.code not in codes]
+        return [*limits, *(_date(cause, score.period, is_repeated=codes[cause.code] > 1) for cause in losses)]
+
+    def _list_limits(self, score: OrganizationScore) -> Iterator[Cause]:
+        """Yield what has kept the grade below the one that the points would give."""
+        result = score.result
+        scheme = score.scheme
+        units = result.units if result else score.score.units if score.score else None
+        by_rule = alone(scheme, units, vetoed(scheme, score.facts, score.period))
+        positions = {band.code: position for position, band in enumerate(scheme.bands)}
+        given = positions.get(result.grade, -1) if result else by_rule.index
+        if result and given > by_rule.index >= 0:
+            overrides = self._load_overrides(result.assessment, result.revision)
+            is_decided = any(override.organization_id == result.organization_id for override in overrides)
+            yield Cause(kinds.CORRECTION if is_decided else kinds.SHARE, score.period, score.on)
+        for veto in scheme.vetoes:
+            if veto.code in by_rule.vetoes and by_rule.natural < capped(scheme, 0, (veto.code,)) <= given:
+                yield Cause(kinds.VETO, score.period, score.on, measure=veto.measure, name=veto.name)
+
+    def _list_losses(self, label: str, score: OrganizationScore) -> list[Cause]:
+        """List what cost points. A score that two people have raised keeps only what is still lost."""
+        if score.score is None:
+            return []
+        result = score.result
+        on = self._load_days(result.assessment, result.revision)[result.organization_id] if result else score.on
+        causes = []
+        duties = defaultdict[Cause, list[tuple[CostlyDuty, Fraction]]](list)
+        for leaf, lost in list_losses(score.score):
+            measure = leaf.node.measures[0] if isinstance(leaf.node, Leaf) else ""
+            shares = []
+            if measure.startswith(("duty:", DUTIES_BELOW)):
+                shares = divide_by_duty(leaf, measure, score.facts, self._load_duties(score.period, on), label)
+            whose = DUTIES_BELOW if measure.startswith(DUTIES_BELOW) else OWN_DUTIES
+            for kind, duty, share in shares:
+                duties[Cause(kind, score.period, on, measure=whose)].append((duty, lost * share))
+            inner = self._look_through(label, leaf, score.on) if measure.startswith(PUBLISHED) else []
+            if not shares:
+                causes += _scale(inner or [_describe_leaf(leaf, measure, score, on)], lost)
+        for cause, pairs in duties.items():
+            keys, amounts = zip(*pairs, strict=True)
+            causes.append(replace(cause, duties=frozenset(keys), lost=sum(amounts)))
+        return _correct(causes, score)
+
+    def _look_through(self, label: str, leaf: Score, on: date) -> list[Cause]:
+        result = self._load_published(leaf.period, on).get((label, leaf.units))
+        return self._list_losses(label, open_result(result)) if result else []
+
+
+def _describe_leaf(leaf: Score, measure: str, score: OrganizationScore, on: date) -> Cause:
+    """Describe a part that is no duty. One that is read month by month is told once, for the whole period."""
+    node = leaf.node
+    period = score.period if leaf.period.kind is Kind.MONTH else leaf.period
+    family = measure.partition(":")[0]
+    kind = kinds.DEDUCTION if leaf.effect is Effect.DEDUCTION else kinds.LOW_PART
+    if leaf.units is None:
+        kind = kinds.NO_DATA
+    elif isinstance(node, ByRate) or (isinstance(node, ByLine) and not node.is_above):
+        kind = RATES.get(family, kind)
+    elif isinstance(node, ByCount) and kind == kinds.DEDUCTION and node.each > 0 and family not in UNCOUNTED:
+        kind = kinds.EVENTS
+    return Cause(kind, period, on, Fraction(1), measure or node.code, node.name, score.facts.read(measure, period))
+
+
+def _correct(causes: list[Cause], score: OrganizationScore) -> list[Cause]:
+    calculated = score.score
+    units = score.result.units if score.result else None
+    if calculated is None or calculated.units is None or units is None or units == calculated.units:
+        return causes
+    if units < calculated.units:
+        return [*causes, Cause(kinds.CORRECTION, score.period, score.on, Fraction(calculated.units - units))]
+    remaining = sum(cause.lost for cause in causes) + calculated.units - units
+    return _scale(causes, Fraction(min(remaining, ceiling(calculated.node) - units)))
+
+
+def _scale(causes: Collection[Cause], lost: Fraction) -> list[Cause]:
+    total = sum(cause.lost for cause in causes)
+    return [replace(cause, lost=cause.lost * lost / total) for cause in causes if lost > 0]
+
+
+def _merge(causes: Iterable[Cause]) -> list[Cause]:
+    """Tell once what a year counts twice: in its months, and in a quarter."""
+    merged: list[Cause] = []
+    for cause in sorted(causes, key=lambda cause: (-len(cause.duties), -cause.period.span.days)):
+        for position, wider in enumerate(merged):
+            is_within = cause.duties <= wider.duties if cause.duties else wider.period.contains(cause.period)
+            if wider.code == cause.code and is_within:
+                merged[position] = replace(wider, lost=wider.lost + cause.lost)
+                break
+        else:
+            merged.append(cause)
+    return merged
+
+
+def _date(cause: Cause, whole: Period, *, is_repeated: bool) -> Cause:
+    """Name the quarter of a cause that lies within one quarter of a longer period."""
+    quarters = {Period.containing(duty.month.first, Kind.QUARTER) for duty in cause.duties}
+    period = quarters.pop() if len(quarters) == 1 and cause.period.kind is not Kind.MONTH else cause.period
+    return replace(cause, period=period, names_period=is_repeated or period != whole)
+
+
+def _load_published(keys: Collection[UUID], period: Period, on: date) -> dict[tuple[str, int | None], Result]:
+    """Load the published results by label and score, so that a year finds the revision which it has counted."""
+    frozen = FrozenFacts.objects.filter(assessment=OuterRef("assessment"), revision=OuterRef("revision"), on__lte=on)
+    published = Assessment.objects.filter(period=str(period), published_at__lt=end_of_day(on), scheme__overlay=False)
+    results = Result.objects.filter(Exists(frozen), assessment__in=published, organization__in=keys)
+    rows = results.prefetch_related("assessment__scheme").order_by("assessment__closed_at", "revision")
+    return {(trees.label(result.path), result.units): result for result in rows}
+
+
+def _load_overrides(assessment: Assessment, revision: int) -> list[Override]:
+    return list(assessment.overrides.filter(kind=Deviation.OVERRIDE, revision__lte=revision))
+
+
+def _load_known_days(keys: Collection[UUID], assessment: Assessment, revision: int) -> dict[UUID, date]:
+    """Find when facts last changed each result. A later revision is about others, and has not read its duties again."""
+    known: dict[UUID, date] = dict.fromkeys(keys, cut_off_after(assessment.closed_at))
+    if revision == 1:
+        return known
+    days = dict(assessment.frozen.values_list("revision", "on"))
+    decisions = assessment.overrides.exclude(kind=Deviation.UNLOCK).exclude(revision=None)
+    moments = {decision.revision: decision.confirmed_at for decision in decisions}
+    overridden = {decision.revision for decision in decisions if decision.kind == Deviation.OVERRIDE}
+    latest: dict[UUID, int | None] = {}
+    results = assessment.results.filter(organization__in=keys, revision__lte=revision).order_by("revision")
+    for key, number, units in results.values_list("organization", "revision", "units"):
+        if latest.get(key, units) != units and number not in overridden:
+            moment = moments.get(number, assessment.published_at)
+            known[key] = cut_off_after(moment) if moment and localdate(moment) == days[number] else days[number]
+        latest[key] = units
+    return known

@@ -1,0 +1,84 @@
+"""Show the causes of a score, each with a link to its rows."""
+
+from collections import Counter
+from datetime import date
+from typing import NamedTuple
+
+from django.urls import reverse
+from django.utils.text import capfirst
+from django.utils.translation import gettext
+
+from taizhang.core.language import in_words
+from taizhang.domain.assessments.causes.cause import CORRECTION, Cause
+from taizhang.domain.assessments.causes.finding import list_causes
+from taizhang.domain.assessments.scores import OrganizationScore
+from taizhang.domain.duties.outcomes import OUTCOME_LABELS
+from taizhang.domain.duties.packs import find_pack
+from taizhang.domain.indicators.conditions import EITHER
+from taizhang.domain.insights.words import join_names
+from taizhang.domain.orgs.models import Placement
+from taizhang.kernel.scoring import POINT, rounded
+from taizhang.kernel.scoring.scheme import DUTIES_BELOW
+from taizhang.web.assessments.scores import labels
+from taizhang.web.assessments.scores.tree import evidence_links
+from taizhang.web.duties.lists import DAY, DUTIES
+from taizhang.web.ui.formats import format_day
+
+MOST_REQUIREMENTS = 3
+LEAST_SHOWN = POINT // 200  # A smaller loss would be printed as 0.00.
+
+
+class CauseLine(NamedTuple):
+    """A cause as an item of a list."""
+
+    text: str
+    url: str
+    note: str
+    lost: str
+
+
+def describe_causes(place: Placement, score: OrganizationScore, today: date, *, has_links: bool) -> list[CauseLine]:
+    """Describe the causes of a score in their order."""
+    return [
+        CauseLine(
+            capfirst(cause.text),
+            _link(cause, place.organization.code, score, today) if has_links else "",
+            _describe_duties(cause, today) if cause.duties else "",
+            labels.format_difference(-rounded(cause.lost)) if cause.lost >= LEAST_SHOWN else "",
+        )
+        for cause in list_causes(place, score)
+    ]
+
+
+def _describe_duties(cause: Cause, today: date) -> str:
+    """Name the requirements that occur most, and the day if the duties may have changed since."""
+    pack = find_pack(min(cause.period.last, today))
+    counts = Counter(duty.institution for duty in cause.duties)
+    rules = [rule for rule in (pack.institutions if pack else ()) if counts[rule.code]]
+    named = sorted(rules, key=lambda rule: -counts[rule.code])[:MOST_REQUIREMENTS]
+    names = join_names([in_words(rule.everyday_name) for rule in named])
+    if named and len(named) < len(counts):
+        names = gettext("{names} and other requirements").format(names=names)
+    known = gettext("as known on {day}").format(day=format_day(cause.on, "short")) if cause.on < today else ""
+    return " · ".join(filter(None, (names, known)))
+
+
+def _link(cause: Cause, code: str, score: OrganizationScore, today: date) -> str:
+    on = cause.on if cause.on < today else None
+    if cause.kind == CORRECTION and cause.period != score.period:
+        return reverse("scores:tree", args=[code, str(cause.period)])
+    if not cause.duties:
+        return next((link.url for link in evidence_links(code, cause.measure, cause.read, cause.period, on)), "")
+    institutions = {duty.institution for duty in cause.duties}
+    is_below = cause.measure == DUTIES_BELOW
+    query = {
+        "view": DUTIES,
+        "organization": code,
+        "period": str(cause.period),
+        "outcome": cause.kind if cause.kind in OUTCOME_LABELS else "",
+        "institution": "" if is_below or "" in institutions else EITHER.join(sorted(institutions)),
+        "below" if is_below else "own": "1",
+        "counted": DAY,
+        "on": on.isoformat() if on else "",
+    }
+    return reverse("ledger:ledger", query={name: value for name, value in query.items() if value})
