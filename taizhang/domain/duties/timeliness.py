@@ -53,6 +53,11 @@ def recorded_in_time(on: date) -> Q:
     return met_by(on, lambda duty: {"held_on__lte": F(f"{duty}grace_until"), **_by_deadline(duty)})
 
 
+def is_too_late(duty: Duty, held_on: date, recorded_on: date) -> bool:
+    """Check whether a gathering of these days would meet a duty without being `recorded_in_time`."""
+    return held_on > duty.grace_until or recorded_on > find_recording_deadline(duty)
+
+
 @lru_cache(maxsize=8)
 def build_timeliness_filters(on: date) -> Mapping[str, Q]:
     """Build the conditions that divide the duties which are met by the end of a day."""

@@ -8,11 +8,12 @@ from taizhang.core.comparisons import compare_parts, register_comparison
 from taizhang.core.discrepancy import Discrepancy
 from taizhang.domain.duties.models import Pack
 from taizhang.domain.duties.packs import load_rules
+from taizhang.domain.points.rules import apply_share
 from taizhang.kernel.errors import N_
 
 _KINDS = """
-SELECT rule, person_id IS NOT NULL, amount, min(id::text), count(*)
-FROM points_pointentry WHERE reverses_id IS NULL GROUP BY 1, 2, 3
+SELECT rule, person_id IS NOT NULL, amount, share, min(id::text), count(*)
+FROM points_pointentry WHERE reverses_id IS NULL GROUP BY 1, 2, 3, 4
 """
 # The joins imply IS NOT NULL, but only the written condition lets PostgreSQL skip the other entries early.
 _REVERSALS = """
@@ -34,9 +35,10 @@ def points() -> Iterator[Discrepancy]:
             clauses |= {(rule.code, member, rule.amount) for rule in scheme.book.rules}
     with connection.cursor() as cursor:
         cursor.execute(_KINDS)
-        for rule, member, amount, key, count in cursor.fetchall():
-            if (rule, member, amount) not in clauses:
-                allowed = ", ".join(str(points) for code, of, points in sorted(clauses) if (code, of) == (rule, member))
+        for rule, member, amount, share, key, count in cursor.fetchall():
+            amounts = {apply_share(points, share) for code, of, points in clauses if (code, of) == (rule, member)}
+            if amount not in amounts:
+                allowed = ", ".join(str(points) for points in sorted(amounts))
                 name = f"{rule} × {count}" if count > 1 else rule
                 yield from compare_parts(N_("point entry"), name, key, [(N_("points"), amount, allowed)])
         cursor.execute(_REVERSALS)

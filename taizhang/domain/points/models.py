@@ -63,6 +63,8 @@ class PointEntry(AppendOnly):
     source_kind = models.CharField(max_length=30)
     source_id = models.UUIDField(db_index=True)
     round = models.PositiveSmallIntegerField(default=1)
+    revision = models.PositiveSmallIntegerField(default=0, db_default=0)  # rises when an outcome changes in a round
+    share = models.PositiveSmallIntegerField(default=100, db_default=100)  # per cent of the rule's points
     happened_on = models.DateField()
     year = models.PositiveSmallIntegerField()
     posted_at = models.DateTimeField()
@@ -79,12 +81,12 @@ class PointEntry(AppendOnly):
         ordering = ("-happened_on", "-id")
         constraints = [
             models.UniqueConstraint(
-                fields=["source_id", "rule", "round", "organization"],
+                fields=["source_id", "rule", "round", "revision", "organization"],
                 condition=Q(person__isnull=True, reverses__isnull=True),
                 name="a_source_awards_an_organization_once",
             ),
             models.UniqueConstraint(
-                fields=["source_id", "rule", "round", "person"],
+                fields=["source_id", "rule", "round", "revision", "person"],
                 condition=Q(person__isnull=False, reverses__isnull=True, carries__isnull=True),
                 name="a_source_awards_a_person_once",
             ),
@@ -109,6 +111,7 @@ class Reversal(AppendOnly):
     entry = models.OneToOneField(PointEntry, models.PROTECT, related_name="reversal")
     counter = models.OneToOneField(PointEntry, models.PROTECT, related_name="reversal_made")
     because = models.CharField(max_length=400)
+    is_revision = models.BooleanField(default=False, db_default=False)  # It follows an outcome, which may change again.
     at = models.DateTimeField()
     by_person_id = models.UUIDField(null=True)
     by_name = models.CharField(max_length=120)

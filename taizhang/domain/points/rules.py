@@ -15,6 +15,7 @@ from taizhang.kernel.points import Book, Kind, Rule
 
 ACTIVITY_SOURCE = "activity"
 MANUAL_SOURCE = "hand"
+FULL_SHARE = 100
 MANUAL_KINDS = (Kind.BONUS, Kind.VETO)
 
 
@@ -23,7 +24,8 @@ class PointSource:
     """The source of points: whose gathering, for which institutions, on which day, and who was there.
 
     `present` gives for each person the ground of an exemption from attending, or nothing; `round` rises each time
-    an approval is undone, so that points can be posted again.
+    an approval is undone, so that points can be posted again. `shares` has the per cent that the organisation earns for
+    each requirement that was late.
     """
 
     id: UUID
@@ -33,6 +35,8 @@ class PointSource:
     present: Mapping[UUID, str] = field(default_factory=dict)
     round: int = 1
     kind: str = ACTIVITY_SOURCE
+    shares: Mapping[str, int] = field(default_factory=dict)
+    revision: int = 0
 
 
 class Award(NamedTuple):
@@ -45,6 +49,12 @@ class Award(NamedTuple):
     kind: str
     amount: int
     source: PointSource
+    share: int = FULL_SHARE
+
+
+def apply_share(amount: int, share: int) -> int:
+    """Return some per cent of a rule's points. Points are whole numbers, so the result is rounded down."""
+    return amount * share // FULL_SHARE
 
 
 def calculate_awards(pack: PackFile, source: PointSource) -> tuple[Award, ...]:
@@ -58,7 +68,9 @@ def calculate_awards(pack: PackFile, source: PointSource) -> tuple[Award, ...]:
 
 def _of_organization(pack: PackFile, source: PointSource) -> Iterator[Award]:
     for code, rule in _find_scoring_rules(pack, source, member=False):
-        yield Award(source.organization_id, None, code, rule.code, rule.kind.value, rule.amount, source)
+        share = source.shares.get(code, FULL_SHARE)
+        amount = apply_share(rule.amount, share)
+        yield Award(source.organization_id, None, code, rule.code, rule.kind.value, amount, source, share)
 
 
 def _of_people(pack: PackFile, source: PointSource) -> Iterator[Award]:

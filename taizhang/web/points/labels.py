@@ -58,3 +58,8 @@ def standing(entry: Any) -> str:
     if entry.reverses_id is not None:
         return gettext("reversal")
     return gettext("reversed") if entry.reversed_because is not None else gettext("stands")
+
+
+def describe_share(share: int) -> str:
+    """Say why an entry has fewer points than its rule gives."""
+    return gettext("Late, so %(share)s counts, rounded down") % {"share": f"{share}%"}

@@ -18,6 +18,7 @@ from taizhang.core.repetition import require_same
 from taizhang.domain.access.policy import holders
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.explanations import being_corrected, handed_in
+from taizhang.domain.duties.judgements import JudgementKind, judged
 from taizhang.domain.duties.late_changes import (
     report_late_entries,
 )
@@ -56,7 +57,7 @@ def reverse_entry(*, entry: PointEntry, because: str, by: Actor) -> Reversal:
     report_late_entries((entry.organization_id, entry.happened_on))
     try:
         with transaction.atomic():
-            reversal = _write([entry], because, by)[0]
+            reversal = write_reversals([entry], because, by)[0]
     except IntegrityError:  # another request was first; the ledger's rows are never locked
         raise _already(Reversal.objects.get(entry=entry)) from None
     _notify(entry, because, by)
@@ -72,7 +73,7 @@ def reverse_sources(*, source_ids: Iterable[UUID], because: str, kind: str | Non
         standing = standing.filter(source_kind=kind)
     try:
         with transaction.atomic():
-            return len(_write(list(standing.order_by("id")), REVERSAL_REASON.abridge(because), by))
+            return len(write_reversals(list(standing.order_by("id")), REVERSAL_REASON.abridge(because), by))
     except IntegrityError:  # one of them was reversed at this very moment
         raise Refused(
             N_("Someone else has just reversed some of these points."),
@@ -81,11 +82,14 @@ def reverse_sources(*, source_ids: Iterable[UUID], because: str, kind: str | Non
         ) from None
 
 
-def _write(entries: Sequence[PointEntry], because: str, by: Actor) -> list[Reversal]:
+def write_reversals(
+    entries: Sequence[PointEntry], because: str, by: Actor, *, is_revision: bool = False
+) -> list[Reversal]:
     """Add the opposite entries and the reversals that name them."""
     counters = [_build_counter_entry(entry, because, by) for entry in entries]
+    signature = {"at": by.at, "by_person_id": by.person_id, "by_name": by.name}
     reversals = [
-        Reversal(entry=entry, counter=counter, because=because, at=by.at, by_person_id=by.person_id, by_name=by.name)
+        Reversal(entry=entry, counter=counter, because=because, is_revision=is_revision, **signature)
         for entry, counter in zip(entries, counters, strict=True)
     ]
     PointEntry.objects.bulk_create(counters, batch_size=BATCH)
@@ -105,6 +109,7 @@ def _build_counter_entry(entry: PointEntry, because: str, by: Actor) -> PointEnt
         source_kind=entry.source_kind,
         source_id=entry.source_id,
         round=entry.round,
+        revision=entry.revision,
         happened_on=entry.happened_on,
         year=entry.year,
         posted_at=by.at,
@@ -300,6 +305,7 @@ def _find_missed_duties(on: date) -> Iterator[Award]:
     missed = Duty.objects.unfinished().filter(~Exists(posted), standard__in=rules, closes_on__lt=on)
     missed = missed.filter(issued_at__date__lte=F("grace_until"))  # else nobody was told while there was time
     missed = missed.filter(~handed_in(on), ~being_corrected(on))  # A slow review costs no points.
+    missed = missed.filter(~judged(on, JudgementKind.WAIVER_PENDING))
     # As a filter, the placement would be looked up for every closed duty instead of the few missed ones.
     for duty in missed.annotate(last_round=Coalesce(Subquery(rounds), 0), was_placed=Exists(placements)):
         if not duty.was_placed:

@@ -17,14 +17,15 @@ BATCH = 20_000
 
 # Many people get the same points from one gathering: both lists go over once and are joined by number.
 _INSERT = """
-INSERT INTO points_pointentry (id, organization_id, person_id, institution, rule, kind, amount, source_kind, source_id,
-                               round, happened_on, year, posted_at, posted_by_id, posted_by_name, because)
-SELECT h.id, s.organization_id, h.person_id, s.institution, s.rule, s.kind, s.amount, s.source_kind, s.source_id,
-       s.round, s.happened_on, extract(year FROM s.happened_on), %s::timestamptz, %s::uuid, %s, ''
+INSERT INTO points_pointentry (id, organization_id, person_id, institution, rule, kind, amount, share, source_kind,
+    source_id, round, revision, happened_on, year, posted_at, posted_by_id, posted_by_name, because)
+SELECT h.id, s.organization_id, h.person_id, s.institution, s.rule, s.kind, s.amount, s.share, s.source_kind,
+    s.source_id, s.round, s.revision, s.happened_on, extract(year FROM s.happened_on), %s::timestamptz, %s::uuid, %s, ''
 FROM unnest(%s::uuid[], %s::uuid[], %s::int[]) AS h(id, person_id, number)
-JOIN unnest(%s::int[], %s::uuid[], %s::text[], %s::text[], %s::text[], %s::smallint[], %s::text[], %s::uuid[],
-            %s::smallint[], %s::date[])
-     AS s(number, organization_id, institution, rule, kind, amount, source_kind, source_id, round, happened_on)
+JOIN unnest(%s::int[], %s::uuid[], %s::text[], %s::text[], %s::text[], %s::smallint[], %s::smallint[], %s::text[],
+            %s::uuid[], %s::smallint[], %s::smallint[], %s::date[])
+     AS s(number, organization_id, institution, rule, kind, amount, share, source_kind, source_id, round, revision,
+          happened_on)
      USING (number)
 ON CONFLICT DO NOTHING
 """
@@ -36,7 +37,7 @@ Holders = list[tuple[UUID | None, int]]
 def post(*, awards: Iterable[Award], by: Actor) -> int:
     """Enter points in the ledger, one statement for each 20,000; answers how many are new.
 
-    A source awards a holder once under each rule and round: posting the same again changes nothing.
+    A source awards a holder once under each rule, round and revision: posting the same again changes nothing.
     """
     posted = 0
     rest = iter(awards)
@@ -55,11 +56,11 @@ def _split_awards(awards: Sequence[Award]) -> tuple[Holders, list[tuple[Any, ...
     source: PointSource | None = None
     rule: tuple[str | int, ...] = ()
     for award in awards:  # those who share come one after the other
-        terms = (award.institution, award.rule, award.kind, award.amount)
+        terms = (award.institution, award.rule, award.kind, award.amount, award.share)
         if award.source is not source or terms != rule:
             source = award.source
             rule = terms
-            origin = (source.kind, source.id, source.round, source.happened_on)
+            origin = (source.kind, source.id, source.round, source.revision, source.happened_on)
             shared.append((len(shared), award.organization_id, *rule, *origin))
         holders.append((award.person_id, len(shared) - 1))
     return holders, shared

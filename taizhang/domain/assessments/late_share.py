@@ -1,0 +1,28 @@
+"""Read from the schemes in force what a late duty earns, so that its points follow its score."""
+
+from datetime import date
+
+from taizhang.domain.assessments.schemes import find_judging_version, load_scheme_file
+from taizhang.domain.points.rules import FULL_SHARE
+from taizhang.kernel.period_kind import Kind
+from taizhang.kernel.periods import MONTHS_OF_KIND, Period
+from taizhang.kernel.scoring.nodes import ByRate, walk
+from taizhang.kernel.scoring.scheme import OWN_DUTIES
+
+
+def find_late_share(institution: str, due_on: date) -> int:
+    """Find the per cent in the main scheme of the longest period that sets one. Points add up over a year."""
+    for kind in sorted(MONTHS_OF_KIND, key=lambda kind: -MONTHS_OF_KIND[kind]):
+        shares = _read_shares(kind, due_on)
+        share = shares.get(f"duty:{institution}", shares.get(OWN_DUTIES))
+        if share is not None:
+            return share
+    return FULL_SHARE
+
+
+def _read_shares(kind: Kind, due_on: date) -> dict[str, int]:
+    version = find_judging_version(Period.containing(due_on, kind))
+    if version is None:
+        return {}
+    nodes = (node for tree in load_scheme_file(version).scheme.trees.values() for node in walk(tree))
+    return {node.measure: node.late for node in nodes if isinstance(node, ByRate) and node.late is not None}

@@ -1,0 +1,37 @@
+"""Bring the points of a source into line with what it earns now. The ledger changes by new rows only."""
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from taizhang.core.actions import action
+from taizhang.core.actor import Actor
+from taizhang.domain.points.actions.entries import write_reversals
+from taizhang.domain.points.actions.post import post
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.points.rules import Award, PointSource
+
+
+@action
+def revise_points(*, source: PointSource, earned: Iterable[Award], because: str, by: Actor) -> Sequence[Award]:
+    """Reverse the entries that a source no longer earns, and post and return the awards that it lacks.
+
+    An entry that was reversed for another reason, such as by an office's hand, is not posted again.
+    """
+    missing = {(award.rule, award.person_id): award for award in earned}
+    entries = PointEntry.objects.filter(source_kind=source.kind, source_id=source.id, round=source.round, reverses=None)
+    ordered = entries.select_related("reversal").order_by("revision", "id")
+    latest = {(entry.rule, entry.person_id): entry for entry in ordered}
+    outdated = []
+    for key, entry in latest.items():
+        if hasattr(entry, "reversal"):
+            if not entry.reversal.is_revision:
+                missing.pop(key, None)
+        elif key in missing and missing[key].share == entry.share:
+            del missing[key]
+        else:
+            outdated.append(entry)
+    write_reversals(outdated, because, by, is_revision=True)
+    revised = replace(source, revision=max((entry.revision for entry in latest.values()), default=0) + 1)
+    awards = [award._replace(source=revised) for award in missing.values()]
+    post(awards=awards, by=by)
+    return awards

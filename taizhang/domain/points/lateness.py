@@ -1,0 +1,23 @@
+"""The share of its points that an organisation earns for a late duty, which the scheme of assessment sets."""
+
+from collections.abc import Callable, Iterable
+from datetime import date
+
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.points.rules import FULL_SHARE
+
+ShareFinder = Callable[[str, date], int]
+_FINDERS: set[ShareFinder] = set()
+
+
+def register_late_share(find: ShareFinder) -> None:
+    """Register a function that gives the per cent for a requirement and a due day, when Django starts."""
+    _FINDERS.add(find)
+
+
+def find_late_shares(late_duties: Iterable[Duty]) -> dict[str, int]:
+    """Find the per cent that some late duties earn, by the codes of their requirements."""
+    return {
+        duty.institution: min((find(duty.institution, duty.due_on) for find in _FINDERS), default=FULL_SHARE)
+        for duty in late_duties
+    }
