@@ -43,6 +43,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     """
     from taizhang.core.digests import track_migration
     from taizhang.domain.assessments.actions.assessments import add_missing_seals
+    from taizhang.domain.records.actions.points import reverse_doubted_points
     from taizhang.domain.registers.actions.linking import link_stored_applicants
     from taizhang.domain.registers.actions.naming import rename_entries
     from taizhang.domain.registers.actions.upkeep import follow_all_turns
@@ -57,6 +58,7 @@ def migrate(serving_role: str, *, verbosity: int = 1, use_schema_file: bool = Tr
     with track_migration():
         call_command("migrate", interactive=False, verbosity=verbosity)
     add_missing_seals(by=system_actor(timezone.now()))
+    reverse_doubted_points(system_actor(now()))
     rename_entries(by=system_actor(now()))
     link_stored_applicants(by=system_actor(now()))
     follow_all_turns(by=system_actor(now()))

@@ -145,6 +145,9 @@ exempt:
   points.reverse_sources:
     writes: points.PointEntry
     because: A reversal is a further entry with its own moment.
+  points.revise_points:
+    writes: points.PointEntry
+    because: The same.
   records._apply_claims:
     writes: duties.Fulfilment
     because: Its only caller passes no duty on which locked results rest.

@@ -18,9 +18,9 @@ from taizhang.kernel.errors import N_
 CHUNK = 5000  # records that are read at a time
 _POSTED = """
 WITH told AS (
-    SELECT subject_id AS id, (details->>'round')::int AS round, subject_label AS title,
-           (details->>'organization_points')::int AS own, (details->>'people_points')::int AS people
-    FROM audit_auditentry WHERE verb = 'records.approve'
+    SELECT subject_id AS id, (details->>'round')::int AS round, min(subject_label) AS title,
+           sum((details->>'organization_points')::int) AS own, sum((details->>'people_points')::int) AS people
+    FROM audit_auditentry WHERE verb IN ('records.approve', 'records.repost') GROUP BY 1, 2
 ), stored AS (
     SELECT source_id AS id, round, coalesce(sum(amount) FILTER (WHERE person_id IS NULL), 0) AS own,
            coalesce(sum(amount) FILTER (WHERE person_id IS NOT NULL), 0) AS people

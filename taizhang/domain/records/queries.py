@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date
 from uuid import UUID
 
@@ -25,6 +25,7 @@ from taizhang.domain.records.attendance import GROUND_BY_CODE
 from taizhang.domain.records.claims import find_recorded_day, list_shown_claims
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.entry import RecordEntry
+from taizhang.domain.records.lateness import load_late_shares
 from taizhang.domain.records.measures import NOT_GATHERED
 from taizhang.domain.records.models import STANDING_STATES, Activity, ActivityQuerySet, Decision
 from taizhang.domain.reviews.actions.transitions import Skipped
@@ -45,6 +46,9 @@ SELECT a.id, a.submission_id, s.round, a.organization_id, a.institutions, a.decl
              WHERE t.activity_id = a.id AND t.presence = 'present' AND NOT t.guest ORDER BY t.id),
        ARRAY(SELECT t.why_not FROM records_attendance t
              WHERE t.activity_id = a.id AND t.presence = 'present' AND NOT t.guest ORDER BY t.id),
+       (SELECT min(d.grace_until) FROM records_claim c JOIN duties_duty d ON d.id = c.duty_id
+        WHERE c.activity_id = a.id),
+       a.doubts <> '{}' OR EXISTS (SELECT FROM records_claim c WHERE c.activity_id = a.id AND c.doubted),
        EXISTS (SELECT FROM records_decision d WHERE d.activity_id = a.id AND d.due_on IS NOT NULL)
 FROM records_activity a JOIN reviews_submission s ON s.id = a.submission_id
 WHERE a.submission_id = ANY(%s::uuid[])
@@ -88,6 +92,8 @@ class SubmittedGathering:
     recorded_on: date
     duties: list[UUID]
     present: dict[UUID, str]  # who holds points, with the ground on which the person need not have come
+    is_after_grace: bool  # It was recorded after the grace of one of its duties, and so may be late.
+    is_doubtful: bool
     decisions: list[Decided] = field(default_factory=list)
 
     @property
@@ -102,12 +108,14 @@ def load_gatherings(submission_ids: Iterable[UUID]) -> list[SubmittedGathering]:
     deciding: dict[UUID, SubmittedGathering] = {}
     with connection.cursor() as cursor:
         cursor.execute(_GATHERED, [uuid_array(submission_ids)])
-        for *head, recorded_at, submitted_at, duties, people, why_not, decides in cursor.fetchall():
+        for *head, recorded_at, submitted_at, duties, people, why_not, grace, is_doubtful, decides in cursor.fetchall():
             key, submission_id, round_, organization_id, institutions, declined, title, held_on = head
             kinds = tuple(code for code in institutions if code not in declined)
             origin = (key, submission_id, round_, organization_id, kinds, title, held_on)
             recorded_on = find_recorded_day(held_on, recorded_at, submitted_at)
-            found.append(SubmittedGathering(*origin, recorded_on, duties, _present(people, why_not)))
+            is_after_grace = grace is not None and grace < recorded_on
+            present = _present(people, why_not)
+            found.append(SubmittedGathering(*origin, recorded_on, duties, present, is_after_grace, is_doubtful))
             if decides:
                 deciding[key] = found[-1]
     if deciding:
@@ -117,10 +125,12 @@ def load_gatherings(submission_ids: Iterable[UUID]) -> list[SubmittedGathering]:
     return found
 
 
-def award_gatherings(gatherings: Iterable[SubmittedGathering], packs: PacksByDay) -> Iterator[Award]:
+def award_gatherings(gatherings: Collection[SubmittedGathering], packs: PacksByDay) -> Iterator[Award]:
     """Yield the gatherings' points, by the rules of their days."""
+    shares = load_late_shares([gathering.id for gathering in gatherings if gathering.is_after_grace])
     for gathering in gatherings:
-        yield from calculate_awards(packs.ruling(gathering.held_on), gathering.source)
+        source = replace(gathering.source, shares=shares.get(gathering.id, {}))
+        yield from calculate_awards(packs.ruling(gathering.held_on), source)
 
 
 def _present(people: Iterable[UUID], why_not: Iterable[str]) -> dict[UUID, str]:

@@ -16,9 +16,9 @@ from taizhang.domain.duties.packs import PackRules
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.points import balances
 from taizhang.domain.points.models import PointEntry
-from taizhang.domain.points.rules import PointSource, calculate_awards
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.models import Activity
+from taizhang.domain.records.queries import award_gatherings, load_gatherings
 from taizhang.kernel.workflow import State
 from taizhang.web.duties.labels import DutyDetail, LightDetail
 from taizhang.web.home.duty_lines import list_duties
@@ -105,12 +105,10 @@ def _done(detail: DutyDetail, activities: dict[UUID, Activity], entries: Iterabl
 
 def _pending(activities: Iterable[Activity], packs: PacksByDay, year: int) -> int:
     """Calculate the points that what waits for review would bring the organisation, before caps."""
-    waits = (
-        activity
+    waiting = [
+        activity.submission_id
         for activity in activities
         if activity.submission.state == State.SUBMITTED and activity.held_on.year == year
-    )
-    sources = [PointSource(wait.pk, wait.organization_id, tuple(wait.institutions), wait.held_on) for wait in waits]
-    return sum(
-        award.amount for source in sources for award in calculate_awards(packs.ruling(source.happened_on), source)
-    )
+    ]
+    awards = award_gatherings(load_gatherings(waiting), packs) if waiting else ()
+    return sum(award.amount for award in awards if award.person_id is None)

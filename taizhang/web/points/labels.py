@@ -10,6 +10,7 @@ from taizhang.core.language import active_language
 from taizhang.domain.inspections.findings.actions.escalation import SOURCE_KIND as FINDING
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import ACTIVITY_SOURCE as RECORD
+from taizhang.domain.points.rules import FULL_SHARE
 from taizhang.domain.points.rules import MANUAL_SOURCE as BY_HAND
 from taizhang.kernel.points import Book, Kind, Part, Rule
 
@@ -57,7 +58,9 @@ def standing(entry: Any) -> str:
     """Return whether an entry is valid, was reversed, or is itself a reversal."""
     if entry.reverses_id is not None:
         return gettext("reversal")
-    return gettext("reversed") if entry.reversed_because is not None else gettext("stands")
+    if entry.reversed_because is not None:
+        return gettext("reversed")
+    return gettext("stands") if entry.share == FULL_SHARE else describe_share(entry.share)
 
 
 def describe_share(share: int) -> str:

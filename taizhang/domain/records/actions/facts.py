@@ -18,17 +18,19 @@ from taizhang.domain.duties.actions.fulfil import Claimed, fulfil, hold, unfulfi
 from taizhang.domain.duties.judgements import Judgement, JudgementKind
 from taizhang.domain.duties.models import Duty, DutyQuerySet, Fulfilment, Standard
 from taizhang.domain.duties.seals import leave_out_sealed
-from taizhang.domain.duties.timeliness import find_recording_deadline, select_recording_deadline
+from taizhang.domain.duties.timeliness import find_recording_deadline, is_too_late, select_recording_deadline
 from taizhang.domain.orgs.advisory_locks import Lock, wait_for_lock
 from taizhang.domain.points.actions.entries import reverse_sources
 from taizhang.domain.points.actions.post import post
 from taizhang.domain.points.models import PointEntry
 from taizhang.domain.points.rules import Award, PointSource, calculate_awards
 from taizhang.domain.records.actions.claims import count_claims
+from taizhang.domain.records.actions.points import follow_points_of_facts
 from taizhang.domain.records.actions.results import follow_results
 from taizhang.domain.records.claims import list_shown_claims
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.facts import FACTS_SOURCE, FactSource, list_sources
+from taizhang.domain.records.lateness import load_shares_of_duty
 from taizhang.kernel.errors import N_
 
 MET_BY_FACTS = Q(fulfilment__source_kind__startswith=FACTS_SOURCE)
@@ -123,6 +125,7 @@ def _apply_claims(*, duties: Sequence[Duty], claims: Mapping[UUID, Claimed], by:
     met = fulfil(claims=list(_date_entries({duty: claims[duty.pk] for duty in duties if duty.pk in claims})), by=by)
     post(awards=list(_calculate_awards(Duty.objects.filter(pk__in=met - redated))), by=by)
     _prefer_punctual_gatherings(redated, by)
+    follow_points_of_facts(redated, by)
     doubts = Judgement.objects.filter(kind=JudgementKind.DOUBTED, duty__in=met).standing()
     count_claims(duty_ids=set(doubts.values_list("duty_id", flat=True)), by=by)
     for duty in duties:
@@ -179,13 +182,15 @@ def _calculate_awards(duties: DutyQuerySet) -> Iterator[Award]:
     earlier = PointEntry.objects.filter(source_kind=FACTS_SOURCE, source_id__in=duties.values("pk")).order_by()
     rounds = dict(earlier.values_list("source_id").annotate(Max("round")))
     packs = PacksByDay.load()
-    for duty, held_on in ((row.duty, row.held_on) for row in fulfilments if row.duty):
-        day = min(held_on, duty.last_on)
+    for duty, row in ((row.duty, row) for row in fulfilments if row.duty):
+        day = min(row.held_on, duty.last_on)
         rules = packs.on(day)
         if rules and any(rule.code == duty.institution for rule in rules.institutions):
             round_ = rounds.get(duty.pk, 0) + 1
             source = PointSource(duty.pk, duty.organization_id, (duty.institution,), day, {}, round_, FACTS_SOURCE)
-            yield from calculate_awards(rules, source)
+            is_late = is_too_late(duty, row.held_on, row.recorded_on)
+            shares = load_shares_of_duty(duty.pk) if is_late else {}
+            yield from calculate_awards(rules, replace(source, shares=shares))
 
 
 def _build_note(duty: Duty, claim: Claimed | None, by: Actor) -> Note:

@@ -23,6 +23,7 @@ from taizhang.domain.points.actions.post import post
 from taizhang.domain.points.rules import ACTIVITY_SOURCE, Award
 from taizhang.domain.records.actions.doubts import DoubtAnswer, clear_doubts, store_doubts
 from taizhang.domain.records.actions.outcomes import settle_duties
+from taizhang.domain.records.actions.points import leave_out_unshown
 from taizhang.domain.records.context import PacksByDay
 from taizhang.domain.records.doubts import find_doubtful_submissions
 from taizhang.domain.records.models import Activity, Draft
@@ -66,9 +67,10 @@ def approve_records(*, submission_ids: Iterable[UUID], answer: DoubtAnswer | Non
     gatherings = load_gatherings(submission.pk for submission in moved.done)
     _refuse_others(moved.done)
     report_late_entries(*((gathering.organization_id, gathering.held_on) for gathering in gatherings))
-    fulfilled = len(settle_duties({duty for gathering in gatherings for duty in gathering.duties}, by))
     tally = _Tally()
-    posted = post(awards=tally.watch(award_gatherings(gatherings, packs)), by=by) if gatherings else 0
+    awards = award_gatherings(leave_out_unshown(gatherings, packs), packs)
+    posted = post(awards=tally.watch(awards), by=by) if gatherings else 0
+    fulfilled = len(settle_duties({duty for gathering in gatherings for duty in gathering.duties}, by))
     decisions = [decision for gathering in gatherings for decision in gathering.decisions]
     if decisions:
         from_decisions(decisions=decisions, by=by)

@@ -1,0 +1,101 @@
+"""Let the points of approved records, and of other entries that meet duties, follow the outcomes of those duties."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import replace
+from uuid import UUID
+
+from django.db.models import Exists, OuterRef
+
+from taizhang.core.actions import Note, action, note
+from taizhang.core.actor import Actor
+from taizhang.core.language import in_site_language
+from taizhang.domain.duties.seals import leave_out_sealed
+from taizhang.domain.points.actions.revisions import revise_points
+from taizhang.domain.points.models import PointEntry
+from taizhang.domain.points.rules import Award, PointSource, calculate_awards
+from taizhang.domain.records.claims import IN_DOUBT
+from taizhang.domain.records.context import PacksByDay
+from taizhang.domain.records.doubts import find_stored_unshown_kinds
+from taizhang.domain.records.facts import FACTS_SOURCE
+from taizhang.domain.records.false_records import is_false
+from taizhang.domain.records.lateness import load_shares_of_duty
+from taizhang.domain.records.models import Activity, Claim
+from taizhang.domain.records.queries import SubmittedGathering, award_gatherings, load_gatherings
+from taizhang.kernel.errors import N_
+from taizhang.kernel.workflow import State
+
+FALSE = N_("The record was found to be false.")
+DOUBTED = N_("The record is in doubt, and earns no points until it is completed or upheld.")
+RECALCULATED = N_("The points were calculated again, because the duty's lateness is now judged differently.")
+
+
+def leave_out_unshown(gatherings: Sequence[SubmittedGathering], packs: PacksByDay) -> list[SubmittedGathering]:
+    """Return approved gatherings without the kinds that are in doubt, which earn no points."""
+    doubtful = Activity.objects.filter(pk__in=[gathering.id for gathering in gatherings if gathering.is_doubtful])
+    unshown = {activity.pk: _find_unshown(activity, packs) for activity in doubtful.prefetch_related("claims__duty")}
+    return [_leave_out(gathering, unshown.get(gathering.id, ())) for gathering in gatherings]
+
+
+@action
+def follow_outcomes(*, activity_ids: Iterable[UUID], by: Actor) -> None:
+    """Reverse the points that some approved records no longer earn, and post those that they lack."""
+    approved = Activity.objects.filter(pk__in=activity_ids, submission__state=State.APPROVED)
+    are_false = dict(approved.annotate(found_false=is_false()).values_list("submission_id", "found_false"))
+    if not are_false:
+        return
+    packs = PacksByDay.load()
+    gatherings = load_gatherings(are_false)
+    for gathering, shown in zip(gatherings, leave_out_unshown(gatherings, packs), strict=True):
+        if are_false[gathering.submission_id]:
+            _revise(gathering, (), FALSE, by)
+        else:
+            _revise(gathering, award_gatherings([shown], packs), RECALCULATED if shown == gathering else DOUBTED, by)
+
+
+def follow_points_of_facts(duty_ids: Collection[UUID], by: Actor) -> None:
+    """Do the same for the points of duties that other entries than a record have met."""
+    for entry in PointEntry.objects.standing().filter(source_kind=FACTS_SOURCE, source_id__in=duty_ids):
+        shares = load_shares_of_duty(entry.source_id)
+        origin = (entry.source_id, entry.organization_id, (entry.institution,), entry.happened_on)
+        source = PointSource(*origin, round=entry.round, kind=FACTS_SOURCE, shares=shares)
+        earned = calculate_awards(PacksByDay.load().ruling(entry.happened_on), source)
+        revise_points(source=source, earned=earned, because=in_site_language(RECALCULATED), by=by)
+
+
+def reverse_doubted_points(by: Actor) -> None:
+    """Reverse the points that stored formats up to 18 gave for doubted duties, except in locked periods."""
+    entries = PointEntry.objects.standing().filter(
+        source_id=OuterRef("activity_id"), institution=OuterRef("duty__institution")
+    )
+    claims = list(Claim.objects.filter(IN_DOUBT, Exists(entries)).select_related("duty"))
+    unsealed = set(leave_out_sealed([claim.duty for claim in claims]))
+    locked = {claim.activity_id for claim in claims if claim.duty not in unsealed}
+    follow_outcomes(activity_ids={claim.activity_id for claim in claims} - locked, by=by)
+
+
+def _find_unshown(activity: Activity, packs: PacksByDay) -> set[str]:
+    """Find the kinds in doubt. One that claims no duty stays so until all of the record's claims are confirmed."""
+    claims = [claim for claim in activity.claims.all() if not claim.declined]
+    if claims and all(claim.confirmed_at for claim in claims):
+        return set()
+    unshown = find_stored_unshown_kinds(activity, activity.doubts, packs.on(activity.held_on))
+    in_doubt = {code: unshown.includes(code) for code in activity.institutions}
+    in_doubt |= {claim.duty.institution: claim.doubted and not claim.confirmed_at for claim in claims}
+    return {code for code, is_in_doubt in in_doubt.items() if is_in_doubt}
+
+
+def _leave_out(gathering: SubmittedGathering, codes: Collection[str]) -> SubmittedGathering:
+    return replace(gathering, institutions=tuple(code for code in gathering.institutions if code not in codes))
+
+
+def _revise(gathering: SubmittedGathering, earned: Iterable[Award], because: str, by: Actor) -> None:
+    """Revise the points, and note those that were posted, since `taizhang verify` compares them with the trail."""
+    posted = revise_points(source=gathering.source, earned=earned, because=in_site_language(because), by=by)
+    if posted:
+        details = {
+            "round": gathering.round,
+            "organization_points": sum(award.amount for award in posted if award.person_id is None),
+            "people_points": sum(award.amount for award in posted if award.person_id is not None),
+        }
+        subject = Activity(pk=gathering.id, title=gathering.title)
+        note(Note("records.repost", subject, by, gathering.organization_id, label=gathering.title, details=details))

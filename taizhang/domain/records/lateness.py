@@ -1,0 +1,51 @@
+"""Find the requirements for which records are too late to earn their organisation full points."""
+
+from collections import defaultdict
+from collections.abc import Collection
+from datetime import date
+from typing import Any
+from uuid import UUID
+
+from django.db.models import F, QuerySet
+from django.db.models.functions import Coalesce
+
+from taizhang.core.statements import Keys, bind_keys, prepare
+from taizhang.domain.duties.judgements import JudgementKind, judged
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.timeliness import is_too_late
+from taizhang.domain.points.lateness import find_late_shares
+from taizhang.domain.records.claims import find_recorded_day
+
+
+def load_late_shares(activity_ids: Collection[UUID]) -> dict[UUID, dict[str, int]]:
+    """Load the per cent that some stored records earn for each late duty, unless its lateness is excused."""
+    late = defaultdict(list)
+    for duty in prepare(_select_claimed, bind_keys(activity_ids)).fetch() if activity_ids else ():
+        if costs_points(duty, duty.held_on, find_recorded_day(duty.held_on, duty.stated_at, duty.submitted_at)):
+            late[duty.activity_id].append(duty)
+    return {key: find_late_shares(duties) for key, duties in late.items()}
+
+
+def load_shares_of_duty(key: UUID) -> dict[str, int]:
+    """Load the same for a duty that is met by other entries than a record."""
+    duties = Duty.objects.met().filter(~judged(None, JudgementKind.EXCUSED), pk=key).select_related("fulfilment")
+    return find_late_shares(
+        duty for duty in duties if is_too_late(duty, duty.fulfilment.held_on, duty.fulfilment.recorded_on)
+    )
+
+
+def costs_points(duty: Duty, held_on: date, recorded_on: date) -> bool:
+    """Check whether a gathering is too late for a duty that nothing else has met in time."""
+    fulfilment = getattr(duty, "fulfilment", None)
+    is_met_in_time = fulfilment is not None and not is_too_late(duty, fulfilment.held_on, fulfilment.recorded_on)
+    return not is_met_in_time and is_too_late(duty, held_on, recorded_on)
+
+
+def _select_claimed(activity_ids: Keys) -> QuerySet[Any]:
+    duties = Duty.objects.filter(~judged(None, JudgementKind.EXCUSED), claims__activity__in=activity_ids)
+    return duties.select_related("fulfilment").annotate(
+        activity_id=F("claims__activity"),
+        held_on=F("claims__activity__held_on"),
+        stated_at=Coalesce("claims__activity__completed_at", "claims__activity__recorded_at"),
+        submitted_at=F("claims__activity__submission__submitted_at"),
+    )
