@@ -20,7 +20,8 @@ from taizhang.domain.records.claims import find_recorded_day
 def load_late_shares(activity_ids: Collection[UUID]) -> dict[UUID, dict[str, int]]:
     """Load the per cent that some stored records earn for each late duty, unless its lateness is excused."""
     late = defaultdict(list)
-    for duty in prepare(_select_claimed, bind_keys(activity_ids)).fetch() if activity_ids else ():
+    claimed = prepare(_select_claimed, bind_keys(activity_ids)).select_related("fulfilment")
+    for duty in claimed.fetch() if activity_ids else ():
         if costs_points(duty, duty.held_on, find_recorded_day(duty.held_on, duty.stated_at, duty.submitted_at)):
             late[duty.activity_id].append(duty)
     return {key: find_late_shares(duties) for key, duties in late.items()}
@@ -43,7 +44,7 @@ def costs_points(duty: Duty, held_on: date, recorded_on: date) -> bool:
 
 def _select_claimed(activity_ids: Keys) -> QuerySet[Any]:
     duties = Duty.objects.filter(~judged(None, JudgementKind.EXCUSED), claims__activity__in=activity_ids)
-    return duties.select_related("fulfilment").annotate(
+    return duties.annotate(
         activity_id=F("claims__activity"),
         held_on=F("claims__activity__held_on"),
         stated_at=Coalesce("claims__activity__completed_at", "claims__activity__recorded_at"),
