@@ -179,7 +179,7 @@ def met(on: date | None = None) -> Q:
     """
     if on is None:
         return Q(fulfilment__isnull=False)
-    return _hide_from_planner(_fulfilled(on) | Q(pk__in=met_until_revoked(on).values("was_of")))
+    return _hide_from_planner(fulfilled(on) | Q(pk__in=met_until_revoked(on).values("was_of")))
 
 
 def due_or_met(on: date, until: date | None = None) -> Q:
@@ -205,7 +205,7 @@ def met_by(on: date, build_lookups: Callable[[str], Mapping[str, Any]]) -> Q:
     """
     standing = Q(**{f"fulfilment__{lookup}": value for lookup, value in build_lookups("").items()})
     once = met_until_revoked(on).filter(**build_lookups("was_of__"))
-    return _fulfilled(on) & standing | Q(pk__in=once.values("was_of"))
+    return fulfilled(on) & standing | Q(pk__in=once.values("was_of"))
 
 
 def met_until_revoked(on: date) -> RevocableQuerySet["Fulfilment"]:
@@ -213,7 +213,8 @@ def met_until_revoked(on: date) -> RevocableQuerySet["Fulfilment"]:
     return Fulfilment.objects.still_on(on).filter(held_on__lte=on, learnt_at__lt=end_of_day(on))
 
 
-def _fulfilled(on: date) -> Q:
+def fulfilled(on: date) -> Q:
+    """Return the condition that a duty was met by the end of a day, by what is still valid."""
     return Q(fulfilment__isnull=False, fulfilment__held_on__lte=on, fulfilment__learnt_at__lt=end_of_day(on))
 
 
@@ -265,6 +266,7 @@ class DutyColumns(PlaceColumns):
     """What `placed()` and `known()` add to a duty."""
 
     stood: str
+    outcome: str
 
 
 class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
@@ -347,11 +349,16 @@ class DutyQuerySet(PlacedQuerySet[PlacedDuty]):
 
         As of a day `stood` is waived, done or "", `submitted` whether it awaits review, `last` the record to see,
         `explained` which office was told that it cannot be met, `awaited` the result that its approved record lacks.
+        `outcome` and `judgement` are those of outcomes.py.
         """
+        from taizhang.domain.duties.outcomes import select_judgement, select_outcome  # That module imports this one.
+
         rows = self.select_related(*STATE_RELATIONS)
         if on is None:
             return rows
-        rows = rows.annotate(awaited=select_awaited_result(on))
+        rows = rows.annotate(
+            awaited=select_awaited_result(on), outcome=select_outcome(on), judgement=select_judgement(on)
+        )
         return rows.with_progress(on).annotate(last=last_handed_in(on), explained=last_explained(on))
 
     def with_progress(self, on: date) -> Self:

@@ -4,13 +4,15 @@ from collections.abc import Mapping
 from datetime import date
 from enum import StrEnum
 from functools import lru_cache
+from uuid import UUID
 
-from django.db.models import Case, Q, Value, When
+from django.db.models import Case, OuterRef, Q, Subquery, Value, When
+from django.db.models.functions import JSONObject
 from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.duties.explanations import handed_in
-from taizhang.domain.duties.judgements import JudgementKind, judged
+from taizhang.domain.duties.judgements import Judgement, JudgementKind, judged
 from taizhang.domain.duties.models import DutyQuerySet, met, waived
 from taizhang.domain.duties.timeliness import Timeliness, build_timeliness_filters, recorded_in_time
 
@@ -49,6 +51,10 @@ UNMET_JUDGEMENTS = {
     JudgementKind.WAIVER_PENDING: Outcome.WAIVER_PENDING,
     JudgementKind.DOUBTED: Outcome.DOUBTED,
 }
+JUDGED_KINDS: Mapping[str, JudgementKind] = {  # the judgement that gives the reason for an outcome
+    Outcome.EXCUSED: JudgementKind.EXCUSED,
+    **{outcome: kind for kind, outcome in UNMET_JUDGEMENTS.items()},
+}
 
 
 @lru_cache(maxsize=8)  # as those below: building subqueries takes longer than running them
@@ -77,18 +83,44 @@ def build_outcome_filters(on: date) -> Mapping[Outcome, Q]:
 @lru_cache(maxsize=8)
 def select_outcome(on: date) -> Case:
     """Select the same as a code. The first condition that holds decides, so none has to exclude the others."""
+    return Case(*list_settled_cases(on), *list_unmet_cases(on), default=Value(Outcome.UNRECORDED.value))
+
+
+def list_settled_cases(on: date) -> list[When]:
+    """List the first cases of `select_outcome`: those of duties that are waived or met."""
     timeliness = build_timeliness_filters(on)
-    conditions = {
-        Outcome.WAIVED: waived(on),
-        Outcome.ON_TIME: timeliness[Timeliness.ON_TIME],
-        Outcome.EXCUSED: judged(on, JudgementKind.EXCUSED) & met(on),
-        Outcome.ENTERED_LATE: timeliness[Timeliness.ENTERED_LATE],
-        Outcome.MADE_UP: met(on),
-        Outcome.WAITING: handed_in(on),
-        **{outcome: judged(on, kind) for kind, outcome in UNMET_JUDGEMENTS.items()},
-    }
-    cases = (When(condition, then=Value(outcome.value)) for outcome, condition in conditions.items())
-    return Case(*cases, default=Value(Outcome.UNRECORDED.value))
+    late = Case(
+        When(judged(on, JudgementKind.EXCUSED), then=Value(Outcome.EXCUSED.value)),
+        When(timeliness[Timeliness.ENTERED_LATE], then=Value(Outcome.ENTERED_LATE.value)),
+        default=Value(Outcome.MADE_UP.value),
+    )
+    return [
+        When(waived(on), then=Value(Outcome.WAIVED.value)),
+        When(timeliness[Timeliness.ON_TIME], then=Value(Outcome.ON_TIME.value)),
+        When(met(on), then=late),
+    ]
+
+
+def list_unmet_cases(on: date) -> list[When]:
+    """List its other cases. A duty that passes them all is unrecorded."""
+    judgements = (When(judged(on, kind), then=Value(outcome.value)) for kind, outcome in UNMET_JUDGEMENTS.items())
+    return [When(handed_in(on), then=Value(Outcome.WAITING.value)), *judgements]
+
+
+@lru_cache(maxsize=8)
+def select_judgement(on: date) -> Subquery:
+    """Select the `source` and the reason (`because`) of the judgement that keeps a duty from being met, or nothing."""
+    rank = Case(*(When(kind=kind, then=number) for number, kind in enumerate(UNMET_JUDGEMENTS)))
+    judgements = Judgement.objects.standing(on).filter(duty=OuterRef("pk"), kind__in=tuple(UNMET_JUDGEMENTS))
+    data = JSONObject(source="source_id", because="because")
+    return Subquery(judgements.order_by(rank, "-at", "-id").values(data=data)[:1])
+
+
+def find_judgement(duty_id: UUID, outcome: str, on: date) -> Judgement | None:
+    """Find the judgement from which a duty had its outcome at the end of a day. Most outcomes have none."""
+    if outcome not in JUDGED_KINDS:
+        return None
+    return Judgement.objects.standing(on).filter(duty=duty_id, kind=JUDGED_KINDS[outcome]).last()
 
 
 def with_outcome(duties: DutyQuerySet, on: date) -> DutyQuerySet:

@@ -4,11 +4,11 @@ from collections.abc import Mapping
 from datetime import date
 from functools import lru_cache
 
-from django.db.models import Q
+from django.db.models import Case, Q, Value, When
 
 from taizhang.domain.duties.explanations import explained, handed_in, past_last_day
 from taizhang.domain.duties.models import met, waived
-from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters
+from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters, list_settled_cases, list_unmet_cases
 
 
 @lru_cache(maxsize=8)  # Building the subqueries takes longer than running them.
@@ -24,3 +24,16 @@ def build_state_filters(on: date) -> Mapping[str, Q]:
         "recorded": (met(on) | handed_in(on)) & owed,
         "overdue": past_last_day(on) & outcomes[Outcome.UNRECORDED] & ~explained(on),
     }
+
+
+@lru_cache(maxsize=8)
+def select_state(on: date) -> Case:
+    """Select the outcome of a duty. One that is unrecorded is "explained", "overdue", "ahead" or "open" instead."""
+    return Case(
+        *list_settled_cases(on),
+        *list_unmet_cases(on),
+        When(explained(on), then=Value("explained")),
+        When(past_last_day(on), then=Value("overdue")),
+        When(starts_on__gt=on, then=Value("ahead")),
+        default=Value("open"),
+    )

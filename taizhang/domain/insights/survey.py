@@ -9,7 +9,7 @@ from django.utils.functional import cached_property
 from taizhang.core.language import in_words
 from taizhang.domain.duties.indicators.programme import find_records_start, list_requirements
 from taizhang.domain.duties.indicators.progress import RATE, Parts, build_parts, count_parts
-from taizhang.domain.duties.indicators.subjects import WAITING
+from taizhang.domain.duties.indicators.subjects import OTHER_UNMET
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.queries import find_published_day
 from taizhang.domain.duties.seals import find_known_day
@@ -33,7 +33,7 @@ from taizhang.kernel.periods import Period, Span
 ONE_DAY = timedelta(days=1)
 MOST_FEW = 2  # units that are called a few
 # What the finders read of the judged duties, in all and of each requirement.
-DUTY_TERMS = (RATE, WAITING.code, "duties.recorded_rate", "duties.unrecorded")
+DUTY_TERMS = (RATE, *(remark.code for remark in OTHER_UNMET), "duties.recorded_rate", "duties.unrecorded")
 
 
 class Survey:
@@ -183,6 +183,7 @@ def _load_duties(survey: Survey) -> Parts:
     sums = {}
     for code in survey.rules:
         rate = survey.counter.read(survey.find_cell(f"{RATE}+{code}"))
-        waiting = survey.counter.read(survey.find_cell(f"{WAITING.code}+{code}"))
-        sums[code] = {**rate.column.sums, WAITING.code: waiting.column.sums[PART]}
+        sums[code] = dict(rate.column.sums)
+        for remark in OTHER_UNMET:
+            sums[code][remark.code] = survey.counter.read(survey.find_cell(f"{remark.code}+{code}")).column.sums[PART]
     return build_parts(survey.place.path, sums)

@@ -15,12 +15,13 @@ from django_stubs_ext import StrPromise
 from taizhang.core.language import active_language, in_words, join_sentences, localized
 from taizhang.domain.duties.explanations import LastSubmission, parse_last_submission
 from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, Outcome
 from taizhang.domain.duties.packfile.definitions import InstitutionRule
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import PackRules, find_rules_of, list_institutions_of_year
 from taizhang.domain.duties.queries import LightStatus
 from taizhang.domain.duties.results import AwaitedResult, parse_awaited_result
-from taizhang.domain.duties.timeliness import Timeliness, find_recording_deadline
+from taizhang.domain.duties.timeliness import find_recording_deadline
 from taizhang.domain.orgs.facts import get_placement_facts
 from taizhang.domain.orgs.models import Placement
 from taizhang.domain.records.facts import list_sources_of
@@ -39,27 +40,27 @@ STATE_LABELS: dict[str, StrPromise] = {
     "soon": _("due soon"),
     "overdue": _("overdue"),
     "waived": _("waived"),
+    "waiver_pending": OUTCOME_LABELS[Outcome.WAIVER_PENDING],
     "ahead": _("not begun"),
 }
-TIMELINESS_LABELS: dict[str, StrPromise] = {
-    Timeliness.ON_TIME.value: _("Met on time"),
-    Timeliness.MADE_UP.value: _("Made up for"),
-    Timeliness.ENTERED_LATE.value: _("Recorded after the deadline"),
+LATE_LABELS: dict[str, StrPromise] = {  # in place of "done", for the duty of a requirement
+    Outcome.MADE_UP: _("done (made up for)"),
+    Outcome.ENTERED_LATE: _("done (recorded after the deadline)"),
+    Outcome.EXCUSED: _("done (lateness excused)"),
 }
-LATE_LABELS: dict[str, StrPromise] = {  # in place of "done", for a duty that is annotated with its timeliness
-    Timeliness.MADE_UP: _("done (made up for)"),
-    Timeliness.ENTERED_LATE: _("done (recorded after the deadline)"),
-}
-TOLD_OFFICE = ("submitted", "explained", "noted")  # reported to an office, so that the state alone does not say enough
+REJECTED = (Outcome.DOUBTED, Outcome.FALSE)  # It has an approved record, and is nevertheless still to do.
+TOLD_OFFICE = ("submitted", "explained", "noted", "waiver_pending")  # The next to act is not its organisation.
 BADGES = {  # the kind of kit/badge.html for each state; the others are plain
     "done": "good",
     "submitted": "waiting",
     "explained": "waiting",
+    "waiver_pending": "waiting",
     "open": "warn",
     "soon": "warn",
     "overdue": "wrong",
 }
-DRAWN = {"ahead": "open", "explained": "submitted", "noted": "waived"}  # states without a look in kit/duty.html
+# The states that have no look of their own in kit/duty.html.
+DRAWN = {"ahead": "open", "explained": "submitted", "waiver_pending": "submitted", "noted": "waived"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +76,12 @@ class DutyDetail:
     waits: UUID | None = None  # that record while it waits
     mends: UUID | None = None  # and once it was sent back
     awaited: AwaitedResult | None = None  # what an approved record still lacks
+    rejected: UUID | None = None  # the approved record that is in doubt or false
+
+    @property
+    def outcome(self) -> Outcome:
+        """What has become of it. `state` says who acts next, and how soon."""
+        return Outcome(self.duty.outcome)  # type: ignore[attr-defined]
 
     @property
     def brief(self) -> str:
@@ -95,10 +102,15 @@ class DutyDetail:
             return gettext(result.action), result.build_address(code, self.awaited.record_id)
         if self.mends:
             return gettext("Fix it"), f"/records/{self.mends}/revision/"
+        if self.outcome is Outcome.DOUBTED:
+            return gettext("Complete the record"), f"/records/{self.rejected}/"
         if self.duty.is_reminder:
             return gettext("View details"), self.url
         if self.duty.source_id:
             return gettext("Close it"), f"{self.url}#close"
+        return self._offer_recording(code)
+
+    def _offer_recording(self, code: str) -> tuple[str, str]:
         for source in list_sources_of(self.duty):
             if source.form_address:
                 return gettext(source.form_label), source.form_address.format(code=quote(code), duty=self.duty.pk)
@@ -122,7 +134,7 @@ class DutyDetail:
     @property
     def badge(self) -> str:
         """Its state as kit/badge.html draws it."""
-        return BADGES.get(self.state, "plain")
+        return "wrong" if self.outcome is Outcome.FALSE else BADGES.get(self.state, "plain")
 
     @property
     def finished(self) -> bool:
@@ -132,16 +144,22 @@ class DutyDetail:
 
 def describe_duty(duty: Duty, rules: PackFile | None, on: date, place: Placement | None = None) -> DutyDetail:
     """Describe a duty from `known(on)` at the end of a day; `place` is needed unless the duty is placed."""
+    row: Any = duty
     rules = find_rules_of(duty, rules)
     state, when = describe_state(duty, on)
     duty_detail = DutyDetail(duty, duty_name(duty, rules), state, when, duty_note(duty, rules, place))
     if state in ("explained", "noted"):
         return replace(duty_detail, news=when)
-    if not duty_detail.finished and (awaited := parse_awaited_result(duty.awaited)):  # type: ignore[attr-defined]
+    if state == "waiver_pending":
+        return replace(duty_detail, news=row.judgement["because"])
+    if row.outcome in REJECTED:
+        duty_detail = replace(duty_detail, news=row.judgement["because"], rejected=UUID(row.judgement["source"]))
+    if not duty_detail.finished and (awaited := parse_awaited_result(row.awaited)):
         return replace(duty_detail, news=describe_awaited(awaited), awaited=awaited)
-    last = None if state in ("done", "waived") else parse_last_submission(duty.last)  # type: ignore[attr-defined]
+    last = None if state in ("done", "waived") else parse_last_submission(row.last)
     if last is None:
-        return replace(duty_detail, when=describe_missed(duty, rules, on)) if state == "overdue" else duty_detail
+        is_missed = state == "overdue" and not duty_detail.rejected
+        return replace(duty_detail, when=describe_missed(duty, rules, on)) if is_missed else duty_detail
     detail = replace(duty_detail, news=describe_submission(last, on))
     return replace(detail, mends=last.record_id) if last.returned else replace(detail, waits=last.record_id)
 
@@ -149,15 +167,19 @@ def describe_duty(duty: Duty, rules: PackFile | None, on: date, place: Placement
 def describe_state(duty: Duty, on: date) -> tuple[str, str]:
     """Return the state of a duty from `known(on)` at the end of that day, with its label."""
     row: Any = duty
-    if row.stood == "done" and duty.standard_id:
-        return row.stood, str(LATE_LABELS.get(getattr(duty, "timeliness", ""), STATE_LABELS["done"]))
-    if row.stood:
-        return row.stood, str(STATE_LABELS[row.stood])
-    if row.submitted:
+    if row.outcome in MET_OUTCOMES:
+        return "done", str(LATE_LABELS.get(row.outcome if duty.standard_id else "", STATE_LABELS["done"]))
+    if row.outcome in (Outcome.WAIVED, Outcome.WAIVER_PENDING):
+        return row.outcome, str(STATE_LABELS[row.outcome])
+    if row.outcome == Outcome.WAITING:
         return "submitted", describe_submission(parse_last_submission(row.last), on) or gettext(
             "Waiting for confirmation"
         )
-    return describe_explanation(row.explained, on) if row.explained else _unfinished(duty, on)
+    state, label = describe_explanation(row.explained, on) if row.explained else _unfinished(duty, on)
+    if row.outcome not in REJECTED:
+        return state, label
+    outcome = str(OUTCOME_LABELS[row.outcome])
+    return state, f"{outcome} · {label}" if row.explained else outcome
 
 
 def describe_explanation(told: Any, on: date) -> tuple[str, str]:
@@ -217,9 +239,9 @@ def full_duty_name(duty: Duty, rules: PackFile | None) -> str:
 
 
 def duty_note(duty: Duty, rules: PackFile | None, place: Placement | None = None) -> str:
-    """Describe the period, frequency and basis; for a decision, say that it is one."""
+    """Describe the period, frequency and basis; of other duties than those of requirements, only the due day."""
     if duty.source_id:
-        return gettext("A decision, due %(day)s") % {"day": written(duty.due_on)}
+        return gettext("Falls due on %(day)s") % {"day": written(duty.due_on)}
     rule = find_institution(duty.institution, rules)
     parts = [format_period(duty.occurrence)]
     if rule is not None:
@@ -319,7 +341,7 @@ def group_backlog(todo: Iterable[DutyDetail], on: date) -> list[DutyDetail | Bac
     rows = list(todo)
     late: dict[str, list[tuple[Period, DutyDetail]]] = defaultdict(list)
     for row in rows:
-        if row.state == "overdue" and not (row.mends or row.awaited) and (period := _period(row.duty)):
+        if row.state == "overdue" and not (row.mends or row.awaited or row.rejected) and (period := _period(row.duty)):
             late[row.duty.institution].append((period, row))
     found: list[DutyDetail | Backlog] = []
     for row in rows:

@@ -17,9 +17,11 @@ from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties import measures
 from taizhang.domain.duties.explanations import accounted_for, explained, handed_in, past_last_day, unanswered
 from taizhang.domain.duties.models import Duty, DutyQuerySet, due_or_met, met, met_until_revoked, waived
+from taizhang.domain.duties.outcomes import OUTCOME_LABELS, Outcome, build_outcome_filters, list_unmet_cases
 from taizhang.domain.duties.packfile.programme import PROJECTS
 from taizhang.domain.duties.programmes import find_programme, match_addressed, require_part
-from taizhang.domain.duties.timeliness import build_timeliness_filters, is_within_deadline
+from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.duties.timeliness import Timeliness, build_timeliness_filters, is_within_deadline
 from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.orgs.kinds import Category
 from taizhang.domain.orgs.search import matches_words
@@ -27,7 +29,7 @@ from taizhang.domain.records.models import Activity, Claim
 from taizhang.kernel import trees
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period, Span
-from taizhang.web.duties.labels import STATE_LABELS, TIMELINESS_LABELS
+from taizhang.web.duties.labels import STATE_LABELS
 from taizhang.web.ui.lists.filters import Filter, applied_by_view, condition
 from taizhang.web.ui.pages import (
     PageRequest,
@@ -48,9 +50,10 @@ DECISION = "decision"  # in place of a requirement: only those duties
 ALL = "all"  # in place of a requirement: all of them
 ANY = "any"  # in place of a state: waived duties too
 LATE = "late"  # in place of a timeliness: made up for, or recorded after the deadline
-SHOWN = ("overdue", "open", "submitted", "explained", "noted", "done")  # as chips
+JUDGED = (Outcome.FALSE, Outcome.DOUBTED, Outcome.WAIVER_PENDING)  # outcomes that are states of the list too
+SHOWN = ("false_record", "doubted", "overdue", "open", "submitted", "waiver_pending", "explained", "noted", "done")
 STATE_OPTIONS = {
-    **{code: STATE_LABELS[code] for code in SHOWN},
+    **{code: OUTCOME_LABELS[code] if code in JUDGED else STATE_LABELS[code] for code in SHOWN},  # the chips
     "undone": _("nothing recorded"),
     "unfinished": _("Unfinished"),
     "recordable": _("can still be recorded in time"),
@@ -82,8 +85,18 @@ class DutyFilter(Filter):
     organization: str = condition(_("Organisation"), applied_by_view, default="", type="hidden")
     institution: str = condition(_("Requirement"), _keep_requirement, default="")
     state: str = condition(_("State"), applied_by_view, default="", options=list(STATE_OPTIONS.items()))
+    outcome: str = condition(
+        pgettext_lazy("duty", "Outcome"),
+        applied_by_view,
+        default="",
+        options=[(outcome.value, OUTCOME_LABELS[outcome]) for outcome in Outcome],
+    )
     timeliness: str = condition(
-        _("How it was met"), applied_by_view, default="", options=[*TIMELINESS_LABELS.items(), (LATE, _("Met late"))]
+        _("How it was met"),
+        applied_by_view,
+        default="",
+        type="hidden",
+        options=[*((code.value, OUTCOME_LABELS[code]) for code in Timeliness), (LATE, _("Met late"))],
     )
     period: Period | None = condition(_("Period"), applied_by_view, default=None, front=True)
     since: date | None = condition(_("Due from"), applied_by_view, default=None, type="date")
@@ -99,6 +112,7 @@ class DutyFilter(Filter):
     )
     late: bool = condition(_("Recorded over a week after it was held"), applied_by_view, default=False, type="checkbox")
     own: bool = condition(_("Exclude lower levels"), applied_by_view, default=False, type="checkbox")
+    below: bool = condition(_("Only lower levels"), applied_by_view, default=False, type="checkbox")
     also: str = condition("", applied_by_view, default="", type="carried")  # DECIDED; MONTH is `counted` in saved links
 
     def build_url(self) -> str:
@@ -136,7 +150,7 @@ def find_within_reach(request: PageRequest, chosen: DutyFilter, path: str | None
     rows = Duty.objects.issued_by(on).in_period(days).placed(Least(F("due_on"), Value(on))).under(path or trees.ROOT)
     if chosen.also != DECIDED and chosen.institution != DECISION:
         rows = rows.filter(standard__isnull=False)
-    if chosen.state not in ("waived", ANY):
+    if chosen.state not in ("waived", ANY) and chosen.outcome != Outcome.WAIVED:
         rows = rows.filter(~waived(on))
     if (last_day := chosen.find_last_day(days, on)) < days.last:
         rows = rows.filter(due_or_met(on, last_day))
@@ -159,24 +173,33 @@ def count_states(request: PageRequest, chosen: DutyFilter, path: str | None, sou
     selection = replace(chosen, state="", sort="", columns="")
     count = prepare(_select_state_counts, request, selection, path).fetch_tuples
     counts = cached_for_user(request, ("duties by state", selection, path), count, sources)
-    return dict.fromkeys(SHOWN, 0) | dict(counts)
+    return dict.fromkeys(SHOWN, 0) | {"submitted" if code == Outcome.WAITING else code: n for code, n in counts}
 
 
 def _match_details(request: PageRequest, chosen: DutyFilter) -> Q:
-    """Build the conditions of the timeliness, the project, late records, and an organisation's own duties."""
+    """Build the conditions of outcome, timeliness, project, late records, and an organisation's own duties."""
     on = request.on
     timeliness = build_timeliness_filters(on)
     details = met(on) & ~timeliness["on_time"] if chosen.timeliness == LATE else timeliness.get(chosen.timeliness, Q())
+    if chosen.outcome in OUTCOME_LABELS:
+        details &= build_outcome_filters(on)[Outcome(chosen.outcome)]
     if chosen.project:
         project = require_part(find_programme(tree_day(request)), PROJECTS, chosen.project)
         details &= match_addressed(project) & Q(institution__in=project.institutions)
     if chosen.late:
         details &= _match_late_records(on)
-    if chosen.own and chosen.organization:
-        details &= Q(organization__code=chosen.organization)
-    elif chosen.own and (highest := find_highest_organization(request, VIEW_DUTIES)):
-        details &= Q(organization_id=highest.organization_id)
+    if chosen.own:
+        details &= _match_own(request, chosen)
+    if chosen.below:
+        details &= ~_match_own(request, chosen)
     return details
+
+
+def _match_own(request: PageRequest, chosen: DutyFilter) -> Q:
+    if chosen.organization:
+        return Q(organization__code=chosen.organization)
+    highest = find_highest_organization(request, VIEW_DUTIES)
+    return Q(organization_id=highest.organization_id) if highest else Q()
 
 
 def _match_late_records(on: date) -> Q:
@@ -189,20 +212,20 @@ def _match_late_records(on: date) -> Q:
 @lru_cache(maxsize=8)  # building subqueries takes longer than running them
 def _build_state_conditions(on: date) -> dict[str, Q]:
     """Return the conditions of the states; those of SHOWN divide the rows, "undone" is all without a record."""
-    unmet = ~met(on)
-    waits = handed_in(on)
+    states = build_state_filters(on)
     is_explained = explained(on)
-    undone = unmet & ~waits
+    undone = states[Outcome.UNRECORDED]
+    is_missed = ~met(on) & ~handed_in(on) & past_last_day(on)
     return {
+        **{outcome.value: states[outcome] for outcome in (*JUDGED, Outcome.WAIVED)},
         "done": met(on),
-        "submitted": unmet & waits,
+        "submitted": states[Outcome.WAITING],
         "undone": undone,
-        "unfinished": unmet,
-        "not_on_time": met(on) & ~build_timeliness_filters(on)["on_time"] | undone & past_last_day(on),
-        "impossible": unmet & is_explained,
-        "waived": waived(on),
+        "unfinished": ~met(on),
+        "not_on_time": states[Outcome.MADE_UP] | states[Outcome.ENTERED_LATE] | is_missed,
+        "impossible": ~met(on) & is_explained,
         "open": undone & ~is_explained & ~past_last_day(on),
-        "overdue": undone & ~is_explained & past_last_day(on),
+        "overdue": states["overdue"],
         "recordable": undone & ~is_explained & is_within_deadline(on),
         "explained": undone & unanswered(on),
         "noted": undone & is_explained & ~unanswered(on),
@@ -211,14 +234,15 @@ def _build_state_conditions(on: date) -> dict[str, Q]:
 
 def _select_state_counts(request: PageRequest, chosen: DutyFilter, path: str | None) -> QuerySet[Any, Any]:
     rows = chosen.apply(find_within_reach(request, chosen, path))
-    return rows.order_by().values_list(_select_state(request.on)).annotate(count=Count("pk"))
+    state = Value("waived") if chosen.outcome == Outcome.WAIVED else _select_state(request.on)
+    return rows.order_by().values_list(state).annotate(count=Count("pk"))
 
 
 def _select_state(on: date) -> Case:
     """Select the state of SHOWN whose condition a duty meets, asking each subquery once."""
     return Case(
         When(met(on), then=Value("done")),
-        When(handed_in(on), then=Value("submitted")),
+        *list_unmet_cases(on),
         When(unanswered(on), then=Value("explained")),
         When(explained(on), then=Value("noted")),
         When(past_last_day(on), then=Value("overdue")),

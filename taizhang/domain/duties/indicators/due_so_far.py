@@ -30,6 +30,7 @@ class Completion(NamedTuple):
     on_time: int
     made_up: int
     entered_late: int
+    excused: int
 
 
 def count_due_so_far(viewer: Viewer, place: Placement, period: Period, by: str) -> dict[str, Completion]:

@@ -5,12 +5,14 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, timedelta
 from functools import partial
+from operator import add, attrgetter, sub
 from typing import NamedTuple, TypeVar
 
 from taizhang.core.cache import cached_as
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.indicators.programme import find_records_start, list_requirements
-from taizhang.domain.duties.indicators.subjects import WAITING
+from taizhang.domain.duties.indicators.subjects import OTHER_UNMET
+from taizhang.domain.duties.outcomes import OUTCOME_LABELS, Outcome
 from taizhang.domain.indicators.aggregation import TotalsByPath
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
@@ -33,14 +35,25 @@ class Progress:
     done: int = 0
     waiting: int = 0
     due: int = 0
+    doubted: int = 0
+    false_record: int = 0
+    waiver_pending: int = 0
 
     def __add__(self, other: "Progress") -> "Progress":
-        return Progress(
-            self.owed + other.owed, self.done + other.done, self.waiting + other.waiting, self.due + other.due
-        )
+        return Progress(*map(add, _get_counts(self), _get_counts(other)))
 
     def __sub__(self, other: "Progress") -> "Progress":
-        return self + Progress(-other.owed, -other.done, -other.waiting, -other.due)
+        return Progress(*map(sub, _get_counts(self), _get_counts(other)))
+
+    @property
+    def judged(self) -> int:
+        """Those that are in doubt, have a false record, or await the confirmation of a waiver."""
+        return self.doubted + self.false_record + self.waiver_pending
+
+    def list_judged(self) -> list[tuple[str, str, int]]:
+        """List the outcome, the label and the number of each of these three that is not zero."""
+        outcomes = (Outcome.DOUBTED, Outcome.FALSE, Outcome.WAIVER_PENDING)
+        return [(code, str(OUTCOME_LABELS[code]), count) for code in outcomes if (count := getattr(self, code))]
 
     @property
     def recorded(self) -> int:
@@ -59,13 +72,16 @@ class Progress:
 
     @property
     def unrecorded(self) -> int:
-        """Those that are neither met nor await review."""
-        return self.owed - self.recorded
+        """Those that are neither met nor judged, and do not await review."""
+        return self.owed - self.recorded - self.judged
 
     @property
     def met(self) -> Measure:
         """Those met of those owed; there is no rate while none is due."""
         return Measure(self.done, self.owed) if self.due else Measure(0, 0)
+
+
+_get_counts = attrgetter(*Progress.__match_args__)
 
 
 class Parts(NamedTuple):
@@ -102,15 +118,17 @@ def count_parts(viewer: Viewer, place: Placement, period: Days) -> Parts:
 
 
 def build_parts(path: str, sums_by_code: Mapping[str, Mapping[str, TotalsByPath]]) -> Parts:
-    """Build the parts below a path from the sums of each requirement's rate, and of its remark `WAITING`."""
+    """Build the parts below a path from the sums of each requirement's rate, and of the remarks `OTHER_UNMET`."""
     parts = Parts({}, defaultdict(Progress), defaultdict(Progress))
     for code, sums in sums_by_code.items():
         owed = sums[WHOLE].split(path)
         done = sums[PART].split(path)
-        waiting = sums[WAITING.code].split(path)
+        waiting, *judged = (sums[remark.code].split(path) for remark in OTHER_UNMET)
         due = sums[BASIS].split(path)
         for child in owed:
-            progress = Progress(owed[child], done[child], waiting[child], due[child])
+            progress = Progress(
+                owed[child], done[child], waiting[child], due[child], *(counts[child] for counts in judged)
+            )
             parts.cells[code, child] = progress
             parts.by_institution[code] += progress
             parts.by_child[child] += progress
@@ -136,7 +154,7 @@ def _count_months(viewer: Viewer, place: Placement, months: list[Period]) -> dic
 def _count_parts(viewer: Viewer, place: Placement, period: Days) -> Parts:
     catalogue = Catalogue(viewer.on)
     rate = catalogue.parse(RATE)
-    rate = replace(rate, indicator=replace(rate.indicator, remarks=(WAITING,)))
+    rate = replace(rate, indicator=replace(rate.indicator, remarks=OTHER_UNMET))
     terms = {rule.code: rate.narrow(rule.code) for rule in list_requirements(catalogue)}
     calculation = Calculation(viewer, place, allow_partial=True)
     calculation.group_by_child()

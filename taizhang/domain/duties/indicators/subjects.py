@@ -34,22 +34,25 @@ COUNTS = {
     ),
     "made_up": (
         _("Duties made up for"),
-        _("Duties that were carried out after their due day, and recorded by their recording deadline."),
+        _("Duties that were carried out after their due day and recorded by the deadline, except excused ones."),
     ),
     "entered_late": (
         _("Duties recorded after the deadline"),
-        _("Duties that are met, but were first submitted after their recording deadline."),
+        _("Duties that are met, but were first submitted after their recording deadline, except excused ones."),
     ),
-    "unmet": (_("Duties not yet met"), _("Duties to be met that await review or are not recorded.")),
+    "unmet": (_("Duties not yet met"), _("Duties to be met that are not met, for whichever reason.")),
     "waiting": (
         _("Duties awaiting review"),
         _("Duties to be met whose records have been submitted, and await review."),
     ),
     "recorded": (_("Duties that are recorded"), _("Duties to be met that are met or await review.")),
-    "unrecorded": (_("Duties not recorded"), _("Duties to be met that are neither met nor await review.")),
+    "unrecorded": (
+        _("Duties not recorded"),
+        _("Unmet duties that await neither a review nor a waiver, and have no doubted or false record."),
+    ),
     "overdue": (
         _("Duties that are overdue"),
-        _("Duties whose days of grace have passed without a record or an explanation."),
+        _("Unrecorded duties whose days of grace have passed without an explanation."),
     ),
     "later": (
         _("Duties not yet due"),
@@ -85,12 +88,19 @@ RATES = {
 }
 WAITING = Remark("duties.waiting", _("Duties that await review and do not count as met yet: {number}."))
 LATER = Remark("duties.later", _("Duties that are not yet due and do not count yet: {number}."))
+EXCUSED = Remark("duties.excused", _("Further duties whose lateness is excused: {number}."))
+OTHER_UNMET = (  # With these and the unrecorded ones, the unmet duties are complete.
+    WAITING,
+    Remark("duties.doubted", _("Duties that are in doubt and do not count as met: {number}.")),
+    Remark("duties.false_record", _("Duties that have false records and do not count as met: {number}.")),
+    Remark("duties.waiver_pending", _("Duties that are owed until their waiver is confirmed: {number}.")),
+)
 REMARKS = {
     "owed": (LATER,),
     "met": (WAITING,),
-    "on_time": (WAITING,),
+    "on_time": (WAITING, EXCUSED),
     "unmet": (WAITING, LATER),
-    "unrecorded": (WAITING,),
+    "unrecorded": OTHER_UNMET,
 }
 NOTHING_DUE = _("No duty is due yet, so there is no rate.")
 

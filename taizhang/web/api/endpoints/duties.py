@@ -6,11 +6,15 @@ from datetime import date, datetime
 from typing import Any
 from uuid import UUID
 
+from django.db.models import Q
 from ninja import Schema
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.actions.waivers import waive_duty, withdraw_waiver
+from taizhang.domain.duties.explanations import explained, handed_in, past_last_day, unanswered
 from taizhang.domain.duties.models import Duty as Owed
+from taizhang.domain.duties.models import Fulfilment, Waiver, met
+from taizhang.domain.duties.outcomes import Outcome, build_outcome_filters, find_judgement
 from taizhang.domain.duties.queries import find_standing_rows
 from taizhang.domain.duties.timeliness import find_recording_deadline, with_timeliness
 from taizhang.domain.records.models import Activity
@@ -46,6 +50,14 @@ class Waived(Schema):
     by: str
 
 
+class Decided(Schema):
+    """Why a duty has its outcome, and who decided that. An approval has no reason."""
+
+    because: str
+    at: datetime
+    by: str
+
+
 class DutyLine(Schema):
     """A duty and its state at the end of the day; one that is met is `on_time`, `made_up` or `entered_late`."""
 
@@ -63,6 +75,7 @@ class DutyLine(Schema):
     closes_on: date
     href: str
     page: str
+    outcome: str
 
 
 class Duty(DutyLine):
@@ -75,6 +88,7 @@ class Duty(DutyLine):
     met: Met | None
     waived: Waived | None
     activities: list[str]
+    decided: Decided | None
 
 
 @get("duties", "duties", VIEW, Page[DutyLine], asks=lists.DutyFilter)
@@ -83,7 +97,9 @@ def duties(request: PageRequest) -> Page[DutyLine]:
     filters = read_filter(request, lists.DutyFilter)
     place = find_chosen_or_past(request, VIEW)
     show_as_locked(request, place, filters.find_days(request.on) if filters.period or filters.until else None)
-    rows = lists.find_chosen_duties(request, replace(filters, organization=place.organization.code))
+    in_state = _match_state(filters.state, request.on)
+    filters = replace(filters, organization=place.organization.code, state="" if in_state else filters.state)
+    rows = lists.find_chosen_duties(request, filters).filter(in_state)
     rows = with_timeliness(rows.known(request.on), request.on)
     return paginate(request, rows.select_related("organization"), ORDER, lambda found: _lines(found, request.on))
 
@@ -139,7 +155,27 @@ def one(request: PageRequest, key: UUID) -> Duty:
         else None,
         waived=Waived(because=waiver.because, at=waiver.at, by=waiver.by_name) if waiver else None,
         activities=[api_address(f"activities/{activity}") for activity in claims],
+        decided=_describe_decision(found, fulfilment, waiver, request.on),
     )
+
+
+def _match_state(state: str, on: date) -> Q:
+    """Match the values of `state` that include judged duties, which the ledger lists apart; else match all."""
+    is_pending = build_outcome_filters(on)[Outcome.WAIVER_PENDING]
+    undone = ~met(on) & ~handed_in(on) & ~is_pending
+    conditions = {
+        "open": undone & ~explained(on) & ~past_last_day(on),
+        "overdue": undone & ~explained(on) & past_last_day(on),
+        "explained": undone & unanswered(on) | is_pending,
+        "noted": undone & explained(on) & ~unanswered(on),
+    }
+    return conditions.get(state, Q())
+
+
+def _describe_decision(row: Any, fulfilment: Fulfilment | None, waiver: Waiver | None, on: date) -> Decided | None:
+    if decision := waiver or find_judgement(row.pk, row.outcome, on):
+        return Decided(because=decision.because, at=decision.at, by=decision.by_name)
+    return Decided(because="", at=fulfilment.learnt_at, by=fulfilment.by_name) if fulfilment else None
 
 
 def _lines(found: Iterable[Any], on: date) -> list[DutyLine]:
@@ -155,7 +191,8 @@ def _fields(row: Any, on: date) -> dict[str, Any]:
         "institution": row.institution,
         "name": name,
         "occurrence": row.occurrence,
-        "state": describe_state(row, on)[0],
+        "state": "explained" if row.outcome == Outcome.WAIVER_PENDING else describe_state(row, on)[0],
+        "outcome": row.outcome,
         "timeliness": row.timeliness or None,
         "recording_deadline": find_recording_deadline(row),
         **{day: getattr(row, day) for day in ("starts_on", "due_on", "grace_until", "closes_on")},

@@ -148,7 +148,7 @@ def row_addresses() -> Mapping[str, Callable[[date], str]]:
 
 
 class MeasureLine(Schema):
-    """The duties of a group that are due so far, and those met: on time, made up for, or entered late."""
+    """The duties of a group that are due so far, and those met: on time, made up for, entered late, or excused."""
 
     key: str
     met: Number
@@ -157,6 +157,7 @@ class MeasureLine(Schema):
     made_up: Number
     entered_late: Number
     rate: float | None
+    excused: Number
 
 
 class Measures(Schema):
@@ -218,9 +219,10 @@ def _line(key: str, completion: Completion, where: dict[str, Any]) -> MeasureLin
         met=build_number(completion.met, state="done"),
         owed=build_number(completion.owed),
         on_time=completion.on_time,
-        made_up=build_number(completion.made_up, timeliness="made_up"),
-        entered_late=build_number(completion.entered_late, timeliness="entered_late"),
+        made_up=build_number(completion.made_up, outcome="made_up"),
+        entered_late=build_number(completion.entered_late, outcome="entered_late"),
         rate=round(completion.met / completion.owed, 6) if completion.owed else None,
+        excused=build_number(completion.excused, outcome="excused"),
     )
 
 

@@ -15,6 +15,7 @@ from taizhang.domain.access import policy
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.indicators.programme import THREE_MEETINGS, THREE_MEETINGS_LABEL
 from taizhang.domain.duties.models import STATE_RELATIONS, Duty, DutyQuerySet
+from taizhang.domain.duties.outcomes import Outcome
 from taizhang.domain.duties.packfile.pack import PackFile
 from taizhang.domain.duties.packs import find_pack
 from taizhang.domain.duties.programmes import find_programme
@@ -22,13 +23,14 @@ from taizhang.domain.indicators.conditions import EITHER
 from taizhang.domain.orgs.kind_rules import BRANCHES
 from taizhang.kernel.period_kind import Kind
 from taizhang.kernel.periods import Period
-from taizhang.web.duties.labels import STATE_LABELS, describe_duty, describe_state, full_duty_name, institution_choices
+from taizhang.web.duties.labels import describe_duty, describe_state, full_duty_name, institution_choices
 from taizhang.web.duties.ledger.head import VIEW, Head
 from taizhang.web.duties.ledger.states import describe_record, find_record_id, with_state
 from taizhang.web.duties.lists import (
     ALL,
     DECISION,
     SHOWN,
+    STATE_OPTIONS,
     DutyFilter,
     count_states,
     find_chosen_path,
@@ -100,7 +102,9 @@ def _add_counts(request: PageRequest, listing: Listing, chosen: DutyFilter, path
     """Give a list its chips, the number of its rows if the chips tell it, and the order of urgency."""
     sources: Sources = (path,) if path else find_own_subtree(request.account, request.today)
     totals = count_states(request, chosen, path, sources)
-    chips = build_chips("state", [(code, STATE_LABELS[code]) for code in SHOWN], alarm=("overdue",), counts=totals)
+    chips = build_chips(
+        "state", [(code, STATE_OPTIONS[code]) for code in SHOWN], alarm=("overdue", "false_record"), counts=totals
+    )
     number = totals.get(chosen.state) if chosen.state else sum(totals.values())
     count = None if number is None else Count(number)
     urgent = () if chosen.state in (*SHOWN, "undone") else rank_by_urgency
@@ -137,6 +141,6 @@ def _write_period(duty: Duty) -> str:
 
 def _write_record(request: PageRequest, duty: Any) -> str:
     """Describe the record of a duty, without repeating what the column of its state says."""
-    if duty.stood or not (duty.submitted or duty.explained):
-        return describe_record(duty, request.on)
-    return gettext("Open the record") if duty.submitted and find_record_id(duty) else ""
+    if duty.outcome == Outcome.WAITING:
+        return gettext("Open the record") if find_record_id(duty) else ""
+    return "" if duty.outcome == Outcome.UNRECORDED and duty.explained else describe_record(duty, request.on)

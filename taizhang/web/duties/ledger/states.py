@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from datetime import date
+from functools import partial
 from typing import Any
 from uuid import UUID
 
@@ -12,20 +13,19 @@ from django.utils.translation import gettext_lazy as _
 
 from taizhang.domain.duties.begun_periods import PAPER_SOURCE
 from taizhang.domain.duties.explanations import parse_last_submission
-from taizhang.domain.duties.models import DutyQuerySet, met, met_until_revoked
+from taizhang.domain.duties.models import DutyQuerySet, fulfilled, met_until_revoked
+from taizhang.domain.duties.outcomes import MET_OUTCOMES, OUTCOME_LABELS, Outcome
 from taizhang.domain.duties.results import AwaitedResult, parse_awaited_result
-from taizhang.domain.duties.timeliness import with_timeliness
 from taizhang.domain.records.models import Activity
-from taizhang.web.duties.labels import describe_awaited, describe_explanation, describe_submission
-from taizhang.web.duties.lists import ANY, LATE
+from taizhang.web.duties.labels import REJECTED, describe_awaited, describe_explanation, describe_submission
+from taizhang.web.duties.lists import ANY, JUDGED, LATE
 
+OUTCOME_STATES = (*MET_OUTCOMES, *JUDGED)
 STATE_NAMES = {
     "": _("All"),
     "owed": _("Owed"),
     "met": _("Met"),
-    "on_time": _("Met on time"),
-    "made_up": _("Made up for"),
-    "entered_late": _("Recorded after the deadline"),
+    **{outcome.value: OUTCOME_LABELS[outcome] for outcome in OUTCOME_STATES},
     "met_late": _("Met late"),
     "not_on_time": _("Not met on time"),
     "unfinished": _("Unfinished"),
@@ -40,9 +40,7 @@ STATE_CONDITIONS: Mapping[str, Mapping[str, Any]] = {
     "": {"state": ANY},
     "owed": {"state": ""},
     "met": {"state": "done"},
-    "on_time": {"state": "", "timeliness": "on_time"},
-    "made_up": {"state": "", "timeliness": "made_up"},
-    "entered_late": {"state": "", "timeliness": "entered_late"},
+    **{outcome.value: {"state": "", "outcome": outcome.value} for outcome in OUTCOME_STATES},
     "met_late": {"state": "", "timeliness": LATE},
     "not_on_time": {"state": "not_on_time"},
     "unfinished": {"state": "unfinished"},
@@ -56,19 +54,19 @@ STATE_CONDITIONS: Mapping[str, Mapping[str, Any]] = {
 
 def with_state(rows: DutyQuerySet, on: date) -> DutyQuerySet:
     """Annotate the state and the record of each duty, as of a day; one query."""
-    is_met = met(on)
-    once = met_until_revoked(on).filter(was_of=OuterRef("pk")).order_by("undone_at")
+    select = partial(select_of_fulfilment, on)
     record = Activity.objects.filter(pk=OuterRef("record_id"))
-
-    def select(column: str) -> Any:
-        """Select a column of what met the duty then: of what was undone since, else of what is valid."""
-        return Coalesce(Subquery(once.values(column)[:1]), Case(When(is_met, then=F(f"fulfilment__{column}"))))
-
     return (
-        with_timeliness(rows.known(on), on)
+        rows.known(on)
         .annotate(held_on=select("held_on"), learnt_at=select("learnt_at"), record_id=select("source_id"))
         .annotate(record_title=Subquery(record.values("title")[:1]), met_by=select("source_kind"))
     )
+
+
+def select_of_fulfilment(on: date, column: str) -> Coalesce:
+    """Select a column of what met a duty on a day: of what was undone since, else of what is valid."""
+    once = met_until_revoked(on).filter(was_of=OuterRef("pk")).order_by("undone_at")
+    return Coalesce(Subquery(once.values(column)[:1]), Case(When(fulfilled(on), then=F(f"fulfilment__{column}"))))
 
 
 def name_state(duty: Any, on: date) -> str:
@@ -79,33 +77,35 @@ def name_state(duty: Any, on: date) -> str:
 
 
 def _code(duty: Any, on: date) -> str:
-    if duty.stood == "waived":
-        return "waived"
-    if duty.timeliness:  # A decision is no gathering, so it is only met on time or late.
-        return str(duty.timeliness) if duty.standard_id or duty.timeliness == "on_time" else "met_late"
-    if duty.submitted:
-        return "review"
+    if duty.outcome in (Outcome.MADE_UP, Outcome.ENTERED_LATE) and not duty.standard_id:
+        return "met_late"  # A decision is no gathering, so it is only met on time or late.
+    if duty.outcome != Outcome.UNRECORDED:
+        return "review" if duty.outcome == Outcome.WAITING else str(duty.outcome)
     if duty.explained:
         return "explained"
     return "overdue" if duty.last_day < on else ""
 
 
 def find_record_id(duty: Any) -> UUID | None:
-    """Return the record by which such a row is met, which waits for review, or which was sent back."""
-    if duty.record_id or duty.stood == "waived":
+    """Return the record by which such a row is met, which waits for review, or which was not accepted."""
+    if duty.record_id or duty.outcome == Outcome.WAIVED:
         return duty.record_id if duty.record_title else None
+    if duty.outcome in JUDGED:
+        return UUID(duty.judgement["source"]) if duty.outcome in REJECTED else None
     last = _find_awaited(duty) or parse_last_submission(duty.last)
     return last.record_id if last else None
 
 
 def _find_awaited(duty: Any) -> AwaitedResult | None:
-    return None if duty.record_id or duty.submitted else parse_awaited_result(duty.awaited)
+    return None if duty.record_id or duty.outcome == Outcome.WAITING else parse_awaited_result(duty.awaited)
 
 
 def describe_record(duty: Any, on: date) -> str:
-    """Describe the record of such a row: its title, for whom it waits, or why it was sent back."""
-    if duty.record_title or duty.stood == "waived":
+    """Describe the record of such a row: its title, for whom it waits, or why it does not count."""
+    if duty.record_title or duty.outcome == Outcome.WAIVED:
         return str(duty.record_title or "")
+    if duty.outcome in JUDGED:
+        return str(duty.judgement["because"])
     if duty.met_by == PAPER_SOURCE:
         return gettext("Taken as done on paper")
     if duty.record_id == duty.pk:  # Recorded facts name the duty itself as their source.

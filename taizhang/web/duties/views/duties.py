@@ -5,13 +5,16 @@ from uuid import UUID
 from django.db.models import Exists, F, OuterRef
 from django.http import HttpResponse
 
+from taizhang.core.days import end_of_day
 from taizhang.domain.access import policy
 from taizhang.domain.access.authority import Authority
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.assignments.actions.answers import may_withdraw_answer
 from taizhang.domain.duties.givers import find_overruled_waivers, find_required_rows, is_giver
+from taizhang.domain.duties.judgements import Judgement
 from taizhang.domain.duties.models import Duty, Fulfilment, Waiver
 from taizhang.domain.duties.obligations import find_not_applicable
+from taizhang.domain.duties.outcomes import JUDGED_KINDS, OUTCOME_LABELS, find_judgement
 from taizhang.domain.duties.packs import find_pack, find_rules_of
 from taizhang.domain.duties.queries import find_standing_rows
 from taizhang.domain.orgs.names import find_last_places
@@ -56,6 +59,8 @@ def render_duty(request: PageRequest, found: Duty) -> HttpResponse:
         **_describe_claims(request, found),
         **_describe_fulfilment(found, standing.fulfilment),
         "waiver": standing.waiver,
+        "judgement": find_judgement(found.pk, detail.outcome, request.on),
+        "judgement_history": _list_judgements(request, found),
         "explaining": build_explanation_panel(request, found, rules, asks=may_record and detail.state == "overdue"),
         "assignee": distinct_name(found.assignee, found.organization_id, request.on) if found.assignee else "",
         **_describe_waiving(request, found, standing.waiver, is_met=standing.fulfilment is not None),
@@ -96,6 +101,13 @@ def _describe_assignment(request: PageRequest, duty: Duty, fulfilment: Fulfilmen
         "may_answer": _is_permitted(request, Permission.ASSIGNMENTS_ANSWER, duty),
         "may_withdraw": fulfilment is not None and may_withdraw_answer(duty, fulfilment, authority),
     }
+
+
+def _list_judgements(request: PageRequest, duty: Duty) -> list[tuple[str, Judgement]]:
+    """List the judgements that had ended by the day of the page, each with the label of the outcome that it gave."""
+    labels = {kind.value: str(OUTCOME_LABELS[outcome]) for outcome, kind in JUDGED_KINDS.items()}
+    ended = duty.judgements.filter(ended_at__lt=end_of_day(request.on))
+    return [(labels[judgement.kind], judgement) for judgement in ended]
 
 
 def _describe_claims(request: PageRequest, found: Duty) -> dict[str, object]:
