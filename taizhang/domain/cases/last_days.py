@@ -34,24 +34,23 @@ def list_recent_quarters(on: date) -> tuple[Period, Period]:
     return latest.previous, latest
 
 
-def find_unchecked(quarter: Period, on: date) -> set[UUID]:
-    """Find the organisations with such a quarter that no verdict upheld at the end of a day."""
-    upheld = QuarterLook.objects.filter(stood_on(on), first_on=quarter.first, verdict=Verdict.UPHELD)
-    duties = Duty.objects.exclude(organization__in=upheld.values("organization"))
-    return {row["organization"] for row in _group(duties, [quarter], on)}
+def find_unchecked(duties: DutyQuerySet, quarters: Sequence[Period], on: date) -> set[tuple[UUID, date]]:
+    """Find such quarters that no verdict upheld at the end of a day, each by its organisation and its first day."""
+    if not quarters:
+        return set()
+    rows = _group(duties, quarters, on).filter(~_has_verdict(stood_on(on) & Q(verdict=Verdict.UPHELD)))
+    return {(row["organization"], row["quarter_on"]) for row in rows}
 
 
 def find_waiting_quarters(quarters: Sequence[Period], on: date) -> QuerySet[Any, Any]:
     """Find such quarters that have no verdict and are not locked.
 
-    Each row has `organization`, `first_on`, the `total` of the duties that records met, the `count` of those entered
-    in the last days, and the moment `since` which it waits.
+    Each row has `organization`, the first day `quarter_on`, the `total` of the duties that records met,
+    the `count` of those entered in the last days, and the moment `since` which it waits.
     """
-    looks = QuarterLook.objects.filter(stood_on(on), organization=OuterRef("organization"))
     seals = Seal.objects.on(on).of(OuterRef("organization"))
-    is_locked = Exists(seals.filter(first_on__lte=OuterRef("first_on"), last_on__gte=OuterRef("due_on")))
-    has_verdict = Exists(looks.filter(first_on=OuterRef("first_on")))
-    groups = _group(Duty.objects.all(), quarters, on).filter(~has_verdict, ~is_locked)
+    is_locked = Exists(seals.filter(first_on__lte=OuterRef("quarter_on"), last_on__gte=OuterRef("due_on")))
+    groups = _group(Duty.objects.all(), quarters, on).filter(~_has_verdict(stood_on(on)), ~is_locked)
     waiting: QuerySet[Any, Any] = groups.annotate(since=Max("fulfilment__learnt_at", default=end_of_day(on)))
     return waiting
 
@@ -65,7 +64,7 @@ def _group(duties: DutyQuerySet, quarters: Sequence[Period], on: date) -> QueryS
         met_by(on, lambda _duty: {"source_kind": ACTIVITY_SOURCE}),
         standard__isnull=False,
     )
-    groups: QuerySet[Any, Any] = recorded.order_by().values("organization", first_on=first_on)
+    groups: QuerySet[Any, Any] = recorded.order_by().values("organization", quarter_on=first_on)
     groups = groups.annotate(
         total=Count("pk"),
         count=Count("pk", filter=is_last),
@@ -73,6 +72,11 @@ def _group(duties: DutyQuerySet, quarters: Sequence[Period], on: date) -> QueryS
     )
     earlier = F("total") - F("count")
     return groups.filter(count__gte=FEWEST_DUTIES, count__gt=earlier, late__gt=0, late__gte=earlier)
+
+
+def _has_verdict(condition: Q) -> Exists:
+    looks = QuarterLook.objects.filter(organization=OuterRef("organization"), first_on=OuterRef("quarter_on"))
+    return Exists(looks.filter(condition))
 
 
 def _is_due_in(quarter: Period) -> Q:

@@ -8,11 +8,15 @@ from uuid import UUID
 
 from django.db.models import QuerySet
 from django.urls import reverse
+from django.utils.translation import gettext_lazy as _
 from django_stubs_ext import StrPromise
 
 from taizhang.domain.access.roles import Permission
 from taizhang.web.additions import Act
+from taizhang.web.ui.desk import Desk
 from taizhang.web.ui.pages import PageRequest
+
+DEFAULT_ACTION = _("Review")
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,6 +28,12 @@ class Decider:
     path: str
     is_district: bool
     on: date
+
+    @classmethod
+    def at(cls, request: PageRequest, desk: Desk) -> "Decider":
+        """Describe the user of a request at one of their desks."""
+        place = desk.place
+        return cls(request.account.person_id, place.organization_id, place.path, place.parent_id is None, request.on)
 
 
 @dataclass(frozen=True, slots=True)
@@ -45,6 +55,7 @@ class AnswerForm:
     hidden: Mapping[str, object] = field(default_factory=dict)
     reason_name: str = "because"
     max_length: int = 400
+    choices: Sequence[tuple[str, str]] = ()  # ticked boxes named "id", for an answer to only a part
 
 
 @dataclass(frozen=True, slots=True)
@@ -77,6 +88,13 @@ class DecisionKind:
     permission: Permission
     select: Callable[[Decider], QuerySet[Any, Any]]
     describe: Callable[[PageRequest, Sequence[Any]], Iterable[Decision]]
+    action: StrPromise = DEFAULT_ACTION  # the button of its line
+    browse: Callable[[PageRequest], QuerySet[Any, Any]] | None = None  # with `?all=1`: also the optional ones, in order
+    export_route: str = ""
+
+    def is_for(self, desk: Desk) -> bool:
+        """Check whether such decisions are taken at a desk."""
+        return desk.may(Permission.RECORDS_REVIEW) and desk.may(self.permission)
 
     @property
     def url(self) -> str:

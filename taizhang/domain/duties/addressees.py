@@ -1,0 +1,25 @@
+"""Find the office to which an explanation is addressed."""
+
+from collections.abc import Sequence
+from uuid import UUID
+
+from taizhang.core.actor import Actor
+from taizhang.domain.access.policy import holders_below
+from taizhang.domain.access.roles import Permission, Reach
+from taizhang.domain.duties.givers import find_waiver_obstacles
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.orgs.names import reviewer_of
+from taizhang.kernel.trees import ROOT
+
+
+def find_deciding_office(duties: Sequence[Duty], nearest_id: UUID, by: Actor) -> UUID:
+    """Find the first office, from the nearest upwards, whose staff may waive all of some duties; else the nearest."""
+    office_id = nearest_id
+    while True:
+        staff = holders_below(Permission.DUTIES_WAIVE, path=ROOT, on=by.on, among=[office_id], reaches=Reach)
+        if staff and not find_waiver_obstacles(duties, Actor("", by.at, staff[office_id][0])):
+            return office_id
+        above_id = reviewer_of(office_id, by.on)
+        if above_id == office_id:
+            return nearest_id
+        office_id = above_id
