@@ -42,23 +42,16 @@ from taizhang.domain.reports.typesetting.document import (
     plain_text,
     unpack_document,
 )
+from taizhang.domain.reports.zero_parts import add_rare_outcomes, drop_zero_parts, list_rare_fields
 from taizhang.kernel.errors import N_, Refused
 from taizhang.kernel.item_numbers import join_headings, read_headings, remove_number
 
 FIELD = re.compile(r"\{\{\s*+([^{}]*[^{}\s]|)\s*\}\}")  # blanks can be matched in one way only, so it is fast
 OPTIONAL_HINT = re.compile(r"（选填[：:][^{}]*）")  # stands for a paragraph that may stay empty, and is never printed
 IF_ANY = "（如有）"  # begins a paragraph that is printed only if one of its numbers counts something
-SILENT_AT_ZERO = re.compile(  # of these, “，免办0项” tells nothing
-    r"\.(waived|made_up|entered_late)$|^duties\.(waiting|unrecorded)$|^(movements|organizations)\.\w+$|^findings\.(closed|open|overdue)$"
-    r"|^visits\.(organizations|random|unannounced)$|^membership\.probationary$"
-)
-NONE_OF_THEM = re.compile(r"（其中[^，。；：（）]*$"), re.compile(r"[项次个名]）")  # nor does “（其中…0项）”
 UNIT_WORD = re.compile(r"^(人次|学时|[项次个名人场元分岁])(?=[，。；、]|$)")
 LINE_NUMBER = re.compile(r"\[\d+\]")
 LONGEST_KEY = 80  # of a citation
-CLAUSE_START = re.compile(r"，[^，。；：（）]*$")
-CLAUSE_END = re.compile(r"[项次个名](?=[，。；])")
-CLAUSE_MARK = re.compile(r"[，。；]")
 TABLE_MARKER = re.compile(r"【表[：:]\s*(\S(?:.*\S)?)\s*】")  # the editor's script uses it too
 
 
@@ -199,7 +192,8 @@ def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
         printed_points = wording.list_printed_points()
         # The rows of a requirement are cited even if their number is not printed, since the next issue counts them.
         required = [point.build_field(point.requirement.cell) for point in printed_points if point.requirement]
-        fields.load([*list_fields(wording), *required], wording.points)
+        named = list_fields(wording)
+        fields.load([*named, *list_rare_fields(named), *required], wording.points)
         writer = _Writer(fields, printed_points)
         text, annexed = split_annexes(wording.blocks)
         blocks = drop_empty_headings(text, _join_summary(text, [tuple(writer.block(block)) for block in text]))
@@ -208,7 +202,7 @@ def fill_wording(wording: Wording, fields: FieldReader) -> FilledWording:
         writer.runs("".join(f"{{{{{field}}}}}" for field in required), {}, "")
         in_annexes = (block for annex in annexes for block in annex.blocks)
         printed = [writer.citations[key] for key in list_cited_keys((*blocks, *in_annexes))]
-        stated_days = list_stated_days(fields.scope) if START_FIELD in list_fields(wording) else ()
+        stated_days = list_stated_days(fields.scope) if START_FIELD in named else ()
         has_tables = any(map(find_parameters, wording.blocks))
         coverage = describe_coverage(printed, fields.of, has_tables=has_tables, stated_days=stated_days)
         return FilledWording(
@@ -284,6 +278,7 @@ class _Writer:
 
     def block(self, block: Block) -> Iterator[Block]:
         """Yield a block, repeated as needed."""
+        block = add_rare_outcomes(block, self._counts_something)
         if isinstance(block, Table) and find_parameters(block):
             yield from self._indicators(block)
         elif isinstance(block, Table):
@@ -332,8 +327,7 @@ class _Writer:
             if not self._counts_something(text) or any(map(self._is_unfounded, FIELD.findall(text))):
                 return
         for line, place in self._repeated(text):
-            runs = _drop_idle_rates(self.runs(text, line, place))
-            yield Paragraph(_drop_units(_drop_zero_clauses(runs)), block.level)
+            yield Paragraph(_drop_units(drop_zero_parts(self.runs(text, line, place))), block.level)
 
     def _counts_something(self, text: str) -> bool:
         values = (self._read(field, line) for line, _place in self._repeated(text) for field in FIELD.findall(text))
@@ -379,43 +373,6 @@ class _Writer:
             N_("Put it in its own paragraph."),
             code="reports.chart-in-text",
         )
-
-
-def _drop_idle_rates(runs: tuple[Run, ...]) -> tuple[Run, ...]:
-    """Leave out the clause of an on-time rate that repeats the completion rate, and of a share of no late entries."""
-    texts = {run.citation: run.text for run in runs if isinstance(run, Number)}
-    kept = list(runs)
-    for position in range(1, len(kept) - 1):
-        before, number, after = kept[position - 1 : position + 2]
-        if isinstance(number, Number) and isinstance(before, str) and isinstance(after, str):
-            start = CLAUSE_START.search(before)
-            if start and CLAUSE_MARK.match(after) and _is_idle(number, texts):
-                kept[position - 1 : position + 2] = "", "", before[: start.start()] + after
-    return tuple(run for run in kept if run != "")
-
-
-def _is_idle(number: Number, texts: Mapping[str, str]) -> bool:
-    """Check whether a rate adds nothing to the other numbers of its paragraph, which are given by their keys."""
-    group, _dot, part = number.citation.rpartition(".")
-    if part == "entered_late_share":
-        return texts.get(f"{group}.entered_late") in ("0", *NO_VALUE)
-    return part == "on_time_rate" and texts.get(f"{group}.rate") == number.text
-
-
-def _drop_zero_clauses(runs: tuple[Run, ...]) -> tuple[Run, ...]:
-    """Leave out each clause that only says that an exception did not occur."""
-    kept = list(runs)
-    for position in range(1, len(kept) - 1):
-        before, number, after = kept[position - 1 : position + 2]
-        if not isinstance(number, Number) or number.text not in ("0", *NO_VALUE):
-            continue
-        if isinstance(before, str) and isinstance(after, str):
-            opening, closing = (CLAUSE_START, CLAUSE_END) if SILENT_AT_ZERO.search(number.citation) else NONE_OF_THEM
-            start = opening.search(before)
-            end = closing.match(after)
-            if start and end:
-                kept[position - 1 : position + 2] = before[: start.start()], "", after[end.end() :]
-    return tuple(run for run in kept if run != "")
 
 
 def _drop_units(runs: tuple[Run, ...]) -> tuple[Run, ...]:

@@ -36,6 +36,10 @@ DUTY_PARTS = {
     "entered_late_share": ("逾期补录占比", "recorded after the deadline, share"),
     "overdue": ("逾期未完成", "overdue"),
     "waived": ("免办", "waived"),
+    "excused": ("视同按期", "late, but excused"),
+    "doubted": ("存疑", "in doubt"),
+    "false_record": ("记录失实", "with false records"),
+    "waiver_pending": ("免办待确认", "waiver awaiting confirmation"),
 }
 DUTY_TOTALS = DUTY_PARTS | {"organizations_behind": ("有逾期任务的党组织", "organisations with overdue duties")}
 ORGANIZATION_PARTS = {
