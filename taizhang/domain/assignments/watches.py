@@ -69,13 +69,16 @@ def _place_rows(rows: Collection[tuple[UUID, UUID, UUID]], on: date) -> dict[UUI
     return {key: PlacedRow(own_id, paths[holder_id]) for key, own_id, holder_id in rows if holder_id in paths}
 
 
-def _find_unrecorded(keys: Collection[UUID], on: date) -> Iterable[tuple[UUID, UUID, UUID]]:
+def _find_to_do(keys: Collection[UUID], on: date) -> Iterable[tuple[UUID, UUID, UUID]]:
     """Use a prepared statement, because this follows each record of a branch that is behind."""
-    return prepare(_select_unrecorded, bind_keys(keys), on).fetch_tuples()
+    return prepare(_select_to_do, bind_keys(keys), on).fetch_tuples()
 
 
-def _select_unrecorded(keys: Keys, on: date) -> QuerySet[Any, Any]:
-    duties = Duty.objects.filter(build_state_filters(on)["unrecorded"], pk__in=keys).within_reach(on)
+def _select_to_do(keys: Keys, on: date) -> QuerySet[Any, Any]:
+    states = build_state_filters(on)
+    duties = Duty.objects.filter(
+        states["unrecorded"] | states["doubted"] | states["false_record"], pk__in=keys
+    ).within_reach(on)
     return duties.order_by().values_list("pk", "organization_id", "organization_id")
 
 
@@ -95,6 +98,8 @@ def _select_probationary(keys: Collection[UUID], on: date) -> Iterable[tuple[UUI
     return memberships.values_list("pk", "organization_id", "organization_id")
 
 
-register_watch(Watch("duties", "duty", Duty, _find_unrecorded, (Seal,)))
+register_watch(Watch("duties", "duty", Duty, _find_to_do, (Seal,)))
+register_watch(Watch("doubts", "duty", Duty, _find_to_do, (Seal,)))
+register_watch(Watch("false_records", "duty", Duty, _find_to_do, (Seal,)))
 register_watch(Watch("reviews", "activity", Activity, _select_unreviewed, holder="submission__reviewer_id"))
 register_watch(Watch("probations", "membership", Membership, _select_probationary, (Membership,)))

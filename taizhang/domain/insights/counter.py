@@ -4,6 +4,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from datetime import date
+from uuid import UUID
 
 from taizhang.domain.indicators.calculation import Calculation
 from taizhang.domain.indicators.catalogue import Catalogue
@@ -47,6 +48,10 @@ class CellCounter:
     def count(self, cell: Cell) -> int:
         """Return a count; one without data is zero, since no insight rests on an absence of rows."""
         return int(self.read(cell).part)
+
+    def list_keys(self, cell: Cell) -> set[UUID]:
+        """List the keys of the rows of a count."""
+        return {row.key for row in self.read(cell).list_rows()} if self.count(cell) else set()
 
     def format(self, cell: Cell) -> str:
         """Return the text of a cell."""

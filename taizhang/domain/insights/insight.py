@@ -55,6 +55,7 @@ class Insight:
     is_minor: bool = False  # whether a problem has too few rows to mark the whole period
     fixed_key: str = ""  # of one that stays the same statement when its kind changes
     items: str = ""  # the patterns of an enumeration, which take the place of {items}
+    is_grave: bool = False  # whether a document prints it besides its usual number of problems
 
     @property
     def key(self) -> str:

@@ -49,6 +49,8 @@ class Thresholds:
     praised_share: float
     most_listed: int
     most_counted_out: int
+    most_counted_units: int
+    told_share: float
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,6 +76,7 @@ class Pattern:
     words: Mapping[str, Mapping[str, str]] = field(default_factory=dict)
     brief: str = ""
     request: str = ""
+    advice: str = ""  # replaces `request` if no rows can be dealt with
     matter: str = ""
     later_request: str = ""  # replaces `request` once the period is locked, and is about the duties since
     later_matter: str = ""

@@ -178,7 +178,11 @@ class Survey:
 def _load_duties(survey: Survey) -> Parts:
     """Count the parts together with what insights say about them, so that a long period is read only once."""
     conditions = ["", *(f"+{code}" for code in survey.rules)]
-    terms = ["duties.entered_late", *(term + condition for term in DUTY_TERMS for condition in conditions)]
+    terms = [
+        "duties.entered_late",
+        "duties.doubted",
+        *(term + condition for term in DUTY_TERMS for condition in conditions),
+    ]
     survey.counter.load(map(survey.find_cell, terms))
     sums = {}
     for code in survey.rules:

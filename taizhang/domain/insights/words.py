@@ -29,8 +29,11 @@ def name_days(days: Days) -> str:
 
 
 def spell_count(count: int) -> str:
-    """Spell a count of at most twelve."""
-    return say("pair") if count == 2 else say("numerals").split()[count]
+    """Spell a count; one above twelve has digits."""
+    numerals = say("numerals").split()
+    if count >= len(numerals):
+        return str(count)
+    return say("pair") if count == 2 else numerals[count]
 
 
 def join_names(names: Sequence[str]) -> str:

@@ -70,6 +70,13 @@ watches:
     all: "{issue}{matter}共{total}名，已全部办理。"
     none: "{issue}{matter}共{total}名，目前仍未登记转正。"
     some: "{issue}{matter}共{total}名[，已办理{done}名][，仍有{open}名未登记转正]。"
+  doubts: &doubts
+    open: [duties.doubted]
+    workdays: 7
+    all: ""
+    none: ""
+    some: ""
+  false_records: *doubts
 
 phrases:
   unit: {zh: 单位, en: units}
@@ -207,6 +214,11 @@ kinds:
   complete:
     heading: {zh: "部分{unit}任务全部完成", en: Every duty met}
     text: {zh: "{who}[{when}]应完成的{owed}项任务已全部完成。", en: "{who}: all {owed} duties[ of {when}] are met."}
+  among_complete:
+    heading: {zh: "部分{unit}任务全部完成", en: Every duty met}
+    text:
+      zh: "[{when}]共有{count}个{unit}完成了全部任务，其中{who}完成{owed}项。"
+      en: "{count} {unit} have met every duty[ of {when}], among them {who} with {owed}."
   recovered:
     heading: {zh: "部分{unit}进步明显", en: Caught up}
     text:
@@ -261,8 +273,8 @@ kinds:
     heading: {zh: 未登记的任务较多, en: Many duties have no record}
     brief: 未登记任务较多
     text:
-      zh: "[{when}]应完成的{owed}项任务中，有{missing}项未登记[，其中{overdue}项已逾期且未说明原因]。"
-      en: "{missing} of the {owed} duties[ of {when}] have no record[, with {overdue} overdue]."
+      zh: "[{when}]应完成的{owed}项任务中，有{missing}项未登记。"
+      en: "{missing} of the {owed} duties[ of {when}] have no record."
     request: "全面核实任务落实情况。各有关{unit}要于{due}前逐项核实[{when}]未登记的任务，已经开展的及时补录，尚未开展的抓紧补上。"
     matter: 通报的未登记任务
     later_request: "按期完成任务。{since}以来应完成的任务尚有{current}项未登记，各有关{unit}要于{due}前完成并登记。"
@@ -302,8 +314,8 @@ kinds:
     heading: {zh: 问题整改不够及时, en: Findings are overdue}
     brief: 问题整改超期
     text:
-      zh: "[{who}]有{count}个问题已过整改期限，仍未销号[{aside}]。"
-      en: "Findings past their deadline without a correction[ in {who}][{aside}]: {count}."
+      zh: "[{who}]有{count}个问题已过整改期限，仍未销号[{aside}][，最长已超期{days}天]。"
+      en: "Findings past their deadline without a correction[ in {who}][{aside}]: {count}.[ The oldest is {days} days late.]"
     words:
       aside: {zh: （不含已提交、待验收的）, en: ", besides those that await acceptance"}
     request: "抓紧整改销号。[{who}][{anybody}]要于{due}前完成超期问题的整改并提交验收。"
@@ -348,8 +360,8 @@ kinds:
   comment:
     heading: {zh: "{who}", en: "{who}"}
     text:
-      zh: "完成率{rate}[，{standing}平均水平][，{full}全部登记][，{best}登记率{best_rate}][；{waiting}项任务已登记、待审核][；有{missing}项任务未登记][，其中{worst}{part}项][，均为{only}][，请于{due}前核实补齐]。"
-      en: "{rate} are met[, {standing} the average][, and {full} is fully recorded][, and {best_rate} of {best} are recorded][; {waiting} duties await review][; {missing} have no record][, {part} of them for {worst}][, all for {only}]."
+      zh: "完成率{rate}[，{standing}平均水平][，{full}全部登记][，{best}登记率{best_rate}][；{waiting}项任务已登记、待审核][；查出记录与事实不符的问题{found}个][；{doubted}项任务存疑][；{false_record}项任务记录失实][；{waiver_pending}项任务免办待确认][；有{missing}项任务未登记][，其中{worst}{part}项][，均为{only}][，请于{due}前核实补齐]。"
+      en: "{rate} are met[, {standing} the average][, and {full} is fully recorded][, and {best_rate} of {best} are recorded][; {waiting} duties await review][; {found} findings are about false records][; {doubted} are in doubt][; {false_record} have false records][; {waiver_pending} have a waiver that awaits confirmation][; {missing} have no record][, {part} of them for {worst}][, all for {only}]."
     words:
       above: {zh: 高于, en: above}
       below: {zh: 低于, en: below}
@@ -372,6 +384,6 @@ kinds:
   rest_comment:
     heading: {zh: "其他{unit}", en: "Other {unit}"}
     text:
-      zh: "共应完成任务{owed}项，完成率{rate}[；有{missing}项未登记][，请于{due}前核实补齐]。"
-      en: "{rate} of their {owed} duties are met[; {missing} have no record]."
+      zh: "共应完成任务{owed}项，完成率{rate}[，其中{complete}个{unit}已全部完成][；{doubted}项任务存疑][；{false_record}项任务记录失实][；{waiver_pending}项任务免办待确认][；有{missing}项未登记][，请于{due}前核实补齐]。"
+      en: "{rate} of their {owed} duties are met[, and {complete} have met all][; {doubted} are in doubt][; {false_record} have false records][; {waiver_pending} have a waiver that awaits confirmation][; {missing} have no record]."
     matter: 点评的未登记任务

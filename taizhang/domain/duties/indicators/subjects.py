@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 
 from taizhang.domain.access.roles import Permission
 from taizhang.domain.duties.indicators import programme
+from taizhang.domain.duties.indicators.runs import RUNS
 from taizhang.domain.duties.measures import find_last_counted_day
 from taizhang.domain.duties.models import Duty, met
 from taizhang.domain.duties.states import build_state_filters
@@ -120,6 +121,7 @@ def list_subjects(catalogue: Catalogue) -> Iterator[Subject]:
             programme.build_projects(catalogue, _match_requirements),
             programme.build_requirements(catalogue, _match_requirements),
             build_due_days("due_on"),
+            RUNS,
         ],
         permission=Permission.DUTIES_VIEW,
         find_start=programme.find_records_start,

@@ -8,6 +8,7 @@ from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.finders.changes import count_earlier_parts, list_like_requirements
 from taizhang.domain.insights.finders.gaps import find_gaps, list_moved_units, weigh_units
+from taizhang.domain.insights.finders.grave import find_barred_units, find_grave_problems
 from taizhang.domain.insights.finders.quality import find_low_attendance
 from taizhang.domain.insights.finders.waiting import find_overdue_elections, weigh_reviewers
 from taizhang.domain.insights.insight import Insight
@@ -25,6 +26,8 @@ def find_covered(survey: Survey) -> Iterator[Insight]:
     """Yield that every duty is met, or else the requirements that are recorded almost everywhere."""
     limits = get_thresholds()
     total = survey.parts.total
+    if find_barred_units(survey):
+        return
     if total.done == total.owed >= limits.least_rows:
         cells = {"owed": survey.find_cell("duties.owed")}
         on_time = survey.find_cell("duties.on_time")
@@ -44,7 +47,7 @@ def find_covered(survey: Survey) -> Iterator[Insight]:
     for position, code in enumerate(order):
         cells = {name: survey.find_cell(f"duties.{name}+{code}") for name in ("owed", "recorded")}
         cells["rate"] = survey.find_cell(f"duties.recorded_rate+{code}")
-        kind = "covered" if good[code].unrecorded else "fully_covered"
+        kind = "covered" if good[code].recorded < good[code].owed else "fully_covered"
         weight = WEIGHTS["more_covered"] / position if position else WEIGHTS["covered"]
         yield Insight(kind, code, weight, cells, survey.words | {"name": survey.name_requirement(code)})
 
@@ -69,20 +72,33 @@ def find_units_ahead(survey: Survey) -> Iterator[Insight]:
     paths = [path for path in survey.units if rates.get(path, 0) >= least_rate]
     is_rare = sum(rate >= least_rate for rate in rivals) <= len(survey.parts.by_child) / 2
     if paths and is_rare and total.done < total.owed:
-        cells = {name: survey.find_cell(f"duties.{name}", Area.of(*paths)) for name in ("owed", "met", "rate")}
-        kind = "complete" if best == 1 else "ahead"
-        yield Insight(kind, "", WEIGHTS["ahead"], cells, survey.name_units(paths), survey.list_units(paths))
+        yield _describe_ahead(survey, paths, is_complete=best == 1)
+
+
+def _describe_ahead(survey: Survey, paths: list[str], *, is_complete: bool) -> Insight:
+    """Name the largest few. The only count is that of all units which the annex shows as complete."""
+    by_child = survey.parts.by_child
+    largest = sorted(paths, key=lambda path: -by_child[path].done)[: get_thresholds().most_names]
+    named = [path for path in paths if path in largest]
+    cells = {name: survey.find_cell(f"duties.{name}", Area.of(*named)) for name in ("owed", "met", "rate")}
+    words = survey.name_units(named)
+    kind = "complete" if is_complete else "ahead"
+    insight = Insight(kind, "", WEIGHTS["ahead"], cells, words, survey.list_units(named))
+    count = sum(0 < own.owed == own.done for path, own in by_child.items() if path in survey.units)
+    if is_complete and count > len(named):
+        return replace(insight, kind="among_complete", fixed_key=kind, words=words | {"count": str(count)})
+    return insight
 
 
 def _omit_blamed(survey: Survey, paths: Collection[str]) -> list[str]:
     """Leave out the units that a problem names, that let work wait, or of which only a part was weighed."""
     if not paths:
         return []
-    omitted = {*weigh_reviewers(survey), *list_moved_units(survey)}
+    omitted = {*weigh_reviewers(survey), *list_moved_units(survey), *find_barred_units(survey)}
     for code in ("findings.unanswered", "key_items.overdue"):
         if survey.counter.has(code):
             omitted.update(survey.count_units(Cell(code, survey.backlog_days)))
-    finders = (find_gaps, find_low_attendance, find_overdue_elections)
+    finders = (find_grave_problems, find_gaps, find_low_attendance, find_overdue_elections)
     named = {unit for find in finders for problem in find(survey) for unit in problem.units}
     return [path for path in paths if path not in omitted and survey.units[path] not in named]
 

@@ -5,9 +5,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from taizhang.domain.duties.indicators.progress import Progress
+from taizhang.domain.duties.outcomes import UNMET_JUDGEMENTS
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
 from taizhang.domain.insights.finders.gaps import weigh_units
+from taizhang.domain.insights.finders.grave import build_false_findings_cell, find_barred_units
 from taizhang.domain.insights.finders.waiting import weigh_reviewers
 from taizhang.domain.insights.insight import WHO, Insight, Request
 from taizhang.domain.insights.patterns import get_thresholds
@@ -22,9 +24,10 @@ def find_comments(survey: Survey) -> Iterator[Insight]:
     """Yield the comments in the order of the tree. Units of which the same would be said share one."""
     by_child = survey.parts.by_child
     slow = survey.select_worst(weigh_reviewers(survey))
-    chosen = _choose_units(survey, {*slow, *weigh_units(survey.parts)})
+    barred = find_barred_units(survey)
+    chosen = _choose_units(survey, {*slow, *barred, *weigh_units(survey.parts)})
     alike = defaultdict[str, list[str]](list)
-    for path in (path for path in chosen if path not in slow):
+    for path in (path for path in chosen if path not in {*slow, *barred} and not _find_unmet(survey, path)):
         lacking = [code for code, progress in _split(survey, path).items() if progress.unrecorded]
         if by_child[path].is_complete or (
             len(lacking) == 1 and by_child[path].unrecorded < get_thresholds().least_rows
@@ -39,7 +42,17 @@ def find_comments(survey: Survey) -> Iterator[Insight]:
     yield from (_comment_on_alike(survey, code, shared[code]) for code in sorted(shared, reverse=True))
     if rest := [path for path in survey.units if path in by_child and path not in chosen]:
         cells = {name: survey.find_cell(f"duties.{name}", Area.of(*rest)) for name in ("rate", "owed")}
-        yield _ask_for_records(survey, Insight("rest_comment", "", 0, cells, survey.words), rest)
+        complete = sum(0 < by_child[path].owed == by_child[path].done for path in rest)
+        words = survey.words | ({"complete": str(complete)} if complete else {})
+        cells |= _find_unmet(survey, *rest)
+        yield _ask_for_records(survey, Insight("rest_comment", "", 0, cells, words), rest)
+
+
+def _find_unmet(survey: Survey, *paths: str) -> dict[str, Cell]:
+    """Find the cells of the duties of some units that a judgement leaves unmet, as far as there are any."""
+    cells = {name.value: survey.find_cell(f"duties.{name}", Area.of(*paths)) for name in UNMET_JUDGEMENTS.values()}
+    survey.counter.load(cells.values())
+    return {name: cell for name, cell in cells.items() if survey.counter.count(cell)}
 
 
 def _choose_units(survey: Survey, notable: set[str]) -> list[str]:
@@ -84,11 +97,13 @@ def _comment_on_duties(survey: Survey, path: str) -> Insight:
     unit = survey.units[path]
     area = Area.of(path)
     whole = survey.parts.by_child[path]
-    cells = {"rate": survey.find_cell("duties.rate", area)}
+    cells = {"rate": survey.find_cell("duties.rate", area), **_find_unmet(survey, path)}
     words = survey.name_units([path])
     insight = Insight("comment", unit.organization.code, 0, cells, words, [unit])
     lead = whole.done / whole.owed - survey.parts.total.done / survey.parts.total.owed
-    if abs(lead) >= get_thresholds().change:
+    if path in find_barred_units(survey):
+        cells["found"] = replace(build_false_findings_cell(survey), area=area)
+    elif abs(lead) >= get_thresholds().change:
         words["standing"] = insight.pattern.say("above" if lead > 0 else "below")
     if whole.waiting:
         cells["waiting"] = survey.find_cell("duties.waiting", area)
@@ -106,12 +121,14 @@ def _comment_on_duties(survey: Survey, path: str) -> Insight:
 
 def _add_strength(survey: Survey, insight: Insight, own: Mapping[str, Progress], area: Area) -> Insight:
     """Name the requirements that are fully recorded, or else the best one if it is good."""
+    if "found" in insight.cells:
+        return insight
     limits = get_thresholds()
     codes = [code for code, progress in own.items() if progress.owed >= limits.least_rows]
     codes.sort(key=lambda code: (own[code].missing_share, -survey.rules[code].weight * own[code].owed))
-    if full := [survey.name_requirement(code) for code in codes if not own[code].unrecorded]:
+    if full := [survey.name_requirement(code) for code in codes if own[code].recorded == own[code].owed]:
         return replace(insight, words={**insight.words, "full": join_names(full[:MOST_STRENGTHS])})
-    if not codes or own[codes[0]].missing_share > 1 - limits.normal:
+    if not codes or own[codes[0]].recorded < limits.normal * own[codes[0]].owed:
         return insight
     cells = {**insight.cells, "best_rate": survey.find_cell(f"duties.recorded_rate+{codes[0]}", area)}
     return replace(insight, cells=cells, words={**insight.words, "best": survey.name_requirement(codes[0])})

@@ -123,8 +123,6 @@ def _find_requirements(survey: Survey, explained: Collection[str]) -> Iterator[I
     expected = 1 - limits.good
     if weight := weigh_excess(rest.unrecorded, rest.owed, expected, limits.widespread - expected, is_joint=True):
         cells = {"missing": survey.find_cell("duties.unrecorded"), "owed": survey.find_cell("duties.owed")}
-        if survey.counter.count(overdue := survey.find_cell("duties.overdue")):
-            cells["overdue"] = overdue
         yield Insight("widespread", "", weight, cells, survey.words)
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator
 
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
+from taizhang.domain.insights.finders.grave import find_barred_units
 from taizhang.domain.insights.findings import Findings
 from taizhang.domain.insights.insight import Insight, Request
 from taizhang.domain.insights.patterns import get_patterns, say
@@ -48,6 +49,8 @@ def find_practices(survey: Survey) -> Iterator[Insight]:
     faulted = _find_findings(survey).select().values("stop")
     stops = TourStop.objects.recorded(survey.period_known_on).exclude(pk__in=faulted).order_by("tour", "position")
     for path in survey.count_units(held) or [""]:
+        if (path or survey.place.path) in find_barred_units(survey):
+            continue
         area = Area.of(path) if path else None
         tours = [row.key for row in survey.counter.read(Cell(held.code, held.days, area)).list_rows()]
         if notes := quoter.select(stops.filter(tour__in=tours).values_list("seen", flat=True), MOST_NOTES):

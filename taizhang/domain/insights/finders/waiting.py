@@ -2,17 +2,20 @@
 
 from collections.abc import Iterator
 from dataclasses import replace
-from datetime import timedelta
+from datetime import date, timedelta
 
 from taizhang.domain.indicators.places import Area
 from taizhang.domain.insights.cells import Cell
+from taizhang.domain.insights.finders.grave import build_false_findings_cell
 from taizhang.domain.insights.insight import Insight, Request
 from taizhang.domain.insights.patterns import get_patterns, get_thresholds, say
 from taizhang.domain.insights.survey import Survey
 from taizhang.domain.insights.words import name_day
+from taizhang.domain.inspections.models import Rectification
 from taizhang.kernel.periods import Span
 
 LAST_MONTH = timedelta(days=30)
+IGNORED_WEIGHT = 400_000  # after the grave problems, and before any difference of shares
 PROBATION = timedelta(days=365)
 
 
@@ -77,12 +80,22 @@ def find_overdue_findings(survey: Survey) -> Iterator[Insight]:
     cell = Cell("findings.unanswered", survey.backlog_days)
     overdue = replace(cell, code="findings.overdue")
     if survey.counter.has(cell.code):
-        survey.counter.load([cell, overdue])
+        survey.counter.load([cell, overdue, build_false_findings_cell(survey)])  # Praise needs no query of its own.
     for insight in _describe_overdue(survey, "overdue_findings", cell, Request("findings", "count")):
-        has_others = survey.counter.count(overdue) > survey.counter.count(cell)
-        yield (
-            replace(insight, words={**insight.words, "aside": insight.pattern.say("aside")}) if has_others else insight
-        )
+        words = dict(insight.words)
+        if survey.counter.count(overdue) > survey.counter.count(cell):
+            words["aside"] = insight.pattern.say("aside")
+        first = None if survey.is_brief else _find_first_due_day(survey, cell)
+        if first and first < survey.on - LAST_MONTH:
+            words["days"] = str((survey.on - first).days)
+            yield replace(insight, words=words, weight=IGNORED_WEIGHT, is_minor=False)
+        else:
+            yield replace(insight, words=words)
+
+
+def _find_first_due_day(survey: Survey, findings: Cell) -> date | None:
+    rectifications = Rectification.objects.filter(finding__in=survey.counter.list_keys(findings))
+    return rectifications.order_by("due_on").values_list("due_on", flat=True).first()
 
 
 def find_overdue_items(survey: Survey) -> Iterator[Insight]:

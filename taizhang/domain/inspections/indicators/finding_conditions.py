@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from django.db.models import Case, OuterRef, Q, Subquery, Value, When
@@ -14,9 +15,12 @@ from taizhang.domain.duties.indicators.programme import list_requirements
 from taizhang.domain.duties.packfile.definitions import Wording
 from taizhang.domain.indicators.catalogue import Catalogue
 from taizhang.domain.indicators.conditions import Condition, Dimension, lazy_words
-from taizhang.domain.indicators.extents import Extent
-from taizhang.domain.inspections.models import FindingState
+from taizhang.domain.indicators.extents import Days, Extent
+from taizhang.domain.indicators.query import parse_days
+from taizhang.domain.inspections.findings.false_records import find_false_record_findings
+from taizhang.domain.inspections.models import FindingState, Shortfall
 from taizhang.domain.reviews.models import Step
+from taizhang.kernel import trees
 from taizhang.kernel.errors import Refused
 from taizhang.kernel.periods import Period
 from taizhang.kernel.workflow import State
@@ -25,6 +29,7 @@ STATE = "state:"
 CLAUSE = "clause:"  # begins the code of a section of the checklists, or of a requirement
 OTHER_CLAUSES = "other_clauses:"  # begins the codes that are left out, joined by colons
 TOURED = "toured:"  # begins the period of the tours
+FALSE_IN = "false_in:"  # begins the days on which false records were found, or which they name
 OVERDUE = "overdue"
 # As on the list of findings, where one that is still with its organisation after the last day is only overdue.
 STATE_LABELS = {
@@ -36,6 +41,7 @@ STATE_LABELS = {
     OVERDUE: pgettext_lazy("finding", "overdue"),
 }
 STATES = Dimension("state", _("State"), (), build=lambda code: _parse_state(code))
+FALSE_RECORDS = Dimension("false_in", Shortfall.NOT_TRUE.label, (), build=lambda code: _parse_false(code))
 
 
 def select_state(extent: Extent) -> Case:
@@ -97,3 +103,16 @@ def _parse_state(code: str) -> Condition | None:
         return Q(Exact(select_state(extent), state))
 
     return Condition(code, STATE_LABELS[state], match)
+
+
+def _parse_false(code: str) -> Condition | None:
+    if code.startswith(FALSE_IN):
+        with suppress(Refused):
+            days = parse_days(code.removeprefix(FALSE_IN))
+            return Condition(code, Shortfall.NOT_TRUE.label, partial(_match_false, days))
+    return None
+
+
+def _match_false(days: Days, extent: Extent) -> Q:
+    is_raised = Q(shortfall=Shortfall.NOT_TRUE, raised_at__date__range=(days.first, days.last))
+    return is_raised | Q(pk__in=find_false_record_findings(trees.ROOT, days, extent.on).values("pk"))

@@ -20,7 +20,7 @@ from taizhang.domain.indicators.definitions import Indicator, Remark, RowAggrega
 from taizhang.domain.indicators.extents import Extent
 from taizhang.domain.indicators.unit import Unit
 from taizhang.domain.inspections.findings.models import CameToLight, Finding, Severity
-from taizhang.domain.inspections.indicators.finding_conditions import STATES, build_clauses, parse_toured
+from taizhang.domain.inspections.indicators.finding_conditions import FALSE_RECORDS, STATES, build_clauses, parse_toured
 from taizhang.domain.orgs.indicators.categories import build_categories
 from taizhang.domain.reviews.models import Submission
 from taizhang.kernel.workflow import State
@@ -149,4 +149,5 @@ def _list_dimensions(catalogue: Catalogue) -> Iterator[Dimension]:
     origins = [Condition(f"origin:{code}", label, Q(came_to_light=code)) for code, label in labels.items()]
     yield Dimension("origin", _("Origin of the finding"), origins, build=parse_toured)
     yield STATES
+    yield FALSE_RECORDS
     yield build_clauses(catalogue)

@@ -1,0 +1,64 @@
+"""The conditions by which documents count the duties of organisations that record nothing, or everything at once."""
+
+from contextlib import suppress
+from functools import partial
+
+from django.db.models import Count, Q
+from django.db.models.functions import TruncMonth, TruncWeek
+from django.utils.translation import gettext_lazy as _
+
+from taizhang.domain.duties.explanations import explained
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.duties.states import build_state_filters
+from taizhang.domain.indicators.conditions import Condition, Dimension
+from taizhang.domain.indicators.extents import Days, Extent
+from taizhang.domain.indicators.query import parse_days
+from taizhang.kernel.errors import Refused
+
+SILENT = "silent"  # Each code is followed by a colon and some days.
+AT_ONCE = "at_once"
+SILENT_MONTHS = 2
+MONTHS_AT_ONCE = 3
+LATE_AT_ONCE = 2  # duties; one forgotten record among a month's papers is not enough
+RUNS = Dimension("run", _("Course of recording"), (), build=lambda code: _parse(code))
+
+
+def _parse(code: str) -> Condition | None:
+    name, _colon, days = code.partition(":")
+    with suppress(Refused):
+        if name == SILENT:
+            label = _("of organisations without a record for months")
+            return Condition(code, label, partial(_match_silent, parse_days(days)))
+        if name == AT_ONCE:
+            label = _("of organisations that entered several months at once")
+            return Condition(code, label, partial(_match_entered_at_once, parse_days(days)))
+    return None
+
+
+def _match_silent(days: Days, extent: Extent) -> Q:
+    """Match the organisations that owe duties in several months of some days, and have recorded or explained none."""
+    states = build_state_filters(extent.on)
+    owed = Duty.objects.filter(states["owed"], standard__isnull=False, due_on__range=(days.first, days.last))
+    groups = (
+        owed.order_by()
+        .values("organization")
+        .annotate(
+            months=Count(TruncMonth("due_on"), distinct=True),
+            answered=Count("pk") - Count("pk", filter=states["unrecorded"] & ~explained(extent.on)),
+        )
+    )
+    return Q(organization__in=groups.filter(months__gte=SILENT_MONTHS, answered=0).values("organization"))
+
+
+def _match_entered_at_once(days: Days, extent: Extent) -> Q:
+    """Match what was entered on some days by organisations that entered several months in one week, partly too late."""
+    states = build_state_filters(extent.on)
+    is_entered = Q(fulfilment__recorded_on__range=(days.first, days.last))
+    entered = Duty.objects.filter(is_entered, states["met"], standard__isnull=False, due_on__lte=extent.days.last)
+    weeks = (
+        entered.order_by()
+        .values("organization", week=TruncWeek("fulfilment__recorded_on"))
+        .annotate(months=Count(TruncMonth("due_on"), distinct=True), late=Count("pk", filter=states["entered_late"]))
+    )
+    crowded = weeks.filter(months__gte=MONTHS_AT_ONCE, late__gte=LATE_AT_ONCE)
+    return is_entered & Q(organization__in=crowded.values("organization"))

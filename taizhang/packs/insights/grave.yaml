@@ -1,0 +1,55 @@
+# The sentences about what is grave or has lasted. This file has the parts of general.yaml.
+thresholds:
+  most_counted_units: 12  # The organisations of further units are counted together.
+  told_share: 0.75        # A gap is not told again if this share of its rows belongs to a long silence.
+
+phrases:
+  of_last_year: {zh: "上年{name}", en: "{name} of last year"}
+  own_level: {zh: "{office}本级", en: "{office} itself"}
+  of_unit: {zh: "{name}的{count}个党组织", en: "{count} organisations of {name}"}
+  in_unit: {zh: "{name}{count}个", en: "{count} in {name}"}
+  by_unit: {zh: "{count}个党组织（{parts}）", en: "{count} organisations ({parts})"}
+
+# `advice` is addressed to everybody, and takes the place of a `request` where no rows can be dealt with.
+kinds:
+  false_records:
+    heading: {zh: "{some}记录失实", en: False records were found}
+    brief: "{some}记录失实"
+    text:
+      zh: "{who}被查出记录与事实不符的问题{found}个[，已整改销号{closed}个][；{period}有{count}项任务因记录失实不计为完成]。"
+      en: "{who}: {found} findings say that records are false[, and {closed} are corrected][; {count} duties of {period} are therefore not met]."
+    request: "整改失实记录。记录失实的任务累计尚有{all}项未整改，有关党组织要于{due}前补开活动、如实登记，其上级党组织要严格审核把关。"
+    advice: 如实登记组织生活。各党组织要引以为戒，确保记录与事实相符；负责审核的党组织要严格把关。
+    matter: 通报的记录失实任务
+  long_silence:
+    heading: {zh: "{some}连续{run}个月未登记", en: "No record for {run} months"}
+    brief: &silence "{some}连续数月未登记"
+    text:
+      zh: "{who}{since}以来应完成的{missing}项任务均未登记。"
+      en: "{who}: none of the {missing} duties since {since} has a record."
+    request: &end_silence "解决连续未登记问题。{who}要于{due}前逐项核实{since}以来未登记的任务，已经开展的及时补录，尚未开展的抓紧补上，其上级党组织要逐个督促。"
+    matter: &of_silence 通报的连续未登记任务
+  uneven_silence:
+    heading: {zh: *silence, en: No record for months}
+    brief: *silence
+    text:
+      zh: "{who}已至少连续两个月没有登记任何任务，其中{longest}个连续{run}个月未登记；{since}以来共有{missing}项任务未登记。"
+      en: "{who}: nothing is recorded for at least two months, and in {longest} of them for {run}; {missing} duties since {since} have no record."
+    request: *end_silence
+    matter: *of_silence
+  doubted:
+    heading: {zh: "{some}记录存疑", en: Duties are in doubt}
+    brief: "{some}记录存疑"
+    text:
+      zh: "{who}[{when}]有{count}项任务的记录不足以证明已经开展，暂不计为完成。"
+      en: "{who}: the records of {count} duties[ of {when}] do not show them, so they are not met."
+    request: "补充完善存疑记录。{who}要于{due}前逐项核实存疑的任务，已经开展的补全记录，尚未开展的抓紧补上。"
+    advice: 规范填写记录。各党组织要完整记载活动内容；负责审核的党组织要严格把关。
+    matter: 通报的存疑任务
+  entered_at_once:
+    heading: {zh: "{some}集中补录", en: Months were entered at once}
+    brief: "{some}集中补录"
+    text:
+      zh: "{who}在一周内集中补录了三个月以上的记录，最早的是{since}的任务，累计{late}项已超过登记期限。"
+      en: "{who}: at least three months were entered within a week, back to {since}, and {late} duties after their deadline."
+    advice: 坚持随开随记。各党组织要在活动结束后及时登记；对集中补录的记录，负责审核的党组织要对照原始记录核实。

@@ -1,0 +1,58 @@
+"""What is grave or lasting comes first, however small the office, and bars praise."""
+
+from datetime import date
+
+import pytest
+
+from taizhang.domain.duties.models import Duty
+from taizhang.domain.insights.finders.grave import omit_told_gaps
+from taizhang.domain.insights.insight import Section
+from taizhang.domain.insights.selection import list_insights
+from taizhang.domain.inspections.models import Finding, Shortfall
+from tests.domain.insights.ledger import add_finding
+from tests.domain.insights.offices import APRIL, COMMITTEE, FEBRUARY, JANUARY, MARCH, MAY
+from tests.factories.duties import judgement
+
+pytestmark = pytest.mark.slow
+
+PROBLEMS = Section.PROBLEMS
+MONTHS = (JANUARY, FEBRUARY, MARCH, APRIL, MAY)
+
+
+def test_a_township_names_its_silent_branches_and_the_county_counts_them(office):
+    office.add_streets(A=5, B=5)
+    for month in MONTHS:
+        office.live("A", month, missing=2)
+        office.live("B", month, missing=int(month in MONTHS[3:]))
+    survey = office.survey(of=office.streets["A"])
+    [problem] = omit_told_gaps(survey, list_insights(survey, PROBLEMS))
+    assert (problem.heading, problem.words["who"]) == ("个别党组织连续五个月未登记", "A0、A1")
+    assert next(iter(office.tell(PROBLEMS).values())) == (
+        "3个党组织（A2个、B1个）已至少连续两个月没有登记任何任务，其中2个连续五个月未登记；1月以来共有36项任务未登记。"
+    )
+
+
+def test_a_closed_finding_of_false_records_leads_and_bars_praise(office):
+    office.add_streets(A=5, B=5, C=5, E=5, F=1)
+    office.live("ABF")
+    office.live("CE", missing={COMMITTEE: 5})
+    add_finding(office.branches["A"][0], office.place, date(2018, 6, 5), "approved")
+    Finding.objects.update(shortfall=Shortfall.NOT_TRUE)
+    judgement(Duty.objects.get(organization__code="C0", institution=COMMITTEE))
+    assert list(office.tell(PROBLEMS).values())[:2] == [
+        "A的1个党组织被查出记录与事实不符的问题1个，已整改销号1个。",
+        "C的1个党组织有1项任务的记录不足以证明已经开展，暂不计为完成。",
+    ]
+    assert office.tell(Section.ACHIEVEMENTS) == {"complete": "共有3个单位完成了全部任务，其中B完成15项。"}
+    assert office.tell(Section.COMMENTS)["comment:A"] == "完成率100.0%；查出记录与事实不符的问题1个。"
+
+
+def test_months_that_are_entered_at_once_are_told_and_a_single_late_month_is_not(office):
+    office.add_streets(A=1, B=1)
+    late = dict.fromkeys(("submitted_on", "approved_on"), date(2018, 5, 28))
+    for month in MONTHS:
+        office.live("A", month, **late)
+        office.live("B", month, **(late if month in (JANUARY, APRIL) else {}))
+    assert office.tell(PROBLEMS) == {
+        "entered_at_once": "A的1个党组织在一周内集中补录了三个月以上的记录，最早的是1月的任务，累计9项已超过登记期限。"
+    }
